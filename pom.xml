@@ -61,6 +61,7 @@
     <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <apiguardian.version>1.1.2</apiguardian.version>
+    <jspecify.version>1.0.0</jspecify.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <asm.version>9.11.1</asm.version>
     <commonmark.version>0.24.0</commonmark.version>
@@ -109,6 +110,7 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>dev.synod</groupId><artifactId>synod-files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-trace</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-trace-reader</artifactId><version>${project.version}</version></dependency>
@@ -167,6 +169,8 @@
   <dependencies>
     <!-- How stable a package is; nobody needs it at run time. -->
     <dependency><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId><scope>provided</scope></dependency>
+    <!-- Nullness annotations, which .ci/lint checks; not needed at run time either. -->
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version><scope>provided</scope></dependency>
   </dependencies>
 
   <build>

@@ -13,6 +13,7 @@
   <description>Runs algorithms on real processes, sockets and disks, and disturbs them.</description>
   <!-- A module of its own, so that Netty and SQLite stay out of the class path of the algorithms and of the kit. -->
   <dependencies>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-files</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-runtime</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>

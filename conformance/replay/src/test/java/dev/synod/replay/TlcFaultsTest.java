@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The documentation's table of TLC's faults says of each what it shows, and none of them makes a replay err. */
 class TlcFaultsTest {
-    private static final Path TABLE = Path.of("src", "site", "markdown", "tlc-faults.md");
+    private static final Path TABLE = Path.of("..", "docs", "tlc-faults.md");
     private static final String OPEN = "open";
     private static final Repairs REPAIRS = Repairs.of(TlaTools.bundled().classPath());
 
