@@ -17,6 +17,7 @@ import dev.synod.explore.explorer.PlantedSends;
 import dev.synod.explore.explorer.ValenceJson;
 import dev.synod.explore.explorer.ValenceStory;
 import dev.synod.explore.explorer.Valences;
+import dev.synod.files.OutputFile;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
@@ -217,7 +218,7 @@ final class ExploreCommand implements Callable<Integer> {
         Path file = failures.resolve(name);
         try {
             Files.createDirectories(failures);
-            Files.write(file, departure.get().trace());
+            OutputFile.write(file, departure.get().trace());
         } catch (IOException e) {
             throw new UnusableInputException("--failures", file + " cannot be written (" + Words.why(e)
                     + ")", "a folder where you may write", "name another folder");

@@ -2,6 +2,7 @@ package dev.synod.cli;
 
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
+import dev.synod.files.OutputFile;
 import dev.synod.replay.ModuleTour;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
@@ -138,10 +139,10 @@ final class NewCommand implements Callable<Integer> {
         starter.with(more).write(folder);
         Path specs = Files.createDirectories(folder.resolve("specs").resolve(called));
         for (Path file : tour.files()) {
-            Files.copy(file, specs.resolve(file.getFileName().toString()));
+            OutputFile.copy(file, OutputFile.requireNew(specs.resolve(file.getFileName().toString())));
         }
         if (!plain) {
-            Files.writeString(folder.resolve(trace), tour.behaviour());
+            OutputFile.writeString(folder.resolve(trace), tour.behaviour());
         }
         Path traces = Files.createDirectories(folder.resolve("traces"));
         for (List<TraceEvent> behaviour : tour.behaviours()) {

@@ -1,5 +1,6 @@
 package dev.synod.cli;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
@@ -238,7 +239,7 @@ final class Starter {
         for (Map.Entry<String, String> file : files().entrySet()) {
             Path path = folder.resolve(file.getKey());
             Files.createDirectories(path.getParent());
-            Files.writeString(path, file.getValue());
+            OutputFile.writeString(path, file.getValue());
         }
     }
 

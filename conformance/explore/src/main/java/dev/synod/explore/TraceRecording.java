@@ -3,6 +3,7 @@ package dev.synod.explore;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.RecordedTraces.Expectation;
+import dev.synod.files.OutputFile;
 import dev.synod.recordings.Recordings;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.result.ReplayResult;
@@ -70,7 +71,7 @@ public final class TraceRecording {
         try (Replayer replayer = Replayer.of(folders)) {
             recordings.recordFor((name, text, about) -> {
                 Path file = folder.resolve(name + EXTENSION);
-                Files.writeString(file, text);
+                OutputFile.writeString(file, text);
                 Expectation expectation = expectation(replayer.replay(file), about);
                 if (now.put(name + EXTENSION, expectation) == null) {
                     order.add(name + EXTENSION);
@@ -85,7 +86,7 @@ public final class TraceRecording {
                 put(verdicts.putObject(name), expectation);
             }
         });
-        Files.writeString(folder.resolve(RecordedTraces.EXPECTATIONS), verdicts.toPrettyString() + "\n");
+        OutputFile.writeString(folder.resolve(RecordedTraces.EXPECTATIONS), verdicts.toPrettyString() + "\n");
         return order.stream().map(name -> new Recorded(name, now.get(name), before.get(name))).toList();
     }
 

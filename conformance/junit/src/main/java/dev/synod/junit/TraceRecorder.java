@@ -1,5 +1,6 @@
 package dev.synod.junit;
 
+import dev.synod.files.OutputFile;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.trace.TraceHeader;
@@ -38,7 +39,7 @@ public final class TraceRecorder {
      * @return what the simulation came to; never null
      */
     public <S extends Record, M> SimulationResult<S> record(Simulation<S, M> simulation) {
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file()), 1 << 16)) {
+        try (OutputStream out = new BufferedOutputStream(OutputFile.log(file()), 1 << 16)) {
             return simulation.record(out);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

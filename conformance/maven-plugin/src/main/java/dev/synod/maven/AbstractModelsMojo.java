@@ -1,5 +1,6 @@
 package dev.synod.maven;
 
+import dev.synod.files.OutputFile;
 import dev.synod.replay.StepNames;
 import dev.synod.tlc.Distribution;
 import dev.synod.tlc.UnusableInputException;
@@ -110,7 +111,7 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
         try {
             CheckReport report = StepNames.named(checker.check(models()), library());
             Files.createDirectories(work());
-            Files.writeString(work().resolve(reportName()), JsonReport.text(report));
+            OutputFile.writeString(work().resolve(reportName()), JsonReport.text(report));
             new JUnitReport(this::again).write(report, output(junit, "surefire-reports"));
             if (sarif != null) {
                 SarifReport.write(report, this::again, sarif.toPath());

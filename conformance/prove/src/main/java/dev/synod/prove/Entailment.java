@@ -7,6 +7,7 @@ import com.microsoft.z3.Status;
 import com.microsoft.z3.Version;
 import dev.synod.evaluate.Evaluator;
 import dev.synod.evaluate.Truth;
+import dev.synod.files.OutputFile;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
@@ -483,7 +484,7 @@ public final class Entailment {
                 boolean proved = question.ask(List.of(Set.of()), limit) == Solving.Answer.PROVED;
                 if (proved && note != null) {
                     Files.createDirectories(cache);
-                    Files.writeString(note, "");
+                    OutputFile.writeString(note, "");
                 }
                 return proved;
             } catch (IOException e) {

@@ -2,6 +2,7 @@ package dev.synod.prove;
 
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Version;
+import dev.synod.files.OutputFile;
 import dev.synod.spec.Specification;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -196,7 +197,7 @@ final class Proving implements AutoCloseable {
     private static void remember(Path note) {
         try {
             Files.createDirectories(note.getParent());
-            Files.writeString(note, "");
+            OutputFile.writeString(note, "");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

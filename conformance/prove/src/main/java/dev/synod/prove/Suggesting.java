@@ -1,6 +1,7 @@
 package dev.synod.prove;
 
 import com.microsoft.z3.Context;
+import dev.synod.files.OutputFile;
 import dev.synod.spec.Specification;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.Folders;
@@ -53,7 +54,7 @@ final class Suggesting {
         Path folder = null;
         try {
             folder = Files.createTempDirectory("synod-suggest");
-            return suggest(without, formulas, Files.writeString(folder.resolve("Candidates.tla"), text(formulas)));
+            return suggest(without, formulas, OutputFile.writeString(folder.resolve("Candidates.tla"), text(formulas)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {

@@ -2,14 +2,12 @@ package dev.synod.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.BufferedWriter;
+import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -34,15 +32,7 @@ final class PageWriter {
      * @param parts what the page reads only when it is needed
      */
     static void write(Path page, JsonNode data, Map<String, String> parts) throws IOException {
-        Path written = page.resolveSibling(page.getFileName() + ".tmp");
-        try {
-            try (BufferedWriter out = Files.newBufferedWriter(written)) {
-                write(out, data, parts);
-            }
-            Files.move(written, page, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(written);
-        }
+        OutputFile.writeText(page, out -> write(out, data, parts));
     }
 
     private static void write(Writer out, JsonNode data, Map<String, String> parts) throws IOException {

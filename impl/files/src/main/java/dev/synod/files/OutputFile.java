@@ -46,6 +46,7 @@ public final class OutputFile implements AutoCloseable {
     private final Path destination;
     private final @Nullable Path temporary;
     private final NamedStream stream;
+    private @Nullable Writer writer;
 
     /** Writes the bytes of a file. */
     @FunctionalInterface
@@ -107,9 +108,20 @@ public final class OutputFile implements AutoCloseable {
         return stream;
     }
 
+    /** Returns the writer for content that is text. Use either this or {@link #stream()}. */
+    public Writer writer() {
+        if (writer == null) {
+            writer = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
+        }
+        return writer;
+    }
+
     /** Puts what was written in the place of the file, and returns the file. */
     public Path commit() throws OutputException {
         try {
+            if (writer != null) {
+                writer.close();
+            }
             stream.close();
             stream.rethrow();
             if (temporary != null) {
@@ -163,11 +175,10 @@ public final class OutputFile implements AutoCloseable {
 
     /** Writes a text file, and returns it. */
     public static Path writeText(Path file, Text text) throws IOException {
-        return write(file, out -> {
-            try (Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8))) {
-                text.writeTo(writer);
-            }
-        });
+        try (OutputFile out = open(file)) {
+            text.writeTo(out.writer());
+            return out.commit();
+        }
     }
 
     /** Writes a text file, and returns it. */

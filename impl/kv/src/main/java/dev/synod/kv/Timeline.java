@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.cluster.processes.ClusterResult.Strike;
+import dev.synod.files.OutputFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +50,6 @@ final class Timeline {
         }
         ArrayNode faults = all.putArray("faults");
         strikes.forEach(s -> faults.addObject().put("at", s.at()).put("length", s.length()).put("what", s.what()));
-        Files.writeString(folder.resolve(FILE), json.writeValueAsString(all));
+        OutputFile.writeString(folder.resolve(FILE), json.writeValueAsString(all));
     }
 }

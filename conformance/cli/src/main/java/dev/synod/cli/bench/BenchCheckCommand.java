@@ -2,6 +2,7 @@ package dev.synod.cli.bench;
 
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.SharedModules;
@@ -168,14 +169,14 @@ public final class BenchCheckCommand implements Callable<Integer> {
         Path at = Files.createDirectories(folder.resolve("models"));
         List<String> entries = new ArrayList<>();
         for (int number = 1; number <= models; number++) {
-            Files.writeString(at.resolve("Small" + number + ".tla"), SMALL.formatted(number, 2 + number));
-            Files.writeString(at.resolve("Small" + number + ".cfg"), SMALL_CONFIG);
+            OutputFile.writeString(at.resolve("Small" + number + ".tla"), SMALL.formatted(number, 2 + number));
+            OutputFile.writeString(at.resolve("Small" + number + ".cfg"), SMALL_CONFIG);
             entries.add(ENTRY.formatted("Small" + number, "00:00:01"));
         }
-        Files.writeString(at.resolve("Longer.tla"), LONGER);
-        Files.writeString(at.resolve("Longer.cfg"), LONGER_CONFIG);
+        OutputFile.writeString(at.resolve("Longer.tla"), LONGER);
+        OutputFile.writeString(at.resolve("Longer.cfg"), LONGER_CONFIG);
         entries.add(ENTRY.formatted("Longer", "00:00:10"));
-        return Files.writeString(at.resolve("manifest.json"), "{\"sources\": [], \"authors\": [], \"tags\": [], "
+        return OutputFile.writeString(at.resolve("manifest.json"), "{\"sources\": [], \"authors\": [], \"tags\": [], "
                 + "\"modules\": [\n" + String.join(",\n", entries) + "]}\n");
     }
 

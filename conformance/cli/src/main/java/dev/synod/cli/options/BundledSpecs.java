@@ -1,5 +1,6 @@
 package dev.synod.cli.options;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.check.WorkFiles;
@@ -8,7 +9,6 @@ import java.io.InputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -71,11 +71,11 @@ public final class BundledSpecs {
             }
             Files.createDirectories(file.getParent());
             try (InputStream in = jar.getInputStream(entry)) {
-                Files.copy(in, file);
+                OutputFile.copy(in, file);
             }
         }
         try {
-            Files.move(part, folder, StandardCopyOption.ATOMIC_MOVE);
+            OutputFile.move(part, folder);
         } catch (IOException e) {
             Folders.delete(part);
             if (!Files.isDirectory(folder)) {

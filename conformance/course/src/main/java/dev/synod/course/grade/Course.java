@@ -3,6 +3,7 @@ package dev.synod.course.grade;
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.Limits;
+import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ public final class Course {
                             write(grade, grader.specs());
                             synchronized (rows) {
                                 rows.put(quoted(grade.submission()), row(grade));
-                                GradeFiles.write(table(), table(rows));
+                                OutputFile.writeString(table(), table(rows));
                                 graded.accept(grade);
                             }
                         }

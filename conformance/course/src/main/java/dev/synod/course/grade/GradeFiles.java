@@ -5,15 +5,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.course.judge.Guidance;
 import dev.synod.course.lab.Handout;
+import dev.synod.files.OutputFile;
 import dev.synod.report.Report;
 import dev.synod.tlc.Folders;
 import dev.synod.trace.Printable;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,13 +98,13 @@ public final class GradeFiles {
             test.put("output", String.join("\n", mark.story()));
             test.put("output_format", "text");
         }
-        write(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n");
+        OutputFile.writeString(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n");
     }
 
     /** Writes the grade as JUnit XML: a test for each criterion, which fails unless it has all points. */
     public void junit(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
-        try (Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
+        try (OutputFile output = OutputFile.open(file); Writer out = output.writer()) {
             XMLStreamWriter xml = XMLOutputFactory.newFactory().createXMLStreamWriter(out);
             xml.writeStartDocument("UTF-8", "1.0");
             xml.writeStartElement("testsuite");
@@ -128,6 +127,7 @@ public final class GradeFiles {
             xml.writeEndElement();
             xml.writeEndDocument();
             xml.flush();
+            output.commit();
         } catch (XMLStreamException e) {
             throw new IOException("cannot write " + file, e);
         }
@@ -166,13 +166,13 @@ public final class GradeFiles {
             page.append("<h2>The shortest run that is wrong</h2>\n<iframe sandbox=\"allow-scripts allow-downloads\" title=\"space-time diagram\" srcdoc=\"")
                     .append(escaped(diagram(run.get(), specs))).append("\"></iframe>\n");
         }
-        write(file, page.append("</body></html>\n").toString());
+        OutputFile.writeString(file, page.append("</body></html>\n").toString());
     }
 
     private static String diagram(byte[] run, Path specs) throws IOException {
         Path work = Files.createTempDirectory("synod-page-");
         try {
-            Path trace = Files.write(work.resolve("run.ndjson"), run);
+            Path trace = OutputFile.write(work.resolve("run.ndjson"), run);
             return Files.readString(Report.of(specs).traces(List.of(trace)).work(work.resolve("work")).gather(line -> { })
                     .write(work.resolve("page")));
         } finally {
@@ -182,14 +182,5 @@ public final class GradeFiles {
 
     private static String escaped(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
-    }
-
-    /** Writes a file so that it appears whole or not at all. */
-    static void write(Path file, String text) throws IOException {
-        Path target = file.toAbsolutePath();
-        Files.createDirectories(target.getParent());
-        Path written = target.resolveSibling(target.getFileName() + ".tmp");
-        Files.writeString(written, text);
-        Files.move(written, target, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -1,5 +1,6 @@
 package dev.synod.course.judge;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.Folders;
 import java.io.Closeable;
 import java.io.File;
@@ -26,7 +27,7 @@ final class TextFolder implements Closeable {
             for (Map.Entry<String, String> text : texts.entrySet()) {
                 Path target = made.resolve(text.getKey());
                 Files.createDirectories(target.getParent());
-                Files.writeString(target, text.getValue());
+                OutputFile.writeString(target, text.getValue());
             }
             return made;
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.synod.course.lab;
 
+import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ public final class LabSkeleton {
             Path target = folder.resolve(file);
             Files.createDirectories(target.getParent());
             try (InputStream in = LabSkeleton.class.getResourceAsStream("skeleton/" + file)) {
-                Files.copy(in, target);
+                OutputFile.copy(in, OutputFile.requireNew(target));
             }
         }
     }

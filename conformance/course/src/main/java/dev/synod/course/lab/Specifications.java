@@ -1,11 +1,11 @@
 package dev.synod.course.lab;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 
@@ -33,13 +33,13 @@ public final class Specifications {
             for (Path file : ModuleScan.files(module, List.of())) {
                 Path target = to.resolve(root.relativize(file).toString());
                 Files.createDirectories(target.getParent());
-                Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
+                OutputFile.copy(file, target);
             }
         }
         for (Map.Entry<String, String> own : Lab.texts(lab.starter().resolve("specs")).entrySet()) {
             Path target = to.resolve(own.getKey());
             Files.createDirectories(target.getParent());
-            Files.writeString(target, own.getValue());
+            OutputFile.writeString(target, own.getValue());
         }
     }
 }

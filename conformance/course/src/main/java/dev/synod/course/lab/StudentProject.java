@@ -1,5 +1,6 @@
 package dev.synod.course.lab;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +58,7 @@ public final class StudentProject {
         for (Map.Entry<String, String> file : files.entrySet()) {
             Path target = folder.resolve(file.getKey());
             Files.createDirectories(target.getParent());
-            Files.writeString(target, file.getValue());
+            OutputFile.writeString(target, file.getValue());
         }
         Specifications.copy(lab, specifications, folder.resolve("specs"));
     }

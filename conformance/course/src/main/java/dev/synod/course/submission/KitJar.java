@@ -1,10 +1,10 @@
 package dev.synod.course.submission;
 
 import dev.synod.course.sandbox.MachineHost;
+import dev.synod.files.OutputFile;
 import dev.synod.runtime.Machine;
 import dev.synod.trace.Value;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -44,13 +44,15 @@ final class KitJar {
         for (Map.Entry<Class<?>, String> part : parts.entrySet()) {
             read(part.getKey(), part.getValue(), classes);
         }
-        try (OutputStream out = Files.newOutputStream(file); ZipOutputStream jar = new ZipOutputStream(out)) {
-            jar.setLevel(0);
-            for (Map.Entry<String, byte[]> entry : classes.entrySet()) {
-                jar.putNextEntry(new ZipEntry(entry.getKey()));
-                jar.write(entry.getValue());
+        OutputFile.write(file, out -> {
+            try (ZipOutputStream jar = new ZipOutputStream(out)) {
+                jar.setLevel(0);
+                for (Map.Entry<String, byte[]> entry : classes.entrySet()) {
+                    jar.putNextEntry(new ZipEntry(entry.getKey()));
+                    jar.write(entry.getValue());
+                }
             }
-        }
+        });
     }
 
     private static void read(Class<?> member, String folder, Map<String, byte[]> classes) throws IOException {

@@ -15,6 +15,7 @@ import dev.synod.explore.explorer.ExplorerModel;
 import dev.synod.explore.explorer.LoadedSpecs;
 import dev.synod.explore.explorer.PinnedCount;
 import dev.synod.explore.mutation.LivenessRecord;
+import dev.synod.files.OutputFile;
 import dev.synod.replay.ClassPool;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.ReusedClasses;
@@ -554,7 +555,7 @@ public final class Audit {
     private static void write(Path file, byte[] bytes) {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.write(file, bytes);
+            OutputFile.write(file, bytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.OperatingSystemMXBean;
+import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -169,10 +169,7 @@ public final class Costs {
     }
 
     private static void write(Path file, JsonNode node) throws IOException {
-        Files.createDirectories(file.getParent());
-        Path written = Files.createTempFile(file.getParent(), "cost", ".tmp");
-        JSON.writeValue(written.toFile(), node);
-        Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
+        OutputFile.write(file, JSON.writeValueAsBytes(node));
     }
 
     /** Returns the shares as a table, one line each, with the limits and the sum. */

@@ -10,6 +10,7 @@ import dev.synod.explore.explorer.ValenceJson;
 import dev.synod.explore.explorer.Valences;
 import dev.synod.explore.mutation.MutationJson;
 import dev.synod.explore.mutation.MutationReport;
+import dev.synod.files.OutputFile;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.KitFingerprint;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public final class LastResults {
             Path trace = trace(name);
             if (exploration.departure().isPresent()) {
                 Files.createDirectories(explorations);
-                Files.write(trace, exploration.departure().get().trace());
+                OutputFile.write(trace, exploration.departure().get().trace());
             } else {
                 Files.deleteIfExists(trace);
             }
@@ -155,10 +155,7 @@ public final class LastResults {
         node.put("inputs", inputs(algorithm));
         node.set("facts", facts);
         try {
-            Files.createDirectories(folder);
-            Path written = Files.createTempFile(folder, "result", ".tmp");
-            JSON.writeValue(written.toFile(), node);
-            Files.move(written, folder.resolve(name + ENDING), StandardCopyOption.REPLACE_EXISTING);
+            OutputFile.write(folder.resolve(name + ENDING), JSON.writeValueAsBytes(node));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

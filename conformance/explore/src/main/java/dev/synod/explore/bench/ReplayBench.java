@@ -4,6 +4,7 @@ import dev.synod.explore.bench.ReplayFigures.FormFigures;
 import dev.synod.explore.bench.ReplayFigures.GrowthFigures;
 import dev.synod.explore.bench.ReplayFigures.LoggingFigures;
 import dev.synod.explore.bench.ReplayFigures.TlcFigures;
+import dev.synod.files.OutputFile;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.convert.Explained;
@@ -20,11 +21,9 @@ import dev.synod.tlc.Folders;
 import dev.synod.trace.SplitWriter;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.reader.TraceReader;
-import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -261,8 +260,10 @@ public final class ReplayBench {
     }
 
     private SimulationResult<?> write(Path file, long events) {
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16)) {
-            return simulation(algorithm, seed, events).record(out);
+        try (OutputFile out = OutputFile.open(file)) {
+            SimulationResult<?> result = simulation(algorithm, seed, events).record(out.stream());
+            out.commit();
+            return result;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package dev.synod.explore.drive;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.SharedModules;
@@ -76,10 +77,10 @@ public record TlcSimulation(TlaTools tools, Duration limit) {
             long seed) throws IOException, InterruptedException {
         Path extended = work.resolve(EVALUATED + "Model.tla");
         Path extendedConfig = work.resolve(EVALUATED + "Model.cfg");
-        Files.writeString(extended, "---- MODULE " + EVALUATED + "Model ----\nEXTENDS "
+        OutputFile.writeString(extended, "---- MODULE " + EVALUATED + "Model ----\nEXTENDS "
                 + module.getFileName().toString().replaceFirst("\\.tla$", "") + "\n" + EVALUATED + " ==\n  /\\ TRUE\n"
                 + variables.stream().map(v -> "  /\\ " + v + " = " + v + "\n").collect(Collectors.joining()) + "====\n");
-        Files.writeString(extendedConfig, Files.readString(config) + "\nINVARIANT " + EVALUATED + "\n");
+        OutputFile.writeString(extendedConfig, Files.readString(config) + "\nINVARIANT " + EVALUATED + "\n");
         Path output = work.resolve("output");
         Path temporary = Files.createDirectory(work.resolve("tmp"));
         List<Path> library = new ArrayList<>(SharedModules.library(module, List.of()));

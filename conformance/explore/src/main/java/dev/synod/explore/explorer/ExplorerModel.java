@@ -1,5 +1,6 @@
 package dev.synod.explore.explorer;
 
+import dev.synod.files.OutputFile;
 import dev.synod.replay.SpecModel;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
@@ -111,9 +112,9 @@ public final class ExplorerModel {
         Path module = folder.resolve(model.name() + ".tla");
         try {
             Files.createDirectories(folder);
-            Files.writeString(module, model.module());
+            OutputFile.writeString(module, model.module());
             for (Path reached : ModuleScan.files(folders.module(algorithm.spec()), List.of())) {
-                Files.write(folder.resolve(reached.getFileName()), Files.readAllBytes(reached));
+                OutputFile.write(folder.resolve(reached.getFileName()), Files.readAllBytes(reached));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

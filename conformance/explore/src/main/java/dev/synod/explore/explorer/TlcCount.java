@@ -1,5 +1,6 @@
 package dev.synod.explore.explorer;
 
+import dev.synod.files.OutputFile;
 import dev.synod.replay.SpecModel;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
@@ -38,8 +39,8 @@ final class TlcCount {
         try {
             Path folder = Files.createTempDirectory("synod-explore");
             try {
-                Path root = Files.writeString(folder.resolve(model.name() + ".tla"), model.module());
-                Path config = Files.writeString(folder.resolve(model.name() + ".cfg"), model.config());
+                Path root = OutputFile.writeString(folder.resolve(model.name() + ".tla"), model.module());
+                Path config = OutputFile.writeString(folder.resolve(model.name() + ".cfg"), model.config());
                 ModelRun run = ModelRun.of(root, config)
                         .workers(workers)
                         .deadlock(false)

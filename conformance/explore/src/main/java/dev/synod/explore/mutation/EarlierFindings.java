@@ -2,12 +2,12 @@ package dev.synod.explore.mutation;
 
 import dev.synod.explore.mutation.Detector.Finding;
 import dev.synod.explore.mutation.Detector.Kind;
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.ContentHash;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class EarlierFindings {
                 } else {
                     lines.forEach(findings::read);
                     // What follows a line that is not whole begins a line of its own.
-                    Files.writeString(file, "\n", StandardOpenOption.APPEND);
+                    OutputFile.append(file, "\n");
                 }
             }
         } catch (IOException e) {
@@ -89,8 +89,8 @@ public final class EarlierFindings {
             return;
         }
         try {
-            Files.writeString(file, String.join(SEPARATOR, question, finding.kind().name(),
-                    finding.detail().replaceAll("\\s+", " "), ".") + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            OutputFile.append(file, String.join(SEPARATOR, question, finding.kind().name(),
+                    finding.detail().replaceAll("\\s+", " "), ".") + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

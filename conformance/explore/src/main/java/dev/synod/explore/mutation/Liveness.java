@@ -1,5 +1,6 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.check.CheckListener;
@@ -169,7 +170,7 @@ public final class Liveness {
                 SpecificationFiles.copy(shared,
                         temporary.resolve(specs.getFileName()).resolve(specs.relativize(shared)).normalize());
             }
-            Files.writeString(temporary.resolve(specs.getFileName()).resolve(specs.relativize(mutant.file())), mutant.text());
+            OutputFile.writeString(temporary.resolve(specs.getFileName()).resolve(specs.relativize(mutant.file())), mutant.text());
             return temporary;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

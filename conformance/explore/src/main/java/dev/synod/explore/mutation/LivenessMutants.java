@@ -1,5 +1,6 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.files.OutputFile;
 import dev.synod.spec.Binding;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
@@ -338,7 +339,7 @@ final class LivenessMutants {
             for (Edit edit : inOrder) {
                 int count = seen.merge(edit.what(), 1, Integer::sum);
                 Path copy = temporary.resolve(edit.module().file().getFileName());
-                Files.writeString(copy, edit.text());
+                OutputFile.writeString(copy, edit.text());
                 if (SpecificationReader.parses(copy, library)) {
                     mutants.add(new LivenessMutant(count == 1 ? edit.what() : edit.what() + " (" + count + ")",
                             edit.module().file(), edit.module().line(edit.from()), edit.module().column(edit.from()),

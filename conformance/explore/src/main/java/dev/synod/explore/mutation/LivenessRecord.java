@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.ManifestReader;
@@ -88,7 +89,7 @@ public record LivenessRecord(String of, Map<String, String> noticed, List<String
         try {
             DefaultPrettyPrinter printer = new DefaultPrettyPrinter()
                     .withArrayIndenter(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE);
-            Files.writeString(folder.resolve(FILE_NAME), JSON.writer(printer).writeValueAsString(root) + "\n");
+            OutputFile.writeString(folder.resolve(FILE_NAME), JSON.writer(printer).writeValueAsString(root) + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,7 @@
 package dev.synod.explore.mutation;
 
 import dev.synod.explore.Mutants;
+import dev.synod.files.OutputFile;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
@@ -107,7 +108,7 @@ public final class Mutation {
             for (Path shared : SharedModules.library(module(specs), List.of())) {
                 SpecificationFiles.copy(shared, copy.resolve(specs.relativize(shared)).normalize());
             }
-            Files.writeString(copy.resolve(specs.relativize(mutant.file())), mutant.text());
+            OutputFile.writeString(copy.resolve(specs.relativize(mutant.file())), mutant.text());
             return detector.check(copy, module(copy));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,6 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.files.OutputFile;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Formula.Apply;
@@ -17,7 +18,6 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -337,9 +337,9 @@ public final class SpecMutants {
                 String key = edit.definition() + ": " + edit.what();
                 int count = seen.merge(key, 1, Integer::sum);
                 // What lies beside a module goes before the library.
-                Files.copy(module, own, StandardCopyOption.REPLACE_EXISTING);
+                OutputFile.copy(module, own);
                 Path copy = folder.resolve(edit.module().file().getFileName());
-                Files.writeString(copy, edit.text());
+                OutputFile.writeString(copy, edit.text());
                 if (parses(own, earlier)) {
                     mutants.add(new SpecMutant(count == 1 ? key : key + " (" + count + ")", edit.module().file(),
                             edit.module().line(edit.from()), edit.module().column(edit.from()), edit.text()));

@@ -1,5 +1,6 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
 import java.io.IOException;
@@ -24,7 +25,7 @@ final class SpecificationFiles {
             Files.createDirectories(to);
             for (Path file : files.filter(Files::isRegularFile)
                     .filter(f -> ENDINGS.stream().anyMatch(f.getFileName().toString()::endsWith)).toList()) {
-                Files.copy(file, to.resolve(file.getFileName()));
+                OutputFile.copy(file, to.resolve(file.getFileName()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,6 +1,7 @@
 package dev.synod.junit.jqwik;
 
 import dev.synod.explore.Schedule;
+import dev.synod.files.OutputFile;
 import dev.synod.junit.TraceReplay;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.simulation.Simulation;
@@ -78,7 +79,7 @@ public final class SimulatedRun {
     private SimulationResult<?> record(Path file) {
         try {
             Files.createDirectories(file.getParent());
-            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16)) {
+            try (OutputStream out = new BufferedOutputStream(OutputFile.log(file), 1 << 16)) {
                 return simulation().record(out);
             }
         } catch (IOException e) {

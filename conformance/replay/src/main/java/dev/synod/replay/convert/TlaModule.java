@@ -1,5 +1,6 @@
 package dev.synod.replay.convert;
 
+import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,8 +32,8 @@ public record TlaModule(String name, String text, String config, List<String> wa
         try {
             Files.createDirectories(folder);
             Path module = folder.resolve(name + ".tla");
-            Files.writeString(module, text);
-            Files.writeString(folder.resolve(name + ".cfg"), config);
+            OutputFile.writeString(module, text);
+            OutputFile.writeString(folder.resolve(name + ".cfg"), config);
             return module;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,5 +1,6 @@
 package dev.synod.replay.minimise;
 
+import dev.synod.files.OutputFile;
 import dev.synod.replay.OptionStyle;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
@@ -8,10 +9,8 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,25 +155,19 @@ public final class SmallerTraces {
                     "one that leaves the specification", "leave " + style.name("junit") + " out");
         }
         Path file = target(trace);
-        Path folder = file.toAbsolutePath().getParent();
-        if (folder != null) {
-            Files.createDirectories(folder);
-        }
-        if (wanted.anew()) {
-            Files.deleteIfExists(file);
-        }
-        try (OutputStream stream = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+        OutputFile.requireNotInput(file, List.of(trace));
+        OutputFile.write(wanted.anew() ? file : OutputFile.requireNew(file), stream -> {
             if (formats.isMapped()) {
                 small.write(trace, formats, stream);
             } else {
                 small.write(stream);
             }
-        }
+        });
         if (wanted.test() == null) {
             return Optional.of(new Written(file, small, null));
         }
         Path test = testFile(trace);
-        Files.writeString(test, RegressionTest.of(wanted.test(), small, file, module, specs), StandardOpenOption.CREATE_NEW);
+        OutputFile.writeString(OutputFile.requireNew(test), RegressionTest.of(wanted.test(), small, file, module, specs));
         return Optional.of(new Written(file, small, test));
     }
 }

@@ -1,5 +1,6 @@
 package dev.synod.spec.sany;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.Folders;
 import java.io.Closeable;
 import java.io.File;
@@ -128,7 +129,7 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
 
     private static String written(byte[] module, Path target) {
         try {
-            return Files.write(target, module).toString();
+            return OutputFile.write(target, module).toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -139,7 +140,7 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
             if (in == null) {
                 return false;
             }
-            Files.copy(in, target);
+            OutputFile.copy(in, target);
             return true;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,6 +1,7 @@
 package dev.synod.tlc.check;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.Checkpoints;
 import dev.synod.tlc.Distribution;
 import dev.synod.tlc.ModelRun;
@@ -25,7 +26,6 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -352,7 +352,7 @@ public final class Checker {
             return new Attempts(first, Optional.empty());
         }
         if (Files.isRegularFile(log)) {
-            Files.move(log, firstLog, StandardCopyOption.REPLACE_EXISTING);
+            OutputFile.move(log, firstLog);
         }
         CheckResult second = tlc.run(run, log, progress);
         String story = "TLC crashed (" + crash.reason() + "; log " + Words.path(firstLog) + ")";

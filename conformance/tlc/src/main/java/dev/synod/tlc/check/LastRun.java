@@ -3,10 +3,10 @@ package dev.synod.tlc.check;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -28,10 +28,7 @@ public record LastRun(JsonNode report, Instant when, boolean current) {
         node.put("inputs", inputs.hash());
         node.put("when", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
         node.set("report", JsonReport.of(report));
-        Files.createDirectories(file.getParent());
-        Path written = Files.createTempFile(file.getParent(), "run", ".tmp");
-        JSON.writeValue(written.toFile(), node);
-        Files.move(written, file, StandardCopyOption.REPLACE_EXISTING);
+        OutputFile.write(file, JSON.writeValueAsBytes(node));
     }
 
     /** Returns the run recorded in a file; empty if there is none that can be read. */

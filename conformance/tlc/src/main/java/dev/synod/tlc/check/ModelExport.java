@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.Expectation;
@@ -88,15 +89,15 @@ public final class ModelExport {
         for (Model model : models) {
             byModule.computeIfAbsent(model.module(), m -> new ArrayList<>()).add(model);
             Path config = target.resolve(model.config().fileName());
-            Files.writeString(config, model.config().text());
+            OutputFile.writeString(config, model.config().text());
             written.add(config);
         }
         for (Path module : byModule.keySet()) {
             for (Path reached : ModuleScan.files(module, library)) {
-                Files.write(target.resolve(reached.getFileName()), Files.readAllBytes(reached));
+                OutputFile.write(target.resolve(reached.getFileName()), Files.readAllBytes(reached));
             }
         }
-        JSON.writeValue(target.resolve(ManifestReader.FILE_NAME).toFile(), manifest(target, models, byModule));
+        OutputFile.write(target.resolve(ManifestReader.FILE_NAME), JSON.writeValueAsBytes(manifest(target, models, byModule)));
         return written;
     }
 

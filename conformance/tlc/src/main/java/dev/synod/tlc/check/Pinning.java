@@ -1,5 +1,6 @@
 package dev.synod.tlc.check;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.manifest.Expectation;
@@ -71,7 +72,7 @@ public final class Pinning {
         for (Map.Entry<Path, JsonText> file : pinning.files.entrySet()) {
             String edited = file.getValue().edited();
             if (!edited.equals(Files.readString(file.getKey(), StandardCharsets.UTF_8))) {
-                Files.writeString(file.getKey(), edited);
+                OutputFile.writeString(file.getKey(), edited);
             }
         }
         return new Result(pinning.messages, List.of(ModelVerdict.UNEXPECTED, ModelVerdict.UNUSABLE, ModelVerdict.UNDECIDED,

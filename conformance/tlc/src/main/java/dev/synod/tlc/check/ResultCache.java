@@ -3,11 +3,11 @@ package dev.synod.tlc.check;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
@@ -48,10 +48,7 @@ final class ResultCache {
 
     /** Records an outcome. The file appears whole or not at all. */
     void record(Model model, InputDigest inputs, Outcome outcome) throws IOException {
-        Files.createDirectories(folder);
-        Path written = Files.createTempFile(folder, "entry", ".tmp");
-        JSON.writeValue(written.toFile(), new Entry(inputs.hash(), outcome));
-        Files.move(written, file(model), StandardCopyOption.REPLACE_EXISTING);
+        OutputFile.write(file(model), JSON.writeValueAsBytes(new Entry(inputs.hash(), outcome)));
     }
 
     /** Forgets a model. */

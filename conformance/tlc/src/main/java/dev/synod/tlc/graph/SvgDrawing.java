@@ -6,10 +6,9 @@ import com.mxgraph.util.mxPoint;
 import com.mxgraph.util.mxRectangle;
 import com.mxgraph.view.mxCellState;
 import com.mxgraph.view.mxGraph;
+import dev.synod.files.OutputFile;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,8 +51,9 @@ public final class SvgDrawing {
     public static void write(StateGraph graph, Path file) throws IOException {
         SvgDrawing drawing = new SvgDrawing(graph);
         drawing.place();
-        try (Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
+        try (OutputFile output = OutputFile.open(file); Writer out = output.writer()) {
             drawing.write(XMLOutputFactory.newFactory().createXMLStreamWriter(out));
+            output.commit();
         } catch (XMLStreamException e) {
             throw new IOException("cannot write " + file, e);
         }

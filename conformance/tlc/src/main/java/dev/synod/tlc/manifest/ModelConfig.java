@@ -1,5 +1,6 @@
 package dev.synod.tlc.manifest;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Words;
 import java.io.IOException;
@@ -7,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -78,10 +78,7 @@ public record ModelConfig(String name, Path source, OptionalInt line, Optional<S
         try {
             byte[] text = written.get().getBytes(StandardCharsets.UTF_8);
             if (!Files.isRegularFile(file) || !Arrays.equals(Files.readAllBytes(file), text)) {
-                Files.createDirectories(file.getParent());
-                Path part = Files.createTempFile(file.getParent(), "config", ".tmp");
-                Files.write(part, text);
-                Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
+                OutputFile.write(file, text);
             }
             return file;
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.synod.tlc.process;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.KitFingerprint;
@@ -8,7 +9,6 @@ import dev.synod.tlc.TlaTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,8 +71,8 @@ public final class ClassDataArchive {
         Path work = Files.createTempDirectory(home, "making");
         try {
             Path archive = work.resolve("archive.jsa");
-            Files.writeString(work.resolve("Archived.tla"), MODULE);
-            Files.writeString(work.resolve("Archived.cfg"), CONFIG);
+            OutputFile.writeString(work.resolve("Archived.tla"), MODULE);
+            OutputFile.writeString(work.resolve("Archived.cfg"), CONFIG);
             ModelRun run = ModelRun.of(work.resolve("Archived.tla"), work.resolve("Archived.cfg")).brief(true).build();
             ToolProcess.Ending ending = new ToolProcess(temporary -> {
                 List<String> line = new ArrayList<>(new TlcCommand(tools, run).line(temporary));
@@ -83,7 +83,7 @@ public final class ClassDataArchive {
             if (ending.exitCode() != VIOLATION_SAFETY || !Files.isRegularFile(archive)) {
                 return Optional.empty();
             }
-            Files.move(archive, file(tools, folder), StandardCopyOption.REPLACE_EXISTING);
+            OutputFile.move(archive, file(tools, folder));
             return find(tools, folder);
         } finally {
             Folders.delete(work);

@@ -1,5 +1,6 @@
 package dev.synod.tlc.process;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.Distribution;
 import dev.synod.tlc.ModelRun;
@@ -20,7 +21,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,8 +149,7 @@ final class DistributedRun {
 
     /** Checks the model once more on this machine, since the distributed mode does not say what it has found. */
     private CheckResult sayWhat(RunTranscript distributed) throws IOException, InterruptedException {
-        Files.move(log, log.resolveSibling(log.getFileName() + ".server"),
-                StandardCopyOption.REPLACE_EXISTING);
+        OutputFile.move(log, log.resolveSibling(log.getFileName() + ".server"));
         CheckResult result = alone.run(local().build(), log, listener);
         if (result instanceof CheckResult.Success) {
             return new CheckResult.ToolCrash("the distributed search ended with an error, and the local one with "

@@ -1,5 +1,6 @@
 package dev.synod.tlc.process;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModuleReport;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,7 +110,7 @@ public final class ModuleTools {
         Path log = log(module, "translate");
         Path folder = Files.createTempDirectory("synod-pcal-");
         try {
-            Path copy = Files.copy(module, folder.resolve(module.getFileName()));
+            Path copy = OutputFile.copy(module, folder.resolve(module.getFileName()));
             List<String> output = new ArrayList<>();
             ToolProcess.Ending ending = new ToolProcess(
                     work -> java(work, library, "pcal.trans", List.of("-nocfg", name(module))), log)
@@ -134,8 +134,8 @@ public final class ModuleTools {
                         Optional.empty(), Optional.of(log));
             }
             Path written = Files.createTempFile(module.toAbsolutePath().getParent(), name(module), ".tmp");
-            Files.write(written, Files.readAllBytes(copy));
-            Files.move(written, module, StandardCopyOption.REPLACE_EXISTING);
+            OutputFile.write(written, Files.readAllBytes(copy));
+            OutputFile.move(written, module);
             return new ModuleReport(module, Status.DONE, "translated", Optional.empty(), Optional.of(log));
         } finally {
             Folders.delete(folder);
@@ -175,7 +175,7 @@ public final class ModuleTools {
         }
         Path log = log(module, "typeset");
         Files.createDirectories(folder);
-        Files.copy(module, folder.resolve(module.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        OutputFile.copy(module, folder.resolve(module.getFileName()));
         for (String extension : List.of(".pdf", ".dvi")) {
             Files.deleteIfExists(folder.resolve(name(module) + extension));
         }

@@ -1,5 +1,6 @@
 package dev.synod.tlc.process;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
@@ -309,7 +310,7 @@ public final class SharedMachines implements AutoCloseable {
         /** Sends a job, and takes what comes back until its end. */
         private Answer answer(ModelRun run, Path log, Consumer<String> lines) {
             ByteArrayOutputStream errorOutput = new ByteArrayOutputStream();
-            try (BufferedWriter out = Files.newBufferedWriter(log)) {
+            try (BufferedWriter out = OutputFile.textLog(log)) {
                 Lines output = new Lines(line -> {
                     try {
                         out.write(line);

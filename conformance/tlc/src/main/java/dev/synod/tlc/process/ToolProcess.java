@@ -1,5 +1,6 @@
 package dev.synod.tlc.process;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.output.Stop;
 import java.io.BufferedReader;
@@ -11,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -192,7 +192,7 @@ final class ToolProcess {
     private void copy(Process process, Consumer<String> lines) {
         try (BufferedReader in = new BufferedReader(
                      new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-                BufferedWriter out = Files.newBufferedWriter(log)) {
+                BufferedWriter out = OutputFile.textLog(log)) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 out.write(line);
                 out.newLine();
@@ -213,8 +213,7 @@ final class ToolProcess {
         try (var in = Files.newInputStream(errors)) {
             text = new String(in.readNBytes(LONGEST_ERROR_OUTPUT), StandardCharsets.UTF_8);
         }
-        Files.writeString(log, System.lineSeparator() + "--- standard error ---" + System.lineSeparator() + text,
-                StandardOpenOption.APPEND, StandardOpenOption.CREATE);
+        OutputFile.append(log, System.lineSeparator() + "--- standard error ---" + System.lineSeparator() + text);
         return text;
     }
 

@@ -1,5 +1,7 @@
 package dev.synod.tlc.repair;
 
+import dev.synod.files.OutputException;
+import dev.synod.files.OutputFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +12,6 @@ import java.net.URLClassLoader;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.LocalDateTime;
 import java.util.Arrays;
@@ -102,12 +103,15 @@ public final class Repairs {
         Path jar = folder.resolve("tlc-repairs-" + Integer.toHexString(Arrays.hashCode(content)) + ".jar");
         if (!Files.isRegularFile(jar) || !Arrays.equals(Files.readAllBytes(jar), content)) {
             Path made = Files.createTempFile(folder, "repairs", ".jar");
-            Files.write(made, content);
+            OutputFile.write(made, content);
             // Archives of classes are made for a jar of this time.
             Files.setLastModifiedTime(made, FileTime.fromMillis(JAR_TIME));
             try {
-                Files.move(made, jar, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            } catch (AccessDeniedException e) {
+                OutputFile.move(made, jar);
+            } catch (OutputException e) {
+                if (!(e.getCause() instanceof AccessDeniedException)) {
+                    throw e;
+                }
                 // Windows does not replace a file that is in use: another process has made the same jar meanwhile, or ours will do.
                 return Optional.of(Files.isRegularFile(jar) && Arrays.equals(Files.readAllBytes(jar), content) ? jar : made);
             }

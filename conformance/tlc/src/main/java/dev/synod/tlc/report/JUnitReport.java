@@ -1,11 +1,11 @@
 package dev.synod.tlc.report;
 
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,8 +49,9 @@ public final class JUnitReport {
                 model -> suite(model), LinkedHashMap::new, Collectors.toList()));
         for (Map.Entry<String, List<ModelReport>> suite : suites.entrySet()) {
             Path file = folder.resolve("TEST-" + suite.getKey() + ".xml");
-            try (Writer out = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
+            try (OutputFile output = OutputFile.open(file); Writer out = output.writer()) {
                 write(suite.getKey(), suite.getValue(), XMLOutputFactory.newFactory().createXMLStreamWriter(out));
+                output.commit();
             } catch (XMLStreamException e) {
                 throw new IOException("cannot write " + file, e);
             }

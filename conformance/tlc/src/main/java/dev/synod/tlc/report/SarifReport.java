@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.OutputFile;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.ModelReport;
@@ -11,7 +12,6 @@ import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.result.CheckResult;
-import dev.synod.tlc.result.Lasso;
 import dev.synod.tlc.result.Location;
 import dev.synod.tlc.result.State;
 import java.io.IOException;
@@ -79,7 +79,7 @@ public final class SarifReport {
     public static void write(CheckReport report, Function<ModelReport, String> again, Path file) throws IOException {
         Path absolute = file.toAbsolutePath();
         Files.createDirectories(absolute.getParent());
-        Files.writeString(absolute, JSON.writeValueAsString(new SarifReport(again, rootOf(report)).log(report)) + "\n");
+        OutputFile.writeString(absolute, JSON.writeValueAsString(new SarifReport(again, rootOf(report)).log(report)) + "\n");
     }
 
     private static Path rootOf(CheckReport report) {

@@ -1,11 +1,10 @@
 package dev.synod.cluster.ledger;
 
+import dev.synod.files.OutputFile;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.values.NodeId;
 import dev.synod.trace.TraceHeader;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,9 +49,7 @@ public final class LiveTraces {
         List<Path> traces = new ArrayList<>();
         for (Map.Entry<String, Long> end : cut.entrySet()) {
             Path trace = out.resolve(end.getKey() + ".ndjson");
-            try (OutputStream stream = new BufferedOutputStream(Files.newOutputStream(trace), 1 << 16)) {
-                Ledger.export(folders.resolve(end.getKey()), header, end.getKey(), end.getValue(), stream);
-            }
+            OutputFile.write(trace, stream -> Ledger.export(folders.resolve(end.getKey()), header, end.getKey(), end.getValue(), stream));
             traces.add(trace);
         }
         return traces;

@@ -8,14 +8,13 @@ import dev.synod.cluster.ledger.Ledger;
 import dev.synod.cluster.ledger.LedgerException;
 import dev.synod.cluster.ledger.Peers;
 import dev.synod.cluster.processes.Nemesis.Act;
+import dev.synod.files.OutputFile;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.synchronizer.SynchronizedRounds;
 import dev.synod.runtime.system.Chance;
 import dev.synod.runtime.values.NodeId;
 import dev.synod.trace.TraceHeader;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,7 +164,7 @@ public final class ClusterRun {
     }
 
     private ClusterResult run() throws IOException, InterruptedException {
-        try (PrintWriter writer = new PrintWriter(Files.newBufferedWriter(plan.out().resolve("nemesis.log")), true)) {
+        try (PrintWriter writer = new PrintWriter(OutputFile.textLog(plan.out().resolve("nemesis.log")), true)) {
             done = writer;
             if (plan.nodes() + acts.stream().filter(Act::restarts).count() >= MANY_STARTS) {
                 launcher.archiveClasses(ensemble.nodes().stream().limit(2)
@@ -496,8 +495,9 @@ public final class ClusterRun {
                 continue;
             }
             Path log = traces.resolve(node.name() + ".ndjson");
-            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(log), 1 << 16)) {
-                events += Ledger.export(folder(node), header, node.name(), out);
+            try (OutputFile out = OutputFile.open(log)) {
+                events += Ledger.export(folder(node), header, node.name(), out.stream());
+                out.commit();
             }
             logs.add(log);
         }
@@ -513,7 +513,7 @@ public final class ClusterRun {
             for (NodeId node : nodes.keySet()) {
                 Path trace = folder(node).resolve(ClientTrace.FILE);
                 if (Files.exists(trace)) {
-                    clients.add(Files.copy(trace, rounds.resolve(node.name() + ".ndjson")));
+                    clients.add(OutputFile.copy(trace, rounds.resolve(node.name() + ".ndjson")));
                 }
             }
         }

@@ -1,6 +1,7 @@
 package dev.synod.cluster.processes;
 
 import dev.synod.cluster.ledger.Ledger;
+import dev.synod.files.OutputFile;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class Launcher implements Closeable {
                 throw new IOException("There is no SQLite for this system (" + path + ").");
             }
             library = folder.resolve(name);
-            Files.copy(packed, library);
+            OutputFile.copy(packed, library);
         }
         archive = folder.resolve("classes.jsa");
         sharing = "-Xshare:auto";

@@ -1,5 +1,6 @@
 package dev.synod.replay.engine.specification;
 
+import dev.synod.files.OutputFile;
 import dev.synod.replay.SpecModel;
 import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.source.Library;
@@ -651,7 +652,7 @@ public final class SpecLoader {
 
     private static void write(Path file, CharSequence text) {
         try {
-            Files.writeString(file, text);
+            OutputFile.writeString(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
