@@ -17,6 +17,8 @@
     <dependency><groupId>dev.synod</groupId><artifactId>synod-prove</artifactId></dependency>
     <!-- Reads the classes of a submission before they run. -->
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
+    <!-- Reads tables of points that a spreadsheet saved. -->
+    <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId></dependency>
     <!-- Makes a page of a handout. -->
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -5,6 +5,7 @@ import dev.synod.cli.options.LibraryOptions;
 import dev.synod.cli.options.LimitOptions;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
+import dev.synod.files.OutputFile;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.convert.ItfWriter;
@@ -16,6 +17,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
 import dev.synod.tlc.ForeignFiles;
+import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
@@ -23,12 +25,10 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.reader.MappedName;
 import dev.synod.trace.reader.TraceSource;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,11 +84,8 @@ final class ConvertCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Path folder = out.toAbsolutePath().getParent();
-        try {
-            Files.createDirectories(folder);
-        } catch (IOException e) {
-            throw cannotWrite(e);
+        if (to != Format.tla) {
+            OutputFile.requireNotSource(out);
         }
         TraceFormats formats = reading.formats();
         try (TraceSource source = open(formats)) {
@@ -127,13 +124,22 @@ final class ConvertCommand implements Callable<Integer> {
         return module != null ? module : ReplayCommand.folders(specs, List.of(trace)).module(source.header().spec());
     }
 
-    private int tla(TraceSource source) {
+    private int tla(TraceSource source) throws IOException {
         String file = out.getFileName().toString();
         if (!file.matches("\\w*[A-Za-z]\\w*\\.tla")) {
             throw new UnusableInputException("--out", out.toString(), "NAME.tla, where NAME is a name in TLA+",
                     "name another file");
         }
         Path specification = module(source);
+        if (specification.getFileName().toString().equals(file)) {
+            throw new UnusableInputException("--out", out + ", which has the name of the specification",
+                    "another name, since the new module extends the specification", "name another file");
+        }
+        OutputFile.requireNotInput(out, ModuleScan.files(specification, SharedModules.library(specification, library.library())));
+        Path config = out.resolveSibling(file.replaceFirst("tla$", "cfg"));
+        OutputFile.requireNotInput(config, reading.files());
+        requireGenerated(out, "Trace_Spec == INSTANCE");
+        requireGenerated(config, "INIT Trace_Init");
         SpecTrace whole = SpecTrace.read(source);
         TlaModule written = TlaConverter.of(specification, library.library(), reading.configuration()).withLimits(limits.limits())
                 .convert(file.substring(0, file.length() - 4), List.of(whole));
@@ -143,8 +149,9 @@ final class ConvertCommand implements Callable<Integer> {
         ForeignFiles.refuseClasses(modules, library.library());
         written.writeTo(out.toAbsolutePath().getParent());
         tell(out + " and its configuration; hold the trace to the specification with");
-        tell("  cd " + out.toAbsolutePath().getParent() + " && java -DTLA-Library=" + String.join(java.io.File.pathSeparator,
-                modules.stream().map(p -> p.toAbsolutePath().normalize().toString()).toList())
+        tell("  cd " + Words.shell(out.toAbsolutePath().getParent()) + " && java -DTLA-Library="
+                + Words.shell(String.join(java.io.File.pathSeparator,
+                        modules.stream().map(p -> p.toAbsolutePath().normalize().toString()).toList()))
                 + " -cp tla2tools.jar tlc2.TLC -config " + written.name() + ".cfg " + written.name());
         tell("TLC prints <<\"synod-explained\", 1, n>> for each n events that the specification explains; the trace has "
                 + whole.events().size());
@@ -152,19 +159,25 @@ final class ConvertCommand implements Callable<Integer> {
         return ExitCode.AS_EXPECTED.status();
     }
 
+    /** Refuses to replace a module or configuration that an earlier conversion did not write. */
+    private static void requireGenerated(Path file, String mark) throws IOException {
+        if (Files.isRegularFile(file) && Files.size(file) > 0 && !Files.readString(file, StandardCharsets.ISO_8859_1).contains(mark)) {
+            OutputFile.requireNew(file);
+        }
+    }
+
     private int itf(TraceSource source) throws IOException {
         ItfWriter.Outcome outcome;
         try (Replayer replayer = ReplayCommand.replayer(module, specs, library, List.of(trace))
                         .withConfiguration(reading.configuration()).withLimits(limits.limits());
-                OutputStream stream = new BufferedOutputStream(Files.newOutputStream(out))) {
-            outcome = ItfWriter.write(source, replayer, stream);
-        } catch (RuntimeException e) {
-            Files.deleteIfExists(out);
-            throw e;
+                OutputFile file = OutputFile.open(out)) {
+            outcome = ItfWriter.write(source, replayer, file.stream());
+            if (outcome.result().verdict() instanceof Verdict.Ok && outcome.ambiguous() < 0) {
+                file.commit();
+            }
         }
         ReplayResult result = outcome.result();
         if (!(result.verdict() instanceof Verdict.Ok)) {
-            Files.deleteIfExists(out);
             ReplayStory.of(result, "synod replay " + Words.shell(trace) + reading.againReading() + reading.again()
                     + limits.limits().options()
                     + (module == null ? "" : " --spec " + Words.shell(module))
@@ -174,7 +187,6 @@ final class ConvertCommand implements Callable<Integer> {
             return result.verdict().exitCode();
         }
         if (outcome.ambiguous() >= 0) {
-            Files.deleteIfExists(out);
             tell(trace + ": " + outcome.states() + " states explain the trace up to event " + outcome.ambiguous()
                     + ", and there is no saying which it was. Log more of the variables");
             return ExitCode.UNDECIDED.status();
@@ -185,11 +197,9 @@ final class ConvertCommand implements Callable<Integer> {
 
     private int shiviz(TraceSource source) throws IOException {
         long events;
-        try (Writer writer = Files.newBufferedWriter(out)) {
-            events = ShiVizWriter.write(source, writer);
-        } catch (RuntimeException e) {
-            Files.deleteIfExists(out);
-            throw e;
+        try (OutputFile file = OutputFile.open(out)) {
+            events = ShiVizWriter.write(source, file.writer());
+            file.commit();
         }
         tell(out + ": " + Words.of(events, "event") + "; load it into ShiViz, which finds the regular expression in its first line");
         return ExitCode.AS_EXPECTED.status();
@@ -199,7 +209,8 @@ final class ConvertCommand implements Callable<Integer> {
         boolean complete;
         long events;
         String missing;
-        try (TraceWriter writer = TraceWriter.to(out, source.header())) {
+        try (OutputFile file = OutputFile.open(out)) {
+            TraceWriter writer = new TraceWriter(file.stream(), source.header());
             for (TraceEvent event = source.next(); event != null; event = source.next()) {
                 writer.write(event);
             }
@@ -211,13 +222,11 @@ final class ConvertCommand implements Callable<Integer> {
                 writer.finish(source.ending());
             }
             events = writer.events();
+            writer.close();
+            file.commit();
         } catch (IllegalArgumentException e) {
-            Files.deleteIfExists(out);
             throw new UnusableInputException(trace + ":" + source.line(), e.getMessage(), "whole values",
                     "replay the log with its mapping instead");
-        } catch (RuntimeException e) {
-            Files.deleteIfExists(out);
-            throw e;
         }
         if (!reading.configuration().isPlain()) {
             tell("The trace holds the constants; what else the configuration says of the specification it cannot. Replay it with"

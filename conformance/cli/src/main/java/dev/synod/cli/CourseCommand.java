@@ -84,7 +84,7 @@ final class CourseCommand implements Callable<Integer> {
             }
             PrintWriter stdout = spec.commandLine().getOut();
             stdout.println("Made " + Words.path(folder) + ".");
-            stdout.println("Next: cd " + Words.path(folder) + ", read handout.html (or handout.md), and run mvn verify, or synod watch.");
+            stdout.println("Next: cd " + Words.shell(Words.path(folder)) + ", read handout.html (or handout.md), and run mvn verify, or synod watch.");
             stdout.flush();
             return ExitCode.AS_EXPECTED.status();
         }

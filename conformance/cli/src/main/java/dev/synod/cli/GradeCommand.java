@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -106,7 +107,11 @@ final class GradeCommand implements Callable<Integer> {
             stdout.flush();
         });
         stdout.println(Words.of(graded, "submission") + " graded; the table is " + Words.path(course.table()));
+        List<String> undecided = course.undecided();
+        if (!undecided.isEmpty()) {
+            stdout.println("undecided: " + String.join(", ", undecided) + "; delete their rows to grade them again");
+        }
         stdout.flush();
-        return ExitCode.AS_EXPECTED.status();
+        return (undecided.isEmpty() ? ExitCode.AS_EXPECTED : ExitCode.UNDECIDED).status();
     }
 }

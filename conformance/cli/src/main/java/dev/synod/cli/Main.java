@@ -5,6 +5,7 @@ import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cli.terminal.SafeOutput;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.UsageStory;
+import dev.synod.files.OutputException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,9 +30,25 @@ public final class Main {
             if (Terminal.hasColours(parsed)) {
                 line.setOut(SafeOutput.coloured(System.out));
             }
-            return new RunLast().execute(parsed);
+            return run(parsed);
         });
-        System.exit(execute(line, arguments));
+        int status = execute(line, arguments);
+        line.getOut().flush();
+        // A pipe whose reader has left, as with head, is no failure; a file that is cut short is one.
+        if (System.out.checkError() && !Terminal.isOutputPiped()) {
+            line.getErr().println("synod: cannot write the standard output, which is incomplete; check that the disk has room");
+            status = ExitCode.UNUSABLE.status();
+        }
+        System.exit(status);
+    }
+
+    private static int run(CommandLine.ParseResult parsed) {
+        try {
+            OutputGuard.check(parsed);
+        } catch (OutputException e) {
+            throw new CommandLine.ExecutionException(parsed.commandSpec().commandLine(), e.getMessage(), e);
+        }
+        return new RunLast().execute(parsed);
     }
 
     /**
@@ -80,6 +97,7 @@ public final class Main {
 
     private static CommandLine settled(CommandLine line) {
         return line.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+                .setExecutionStrategy(Main::run)
                 .setExecutionExceptionHandler(new ExceptionStory())
                 .setParameterExceptionHandler(new UsageStory())
                 .setUsageHelpAutoWidth(true)

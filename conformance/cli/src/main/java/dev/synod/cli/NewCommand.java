@@ -134,7 +134,7 @@ final class NewCommand implements Callable<Integer> {
         String unseen = more.get("unseen").isEmpty() ? "" : "unseen = {" + more.get("unseen") + "}";
         List<String> conforms = Stream.of(plain ? "" : "cfg = \"" + trace + "\"", unseen).filter(text -> !text.isEmpty()).toList();
         more.put("conforms", conforms.isEmpty() ? "" : "(" + String.join(", ", conforms) + ")");
-        more.put("replay.option", plain ? "" : " --cfg " + trace);
+        more.put("replay.option", plain ? "" : " --cfg " + Words.shell(trace));
         more.put("pom.option", plain ? "" : "\n              <cfg>${project.basedir}/" + trace + "</cfg>");
         starter.with(more).write(folder);
         Path specs = Files.createDirectories(folder.resolve("specs").resolve(called));
@@ -146,17 +146,18 @@ final class NewCommand implements Callable<Integer> {
         }
         Path traces = Files.createDirectories(folder.resolve("traces"));
         for (List<TraceEvent> behaviour : tour.behaviours()) {
-            try (TraceWriter writer = TraceWriter.to(traces.resolve("example-" + (tour.behaviours().indexOf(behaviour) + 1) + ".ndjson"),
-                    tour.header())) {
-                behaviour.forEach(writer::write);
-                writer.finish();
-            }
+            OutputFile.write(traces.resolve("example-" + (tour.behaviours().indexOf(behaviour) + 1) + ".ndjson"), file -> {
+                try (TraceWriter writer = new TraceWriter(file, tour.header())) {
+                    behaviour.forEach(writer::write);
+                    writer.finish();
+                }
+            });
         }
         PrintWriter out = spec.commandLine().getOut();
         out.println("Made " + Words.path(folder) + ": " + type + "Trace logs " + Words.of(tour.actions().size(), "action") + ", and a test shows "
                 + Words.of(tour.behaviours().stream().mapToInt(List::size).sum(), "step") + (tour.missed().isEmpty() ? "." : "; " + String.join(", ", tour.missed())
                 + " did not happen soon."));
-        out.println("Next: cd " + Words.path(folder) + ", read README.md, and run mvn verify.");
+        out.println("Next: cd " + Words.shell(Words.path(folder)) + ", read README.md, and run mvn verify.");
         out.flush();
         return ExitCode.AS_EXPECTED.status();
     }
@@ -186,7 +187,7 @@ final class NewCommand implements Callable<Integer> {
         starter.write(folder);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Made " + Words.path(folder) + ": a specification, its models, a machine, a test and a mutant.");
-        out.println("Next: cd " + Words.path(folder) + ", read README.md, and run mvn verify.");
+        out.println("Next: cd " + Words.shell(Words.path(folder)) + ", read README.md, and run mvn verify.");
         out.flush();
         return ExitCode.AS_EXPECTED.status();
     }

@@ -3,6 +3,7 @@ package dev.synod.cli;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.explore.Mutants;
+import dev.synod.files.OutputFile;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Synchronizer;
@@ -13,11 +14,8 @@ import dev.synod.runtime.simulation.SynchronizedResult;
 import dev.synod.runtime.values.NodeId;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -134,9 +132,9 @@ final class RunCommand implements Callable<Integer> {
             console.printf("graph: its diameter is %d%n", diameter);
         }
         if (split != null) {
-            console.printf("traces: %s; replay them with: synod replay --merge %s%n", split, split);
+            console.printf("traces: %s; replay them with: synod replay --merge %s%n", split, Words.shell(split));
         } else if (toFile) {
-            console.printf("trace: %s; replay it with: synod replay %s%n", out, out);
+            console.printf("trace: %s; replay it with: synod replay %s%n", out, Words.shell(out));
         }
         result.failure().ifPresent(failure -> {
             console.printf("failed: event %,d at %s: %s%n", result.events() + 1, failure.node(), failure.action());
@@ -165,8 +163,10 @@ final class RunCommand implements Callable<Integer> {
             Path own = beside(file, chosen.name());
             simulation.faultsAbove(chosen);
             SynchronizedResult<?> result;
-            try (OutputStream above = opened(file); OutputStream below = opened(own)) {
-                result = simulation.record(chosen, above, below);
+            try (OutputFile above = opened(file); OutputFile below = opened(own)) {
+                result = simulation.record(chosen, above.stream(), below.stream());
+                above.commit();
+                below.commit();
             } catch (IOException e) {
                 throw unwritable(file, e);
             }
@@ -192,17 +192,8 @@ final class RunCommand implements Callable<Integer> {
         return file.resolveSibling(Objects.toString(file.getFileName(), "").replaceFirst("(\\.[^.]*)?$", "." + name + "$1"));
     }
 
-    /** Returns a stream to a new file, whose folder is created if necessary. */
-    private static OutputStream opened(Path file) {
-        try {
-            Path folder = file.toAbsolutePath().getParent();
-            if (folder != null) {
-                Files.createDirectories(folder);
-            }
-            return new BufferedOutputStream(Files.newOutputStream(file), 1 << 16);
-        } catch (IOException e) {
-            throw unwritable(file, e);
-        }
+    private static OutputFile opened(Path file) throws IOException {
+        return OutputFile.open(OutputFile.requireNotSource(file));
     }
 
     private static UnusableInputException unwritable(Path file, IOException e) {
@@ -235,8 +226,10 @@ final class RunCommand implements Callable<Integer> {
         if (out.equals("-")) {
             return simulation.record(System.out);
         }
-        try (OutputStream stream = opened(Path.of(out))) {
-            return simulation.record(stream);
+        try (OutputFile file = opened(Path.of(out))) {
+            SimulationResult<?> result = simulation.record(file.stream());
+            file.commit();
+            return result;
         } catch (IOException e) {
             throw unwritable(Path.of(out), e);
         }

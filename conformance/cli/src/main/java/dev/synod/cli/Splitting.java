@@ -1,13 +1,18 @@
 package dev.synod.cli;
 
+import dev.synod.files.OutputFile;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.runtime.trace.TraceSink;
+import dev.synod.tlc.Folders;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.trace.SplitWriter;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** Records a run as one trace for each node. */
 final class Splitting {
@@ -19,13 +24,27 @@ final class Splitting {
      * @throws UnusableInputException if the folder cannot be written
      */
     static <S extends Record, M> SimulationResult<S> record(Simulation<S, M> simulation, Path folder) {
-        try (SplitWriter writer = new SplitWriter(folder, simulation.header())) {
-            SimulationResult<S> result = simulation.record(new TraceSink(simulation.ensemble(), writer::write));
-            writer.finish(result.traceEnding());
+        Path temporary = null;
+        try {
+            temporary = Files.createTempDirectory(Files.createDirectories(folder), ".synod-");
+            SimulationResult<S> result;
+            try (SplitWriter writer = new SplitWriter(temporary, simulation.header())) {
+                result = simulation.record(new TraceSink(simulation.ensemble(), writer::write));
+                writer.finish(result.traceEnding());
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+            try (Stream<Path> traces = Files.list(temporary)) {
+                for (Path trace : traces.toList()) {
+                    OutputFile.move(trace, folder.resolve(trace.getFileName()));
+                }
+            }
             return result;
-        } catch (UncheckedIOException e) {
+        } catch (IOException e) {
             throw new UnusableInputException("--split", folder + " cannot be written ("
-                    + Words.why(e.getCause()) + ")", "a folder where you may write", "name another folder");
+                    + Words.why(e) + ")", "a folder where you may write", "name another folder");
+        } finally {
+            Folders.delete(temporary);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.synod.tlc;
 
+import dev.synod.files.OutputException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -77,7 +78,9 @@ public final class Words {
      * @return for example {@code there is none} or {@code access denied}; never null
      */
     public static String why(IOException failure) {
-        if (failure instanceof NoSuchFileException) {
+        if (failure instanceof OutputException output) {
+            return output.reason();
+        } else if (failure instanceof NoSuchFileException) {
             return "there is none";
         } else if (failure instanceof AccessDeniedException) {
             return "access denied";
@@ -99,7 +102,7 @@ public final class Words {
     }
 
     static String shell(String word, boolean windows) {
-        if (word.matches("[\\w./:\\\\@%+=,~-]+")) {
+        if (word.matches(windows ? "[\\w./:\\\\@%+=,~-]+" : "(?!~)[\\w./:@%+=,~-]+")) {
             return word;
         }
         if (windows) {
@@ -107,6 +110,6 @@ public final class Words {
             return '"' + word.replace("\"", "\\\"") + '"';
         }
         // Within double quotes a shell still looks for some characters; within single ones for none but them.
-        return word.matches("[^\"$`!]*") ? '"' + word + '"' : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[^\"$`!\\\\]*") ? '"' + word + '"' : "'" + word.replace("'", "'\\''") + "'";
     }
 }

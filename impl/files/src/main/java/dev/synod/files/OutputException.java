@@ -12,8 +12,16 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class OutputException extends IOException {
 
+    private final String reason;
+
     OutputException(Path file, String reason) {
         super("cannot write " + file + ": " + reason);
+        this.reason = reason;
+    }
+
+    /** Returns why the file could not be written, without its name. */
+    public String reason() {
+        return reason;
     }
 
     static OutputException of(Path file, IOException cause) {
@@ -41,6 +49,7 @@ public final class OutputException extends IOException {
 
     /** Returns the message alone, because callers put exceptions into their own messages. */
     @Override
+    @SuppressWarnings("OverrideThrowableToString")
     public String toString() {
         return String.valueOf(getMessage());
     }

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutputFile implements AutoCloseable {
 
     private static final int BUFFER = 1 << 16;
+    private static final Pattern SOURCE = Pattern.compile("(?i).*\\.(tla|cfg|java)|(manifest|siblings|mutants|lab)\\.json|pom\\.xml");
     private static final AtomicLong NUMBERS = new AtomicLong(System.nanoTime());
     private static final Set<Path> UNFINISHED = ConcurrentHashMap.newKeySet();
 
@@ -244,6 +246,22 @@ public final class OutputFile implements AutoCloseable {
             throw new OutputException(file, "it exists already; move it away or choose another name");
         }
         return file;
+    }
+
+    /**
+     * Returns the file for a trace or a report, unless a specification, a configuration or a program is there. Commands find those by
+     * themselves, so they are inputs although no argument names them.
+     */
+    public static Path requireNotSource(Path file) throws OutputException {
+        try {
+            if (Files.isRegularFile(file) && Files.size(file) > 0
+                    && SOURCE.matcher(String.valueOf(file.toRealPath().getFileName())).matches()) {
+                throw new OutputException(file, "it would replace a source file; choose another name");
+            }
+            return file;
+        } catch (IOException e) {
+            throw OutputException.of(file, e);
+        }
     }
 
     /** Returns the file, unless it is one of the inputs, under whatever name. */

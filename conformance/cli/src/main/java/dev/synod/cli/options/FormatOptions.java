@@ -8,6 +8,9 @@ import dev.synod.tlc.Words;
 import dev.synod.trace.reader.Mapping;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that tell how traces are read, and which definitions of the module are the specification. */
@@ -33,6 +36,11 @@ public final class FormatOptions {
     /** Returns the file that tells how to read the logs of other programs; null if none is named. */
     public Path mapping() {
         return mapping;
+    }
+
+    /** Returns the files that these options name. */
+    public List<Path> files() {
+        return Stream.of(mapping, config).filter(Objects::nonNull).toList();
     }
 
     /**

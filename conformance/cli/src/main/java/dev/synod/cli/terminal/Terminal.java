@@ -1,13 +1,19 @@
 package dev.synod.cli.terminal;
 
 import java.io.Console;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParseResult;
 
 /** Tells whether a person is watching the output, and what the terminal can show. The one place that decides on colours. */
 public final class Terminal {
+
+    private static final int FILE_TYPE = 0xF000;
+    private static final int PIPE = 0x1000;
 
     private Terminal() {
     }
@@ -51,6 +57,15 @@ public final class Terminal {
         } catch (NoSuchMethodException e) {
             return true;
         } catch (IllegalAccessException | InvocationTargetException e) {
+            return false;
+        }
+    }
+
+    /** Returns whether the standard output is known to be a pipe. */
+    public static boolean isOutputPiped() {
+        try {
+            return Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") instanceof Integer mode && (mode & FILE_TYPE) == PIPE;
+        } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
             return false;
         }
     }

@@ -1,23 +1,19 @@
 package dev.synod.course.grade;
 
-import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.Limits;
-import dev.synod.files.OutputFile;
+import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,13 +52,18 @@ public final class Course {
      * @throws InterruptedException if the thread is interrupted; what was graded is in the table
      */
     public int grade(Path submissions, int workers, Consumer<Grade> graded) throws IOException, InterruptedException {
-        Map<String, String> rows = rows();
-        List<Path> folders;
-        try (Stream<Path> all = Files.list(submissions)) {
-            folders = all.filter(Files::isDirectory).sorted().toList();
+        PointsTable table = PointsTable.open(table(), lab);
+        Path own = out.toAbsolutePath().normalize();
+        if (Files.isDirectory(out) && Files.isSameFile(out, submissions)) {
+            throw new UnusableInputException("--out", out + ", the directory of the submissions", "a directory for the grades",
+                    "name another one, so that no file of a student is replaced");
         }
-        ConcurrentLinkedQueue<Path> left = new ConcurrentLinkedQueue<>(folders.stream()
-                .filter(folder -> !rows.containsKey(quoted(folder.getFileName().toString()))).toList());
+        List<String> names;
+        try (Stream<Path> all = Files.list(submissions)) {
+            names = all.filter(Files::isDirectory).filter(folder -> !own.startsWith(folder.toAbsolutePath().normalize()))
+                    .map(folder -> folder.getFileName().toString()).toList();
+        }
+        ConcurrentLinkedQueue<Path> left = new ConcurrentLinkedQueue<>(table.missing(names).stream().map(submissions::resolve).toList());
         int count = left.size();
         ExecutorService pool = Executors.newFixedThreadPool(Math.max(1, Math.min(workers, count)));
         try {
@@ -73,9 +74,8 @@ public final class Course {
                         for (Path folder = left.poll(); folder != null; folder = left.poll()) {
                             Grade grade = grader.grade(folder);
                             write(grade, grader.specs());
-                            synchronized (rows) {
-                                rows.put(quoted(grade.submission()), row(grade));
-                                OutputFile.writeString(table(), table(rows));
+                            synchronized (table) {
+                                table.record(grade);
                                 graded.accept(grade);
                             }
                         }
@@ -90,11 +90,16 @@ public final class Course {
             if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;
             }
-            throw new IOException(e.getCause());
+            throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } finally {
             pool.shutdownNow();
         }
         return count;
+    }
+
+    /** Returns the submissions in the table whose grade is undecided. */
+    public List<String> undecided() throws IOException {
+        return PointsTable.open(table(), lab).undecided();
     }
 
     /** Writes what there is to tell of a grade into a folder of its own. */
@@ -103,39 +108,5 @@ public final class Course {
         GradeFiles files = new GradeFiles(grade);
         files.gradescope(folder.resolve("results.json"));
         files.page(folder.resolve("index.html"), specs);
-    }
-
-    private String header() {
-        return "submission,points," + lab.criteria().stream().map(Criterion::id).map(Course::quoted).collect(Collectors.joining(","))
-                + ",remark";
-    }
-
-    private String row(Grade grade) {
-        return quoted(grade.submission()) + "," + grade.points() + ","
-                + grade.marks().stream().map(mark -> Integer.toString(mark.points())).collect(Collectors.joining(",")) + ","
-                + quoted(grade.refused().isEmpty() ? grade.decided() ? "" : "undecided" : grade.refused().get(0));
-    }
-
-    private String table(Map<String, String> rows) {
-        return header() + "\n" + rows.entrySet().stream().sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue)
-                .collect(Collectors.joining("\n")) + "\n";
-    }
-
-    /** Returns the rows that are there, by the submissions' names; none if the table is of other criteria. */
-    private Map<String, String> rows() throws IOException {
-        Map<String, String> rows = new LinkedHashMap<>();
-        if (Files.isRegularFile(table())) {
-            List<String> lines = Files.readAllLines(table());
-            if (!lines.isEmpty() && lines.get(0).equals(header())) {
-                lines.stream().skip(1).forEach(line -> rows.put(line.substring(0, line.indexOf("\",") + 1), line));
-            }
-        }
-        return rows;
-    }
-
-    /** Returns a text that a spreadsheet takes for a text, whatever a student has called a folder. */
-    private static String quoted(String text) {
-        String harmless = text.replaceAll("\\p{Cntrl}", " ").replace("\"", "'");
-        return '"' + (harmless.matches("[=+\\-@].*") ? "'" : "") + harmless + '"';
     }
 }

@@ -98,13 +98,13 @@ public final class GradeFiles {
             test.put("output", String.join("\n", mark.story()));
             test.put("output_format", "text");
         }
-        OutputFile.writeString(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n");
+        OutputFile.writeString(OutputFile.requireNotSource(file), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n");
     }
 
     /** Writes the grade as JUnit XML: a test for each criterion, which fails unless it has all points. */
     public void junit(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
-        try (OutputFile output = OutputFile.open(file); Writer out = output.writer()) {
+        try (OutputFile output = OutputFile.open(OutputFile.requireNotSource(file)); Writer out = output.writer()) {
             XMLStreamWriter xml = XMLOutputFactory.newFactory().createXMLStreamWriter(out);
             xml.writeStartDocument("UTF-8", "1.0");
             xml.writeStartElement("testsuite");
@@ -166,7 +166,7 @@ public final class GradeFiles {
             page.append("<h2>The shortest run that is wrong</h2>\n<iframe sandbox=\"allow-scripts allow-downloads\" title=\"space-time diagram\" srcdoc=\"")
                     .append(escaped(diagram(run.get(), specs))).append("\"></iframe>\n");
         }
-        OutputFile.writeString(file, page.append("</body></html>\n").toString());
+        OutputFile.writeString(OutputFile.requireNotSource(file), page.append("</body></html>\n").toString());
     }
 
     private static String diagram(byte[] run, Path specs) throws IOException {

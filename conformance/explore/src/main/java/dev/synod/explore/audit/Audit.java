@@ -29,6 +29,7 @@ import dev.synod.runtime.FailedMachineException;
 import dev.synod.runtime.Mutant;
 import dev.synod.runtime.values.InvalidMachineException;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
@@ -379,7 +380,7 @@ public final class Audit {
         }
         for (ModelReport failure : report.failures()) {
             stories.addAll(ModelStory.lines(failure,
-                    "synod check " + failure.model().manifest().map(Path::toString).orElse("") + " --rerun"));
+                    "synod check " + failure.model().manifest().map(Words::shell).orElse("") + " --rerun"));
         }
         return Duration.ofMillis(report.models().stream().flatMap(model -> model.outcome().stream())
                 .mapToLong(dev.synod.tlc.check.Outcome::processorMillis).sum());
@@ -441,7 +442,7 @@ public final class Audit {
             Path file = failures.resolve(algorithm.name() + "-" + failure.schedule().seed() + ".ndjson");
             write(file, failure.trace());
             stories.addAll(ReplayStory.of(failure.result(), "synod run " + algorithm.name() + " "
-                    + failure.schedule().arguments() + " --out FILE, or synod replay " + file));
+                    + failure.schedule().arguments() + " --out FILE, or synod replay " + Words.shell(file)));
         }
     }
 
@@ -493,7 +494,7 @@ public final class Audit {
                     outcome.result().actionsCovered() + " of " + outcome.result().actions().size()));
             if (!outcome.asExpected()) {
                 stories.add(outcome.trace() + ": " + outcome.difference());
-                stories.addAll(ReplayStory.of(outcome.result(), "synod replay " + outcome.trace()));
+                stories.addAll(ReplayStory.of(outcome.result(), "synod replay " + Words.shell(outcome.trace())));
             }
         }
     }

@@ -9,6 +9,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
 import dev.synod.runtime.system.SmallModel;
+import dev.synod.tlc.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +103,7 @@ public final class ExplorationStory {
         ReplayResult r = departure.result();
         String name = trace == null ? r.trace() : trace;
         lines.addAll(ReplayStory.of(new ReplayResult(name, r.header(), r.verdict(), r.complete(), r.events(), r.actions(),
-                r.warnings(), r.duration()), "synod replay " + name));
+                r.warnings(), r.duration()), "synod replay " + Words.shell(name)));
     }
 
     /** Returns a model in one line. */

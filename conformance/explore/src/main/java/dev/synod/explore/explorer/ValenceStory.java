@@ -6,6 +6,7 @@ import dev.synod.explore.explorer.Valences.Property;
 import dev.synod.explore.explorer.Valences.Run;
 import dev.synod.explore.explorer.Valences.Standing;
 import dev.synod.replay.result.Verdict;
+import dev.synod.tlc.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,6 +97,6 @@ public final class ValenceStory {
         }
         run.crashed().ifPresent(crashed -> lines.add("               " + crashed + " takes no more steps, and nothing is left that would help"));
         lines.add("    replay     " + (run.trace().result().verdict() instanceof Verdict.Ok ? "the specification allows it"
-                : "the specification does not allow it: please report this defect") + (trace == null ? "" : ": synod replay " + trace));
+                : "the specification does not allow it: please report this defect") + (trace == null ? "" : ": synod replay " + Words.shell(trace)));
     }
 }

@@ -6,6 +6,7 @@ import dev.synod.junit.TraceReplay;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
+import dev.synod.tlc.Words;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -164,7 +165,7 @@ public final class SimulatedRun {
     }
 
     private String command(Path file) {
-        return this + " --out " + file;
+        return this + " --out " + Words.shell(file);
     }
 
     @Override

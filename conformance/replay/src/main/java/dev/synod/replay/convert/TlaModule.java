@@ -32,8 +32,13 @@ public record TlaModule(String name, String text, String config, List<String> wa
         try {
             Files.createDirectories(folder);
             Path module = folder.resolve(name + ".tla");
-            OutputFile.writeString(module, text);
-            OutputFile.writeString(folder.resolve(name + ".cfg"), config);
+            // The two belong together: neither is replaced before both are written.
+            try (OutputFile first = OutputFile.open(module); OutputFile second = OutputFile.open(folder.resolve(name + ".cfg"))) {
+                first.writer().append(text).flush();
+                second.writer().append(config).flush();
+                first.commit();
+                second.commit();
+            }
             return module;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -155,7 +155,7 @@ public final class SmallerTraces {
                     "one that leaves the specification", "leave " + style.name("junit") + " out");
         }
         Path file = target(trace);
-        OutputFile.requireNotInput(file, List.of(trace));
+        OutputFile.requireNotInput(OutputFile.requireNotSource(file), List.of(trace));
         OutputFile.write(wanted.anew() ? file : OutputFile.requireNew(file), stream -> {
             if (formats.isMapped()) {
                 small.write(trace, formats, stream);

@@ -65,7 +65,7 @@ public final class ModelExport {
                 throw new UnusableInputException("--export", "two folders of that name: " + other + " and " + source,
                         "folders with names of their own", "export one at a time");
             }
-            if (source.startsWith(folder.toAbsolutePath().normalize())) {
+            if (Files.isDirectory(folder) && source.toRealPath().startsWith(folder.toRealPath())) {
                 throw new UnusableInputException("--export", folder + ", in which the specifications themselves are",
                         "another folder", "name one that is empty or does not exist");
             }
@@ -94,7 +94,7 @@ public final class ModelExport {
         }
         for (Path module : byModule.keySet()) {
             for (Path reached : ModuleScan.files(module, library)) {
-                OutputFile.write(target.resolve(reached.getFileName()), Files.readAllBytes(reached));
+                OutputFile.copy(reached, target.resolve(reached.getFileName()));
             }
         }
         OutputFile.write(target.resolve(ManifestReader.FILE_NAME), JSON.writeValueAsBytes(manifest(target, models, byModule)));

@@ -9,6 +9,7 @@ import dev.synod.tlc.Programs;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.output.ParserOutput;
 import dev.synod.tlc.output.Stop;
@@ -103,7 +104,8 @@ public final class ModuleTools {
      * @throws InterruptedException if the calling thread is interrupted
      */
     public ModuleReport translate(Path module, boolean write) throws IOException, InterruptedException {
-        String before = read(module);
+        // Read and translated as Latin-1, which keeps the bytes of any encoding.
+        String before = Files.readString(module, StandardCharsets.ISO_8859_1);
         if (!ALGORITHM.matcher(before).find()) {
             return new ModuleReport(module, Status.NOTHING_TO_DO, "no algorithm", Optional.empty(), Optional.empty());
         }
@@ -112,8 +114,8 @@ public final class ModuleTools {
         try {
             Path copy = OutputFile.copy(module, folder.resolve(module.getFileName()));
             List<String> output = new ArrayList<>();
-            ToolProcess.Ending ending = new ToolProcess(
-                    work -> java(work, library, "pcal.trans", List.of("-nocfg", name(module))), log)
+            ToolProcess.Ending ending = new ToolProcess(work -> java(work, library, "pcal.trans", List.of("-nocfg", name(module))).stream()
+                    .map(word -> word.equals("-Dfile.encoding=UTF-8") ? "-Dfile.encoding=ISO-8859-1" : word).toList(), log)
                     .in(folder).within(timeLimit).run(output::add);
             if (ending.stop() != Stop.NONE) {
                 return timedOut(module, log);
@@ -121,7 +123,7 @@ public final class ModuleTools {
             if (ending.exitCode() != 0) {
                 return pluscalError(module, output, log);
             }
-            String after = read(copy);
+            String after = Files.readString(copy, StandardCharsets.ISO_8859_1);
             if (!after.contains("BEGIN TRANSLATION")) {
                 return new ModuleReport(module, Status.UNDECIDED, "exit status 0, but there is no translation",
                         Optional.empty(), Optional.of(log));
@@ -133,9 +135,9 @@ public final class ModuleTools {
                 return new ModuleReport(module, Status.WRONG, "the translation is not that of the algorithm",
                         Optional.empty(), Optional.of(log));
             }
-            Path written = Files.createTempFile(module.toAbsolutePath().getParent(), name(module), ".tmp");
-            OutputFile.write(written, Files.readAllBytes(copy));
-            OutputFile.move(written, module);
+            // The translator ends lines as the platform does; the module keeps its own line ends.
+            String lineEnd = before.contains("\r\n") ? "\r\n" : "\n";
+            OutputFile.write(module, after.replaceAll("\r?\n", lineEnd).getBytes(StandardCharsets.ISO_8859_1));
             return new ModuleReport(module, Status.DONE, "translated", Optional.empty(), Optional.of(log));
         } finally {
             Folders.delete(folder);
@@ -174,25 +176,27 @@ public final class ModuleTools {
                     Optional.empty());
         }
         Path log = log(module, "typeset");
-        Files.createDirectories(folder);
-        OutputFile.copy(module, folder.resolve(module.getFileName()));
-        for (String extension : List.of(".pdf", ".dvi")) {
-            Files.deleteIfExists(folder.resolve(name(module) + extension));
-        }
         List<String> output = new ArrayList<>();
-        List<String> arguments = new ArrayList<>(List.of("-latexCommand", latex));
+        List<String> arguments = new ArrayList<>(List.of("-latexCommand",
+                Path.of(latex).getNameCount() > 1 ? Path.of(latex).toAbsolutePath().toString() : latex));
         arguments.addAll(options);
         arguments.add(module.getFileName().toString());
-        ToolProcess.Ending ending = new ToolProcess(work -> java(work, library, "tla2tex.TLA", arguments), log)
-                .in(folder).within(timeLimit).withErrorsAsOutput().run(output::add);
-        Files.deleteIfExists(folder.resolve(module.getFileName()));
-        if (ending.stop() != Stop.NONE) {
-            return timedOut(module, log);
-        }
-        for (String extension : List.of(".pdf", ".dvi")) {
-            Path made = folder.resolve(name(module) + extension);
-            if (ending.exitCode() == 0 && Files.isRegularFile(made)) {
-                return new ModuleReport(module, Status.DONE, Words.path(made), Optional.empty(), Optional.of(log));
+        ToolProcess.Ending ending;
+        try (TypesetFolder temporary = new TypesetFolder(folder)) {
+            ending = new ToolProcess(work -> java(work, library, "tla2tex.TLA", arguments), log)
+                    .in(temporary.prepare(module)).within(timeLimit).withErrorsAsOutput().run(output::add);
+            if (ending.stop() != Stop.NONE) {
+                return timedOut(module, log);
+            }
+            if (temporary.has(".tex") && !temporary.has(".log")) {
+                throw new UnusableInputException("the LaTeX command", latex + ", which wrote no log of " + name(module) + ".tex",
+                        "a command that runs LaTeX, such as pdflatex", "name another one");
+            }
+            temporary.publish(ending.exitCode() == 0);
+            for (String made : List.of(name(module) + ".pdf", name(module) + ".dvi")) {
+                if (ending.exitCode() == 0 && temporary.has(made)) {
+                    return new ModuleReport(module, Status.DONE, Words.path(folder.resolve(made)), Optional.empty(), Optional.of(log));
+                }
             }
         }
         return new ModuleReport(module, ending.exitCode() == 0 ? Status.UNDECIDED : Status.WRONG,

@@ -79,7 +79,7 @@ public final class SarifReport {
     public static void write(CheckReport report, Function<ModelReport, String> again, Path file) throws IOException {
         Path absolute = file.toAbsolutePath();
         Files.createDirectories(absolute.getParent());
-        OutputFile.writeString(absolute, JSON.writeValueAsString(new SarifReport(again, rootOf(report)).log(report)) + "\n");
+        OutputFile.writeString(OutputFile.requireNotSource(absolute), JSON.writeValueAsString(new SarifReport(again, rootOf(report)).log(report)) + "\n");
     }
 
     private static Path rootOf(CheckReport report) {

@@ -1,0 +1,164 @@
+package dev.synod.course.grade;
+
+import dev.synod.course.lab.Criterion;
+import dev.synod.course.lab.Lab;
+import dev.synod.files.OutputFile;
+import dev.synod.tlc.UnusableInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The table of a lab's points, one row for each submission. A teacher may edit it in a spreadsheet: rows and columns that are there stay
+ * as they are, also those that the teacher added.
+ */
+@NullMarked
+final class PointsTable {
+
+    private static final String SUBMISSION = "submission";
+    private static final String POINTS = "points";
+    private static final String REMARK = "remark";
+    private static final String UNDECIDED = "undecided";
+    /** Names the lab beside the table, since two labs may have criteria of the same names. */
+    private static final String LAB_FILE = ".synod-lab";
+
+    private final Path file;
+    private final Lab lab;
+    private final Csv csv;
+    private final List<List<String>> rows;
+    private final int headerRow;
+    private final List<String> header;
+
+    private PointsTable(Path file, Lab lab, Csv csv, int headerRow) {
+        this.file = file;
+        this.lab = lab;
+        this.csv = csv;
+        this.headerRow = headerRow;
+        rows = new ArrayList<>(csv.rows());
+        header = rows.get(headerRow).stream().map(String::strip).toList();
+    }
+
+    /**
+     * Reads the table, or starts one if there is none.
+     *
+     * @throws UnusableInputException if the file is not a table of this lab
+     */
+    static PointsTable open(Path file, Lab lab) throws IOException {
+        List<String> columns = new ArrayList<>(List.of(SUBMISSION, POINTS));
+        lab.criteria().stream().map(Criterion::id).forEach(columns::add);
+        columns.add(REMARK);
+        List<Csv> readings = Files.isRegularFile(file) ? Csv.readings(file) : List.of(Csv.of(List.of()));
+        if (readings.stream().anyMatch(Csv::isBlank)) {
+            return new PointsTable(file, lab, Csv.of(List.of(columns)), 0);
+        }
+        Path labFile = file.resolveSibling(LAB_FILE);
+        String owner = Files.isRegularFile(labFile) ? Files.readString(labFile).strip() : lab.name();
+        if (!owner.equals(lab.name())) {
+            throw refusal(file, "the points of the lab " + owner, "those of " + lab.name());
+        }
+        for (Csv csv : readings) {
+            for (int row = 0; row < csv.rows().size(); row++) {
+                List<String> cells = csv.rows().get(row).stream().map(String::strip).toList();
+                if (cells.containsAll(columns)) {
+                    return new PointsTable(file, lab, csv, row);
+                }
+                if (cells.contains(SUBMISSION)) {
+                    throw refusal(file + ":" + (row + 1), "a table without the columns "
+                            + String.join(", ", columns.stream().filter(column -> !cells.contains(column)).toList()),
+                            "the points of the lab " + lab.name());
+                }
+            }
+        }
+        throw refusal(file, "no well-formed table of points", "CSV with the columns " + String.join(", ", columns));
+    }
+
+    private static UnusableInputException refusal(Object where, String found, String expected) {
+        return new UnusableInputException(where.toString(), found, expected,
+                "name another directory with --out, or move the file away; it was not changed");
+    }
+
+    /** Returns the submissions that have no row of their own yet. */
+    List<String> missing(List<String> submissions) {
+        List<String> missing = new ArrayList<>();
+        for (String submission : submissions) {
+            if (rowOf(cell(submission)).isPresent()) {
+                continue;
+            }
+            String old = releasedCell(submission);
+            List<String> namesakes = submissions.stream()
+                    .filter(other -> !other.equals(submission) && releasedCell(other).equals(old)).toList();
+            boolean gradedEarlier = rowOf(old).isPresent() && (namesakes.isEmpty() || Files.isDirectory(file.resolveSibling(submission)));
+            if (!gradedEarlier) {
+                missing.add(submission);
+            } else if (!namesakes.isEmpty()) {
+                // They shared one row, which may hold the points of any of them.
+                missing.add(submission);
+                missing.addAll(namesakes);
+            }
+        }
+        return missing.stream().distinct().sorted().toList();
+    }
+
+    /** Enters a grade and writes the table. */
+    void record(Grade grade) throws IOException {
+        String name = cell(grade.submission());
+        Optional<Integer> existing = rowOf(name);
+        List<String> row = new ArrayList<>(existing.map(rows::get).orElse(List.of()));
+        row.addAll(Collections.nCopies(Math.max(0, header.size() - row.size()), ""));
+        row.set(header.indexOf(SUBMISSION), name);
+        row.set(header.indexOf(POINTS), Integer.toString(grade.points()));
+        for (int i = 0; i < grade.marks().size(); i++) {
+            row.set(header.indexOf(lab.criteria().get(i).id()), Integer.toString(grade.marks().get(i).points()));
+        }
+        String undecided = grade.decided() ? "" : UNDECIDED;
+        row.set(header.indexOf(REMARK), cell(grade.refused().isEmpty() ? undecided : grade.refused().get(0).replaceAll("\\p{Cntrl}", " ")));
+        if (existing.isPresent()) {
+            rows.set(existing.get(), row);
+        } else {
+            rows.add(body().filter(i -> value(i, SUBMISSION).compareTo(name) > 0).findFirst().orElse(rows.size()), row);
+        }
+        OutputFile.writeString(file.resolveSibling(LAB_FILE), lab.name() + "\n");
+        csv.write(file, rows, this::isBare);
+    }
+
+    /** Returns the submissions whose grade is undecided. */
+    List<String> undecided() {
+        return body().filter(row -> value(row, REMARK).equals(UNDECIDED)).mapToObj(row -> value(row, SUBMISSION)).toList();
+    }
+
+    private boolean isBare(int row, int column) {
+        String text = rows.get(row).get(column);
+        return row == headerRow ? List.of(SUBMISSION, POINTS, REMARK).contains(text)
+                : column != header.indexOf(SUBMISSION) && text.matches("-?\\d+(\\.\\d+)?");
+    }
+
+    private IntStream body() {
+        return IntStream.range(headerRow + 1, rows.size());
+    }
+
+    private Optional<Integer> rowOf(String name) {
+        return body().filter(row -> value(row, SUBMISSION).equals(name)).boxed().findFirst();
+    }
+
+    private String value(int row, String column) {
+        int index = header.indexOf(column);
+        return index < rows.get(row).size() ? rows.get(row).get(index) : "";
+    }
+
+    /** Returns a cell that no spreadsheet takes for a formula. Different texts give different cells. */
+    private static String cell(String text) {
+        return text.matches("(?s)[=+\\-@'\\t\\r].*") ? "'" + text : text;
+    }
+
+    /** Returns the cell that release ea131b17 wrote for a name. */
+    private static String releasedCell(String name) {
+        String text = name.replaceAll("\\p{Cntrl}", " ").replace('"', '\'');
+        return text.matches("[=+\\-@].*") ? "'" + text : text;
+    }
+}

@@ -1,0 +1,106 @@
+package dev.synod.course.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.course.lab.Lab;
+import dev.synod.course.lab.LabSkeleton;
+import dev.synod.tlc.UnusableInputException;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PointsTableTest {
+
+    private static final String HEADER = "submission,points,\"giving\",\"taking\",\"every-run\",remark\n";
+
+    @TempDir
+    Path folder;
+    private Lab lab;
+    private Path file;
+
+    @BeforeEach
+    void makeLab() throws IOException {
+        LabSkeleton.write(folder.resolve("token"));
+        lab = Lab.read(folder.resolve("token"));
+        file = Files.createDirectories(folder.resolve("grades")).resolve("points.csv");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', ignoreLeadingAndTrailingWhitespace = false, value = {
+        "UTF-8#,#false", "UTF-8#;#true", "windows-1252#;#false", "UTF-16LE#\t#true", "UTF-16BE#,#true"})
+    void aTableThatASpreadsheetSavedKeepsItsRowsAndTheTeachersColumns(String encoding, String separator, boolean mark) throws IOException {
+        Charset charset = Charset.forName(encoding);
+        Files.writeString(file, ((mark ? "\uFEFF" : "") + "Autumn term\r\n\r\nemail,submission,points,giving,taking,every-run,remark\r\n"
+                + "z@example.org,Zoë,9,4,2,3,late\r\n").replace(",", separator), charset);
+
+        PointsTable table = PointsTable.open(file, lab);
+        assertThat(table.missing(List.of("Zoë", "Ada"))).containsExactly("Ada");
+        table.record(grade("Ada", true));
+
+        assertThat(Files.readString(file, charset).replace("\"", "").replace(separator, ",")).isEqualTo((mark ? "\uFEFF" : "")
+                + "Autumn term\r\n\r\nemail,submission,points,giving,taking,every-run,remark\r\n,Ada,3,1,1,1,\r\n"
+                + "z@example.org,Zoë,9,4,2,3,late\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"submission,points,\"safety\",remark\n\"ada\",1,1,\"\"\n", "name,mark\nada,1\n", HEADER + "\"ada,1\n"})
+    void anotherTableIsRefusedAndStays(String text) throws IOException {
+        Files.writeString(file, text);
+
+        assertThatThrownBy(() -> PointsTable.open(file, lab)).isInstanceOf(UnusableInputException.class).hasMessageContaining("points.csv");
+        assertThat(Files.readString(file)).isEqualTo(text);
+    }
+
+    @Test
+    void anotherLabWithTheSameCriteriaIsRefused() throws IOException {
+        PointsTable.open(file, lab).record(grade("ada", true));
+        LabSkeleton.write(folder.resolve("second"));
+        Lab second = Lab.read(folder.resolve("second"));
+
+        assertThatThrownBy(() -> PointsTable.open(file, second)).hasMessageContaining("the lab token");
+    }
+
+    @Test
+    void similarNamesHaveRowsOfTheirOwn() throws IOException {
+        List<String> names = List.of("O'Neil", "O\"Neil", "=x", "'=x", "a b", "a\tb", "a\nb", "a,b");
+        for (int i = 0; i < names.size(); i++) {
+            PointsTable table = PointsTable.open(file, lab);
+            assertThat(table.missing(names)).containsExactlyInAnyOrderElementsOf(names.subList(i, names.size()));
+            table.record(grade(names.get(i), true));
+        }
+        assertThat(PointsTable.open(file, lab).missing(names)).isEmpty();
+    }
+
+    @Test
+    void aReleasedTableOpensAndARowThatTwoSharedIsGradedAgain() throws IOException {
+        Files.writeString(file, HEADER + "\"'=cmd\",0,0,0,0,\"It does not compile.\"\n\"O'Neil\",10,4,2,4,\"\"\n\"d'Arc\",4,4,0,0,\"\"\n");
+        Files.createDirectories(file.resolveSibling("O\"Neil"));
+
+        assertThat(PointsTable.open(file, lab).missing(List.of("=cmd", "O'Neil", "O\"Neil", "d\"Arc")))
+                .containsExactly("O\"Neil", "O'Neil");
+    }
+
+    @Test
+    void undecidedGradesAreNamed() throws IOException {
+        PointsTable table = PointsTable.open(file, lab);
+        table.record(grade("ada", true));
+        table.record(grade("bert", false));
+
+        assertThat(PointsTable.open(file, lab).undecided()).containsExactly("bert");
+    }
+
+    private Grade grade(String name, boolean decided) {
+        return new Grade(lab, name, lab.criteria().stream()
+                .map(criterion -> new Mark(criterion, 1, decided, List.of(), Optional.empty(), Optional.empty())).toList(), List.of(), "");
+    }
+}
