@@ -57,6 +57,7 @@
           <include>**/*.cfg</include>
           <include>**/manifest.json</include>
           <include>**/siblings.json</include>
+          <include>**/versions.json</include>
         </includes>
         <excludes>
           <exclude>target/**</exclude>

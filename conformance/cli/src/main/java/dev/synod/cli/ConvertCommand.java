@@ -121,7 +121,7 @@ final class ConvertCommand implements Callable<Integer> {
     }
 
     private Path module(TraceSource source) {
-        return module != null ? module : ReplayCommand.folders(specs, List.of(trace)).module(source.header().spec());
+        return module != null ? module : ReplayCommand.folders(specs, List.of(trace)).moduleFor(source.header());
     }
 
     private int tla(TraceSource source) throws IOException {

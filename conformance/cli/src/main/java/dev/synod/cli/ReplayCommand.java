@@ -180,7 +180,7 @@ final class ReplayCommand implements Callable<Integer> {
             return module;
         }
         try (TraceSource reader = formats.openPart(trace)) {
-            return folders(specs, traces).module(reader.header().spec());
+            return folders(specs, traces).moduleFor(reader.header());
         } catch (TraceFormatException | UncheckedIOException | SpecException e) {
             return null;
         }

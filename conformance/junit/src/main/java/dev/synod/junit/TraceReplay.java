@@ -241,7 +241,7 @@ public final class TraceReplay implements AutoCloseable {
             return module;
         }
         try (TraceSource source = formats.openPart(trace)) {
-            return folders.module(source.header().spec());
+            return folders.moduleFor(source.header());
         } catch (TraceFormatException | UncheckedIOException | SpecException e) {
             return null;
         }

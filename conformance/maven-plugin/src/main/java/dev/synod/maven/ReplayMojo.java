@@ -225,7 +225,7 @@ public final class ReplayMojo extends AbstractWorkMojo {
             return spec.toPath();
         }
         try (TraceSource source = formats.openPart(file)) {
-            return folders().module(source.header().spec());
+            return folders().moduleFor(source.header());
         } catch (TraceFormatException | UncheckedIOException | SpecException e) {
             return null;
         }

@@ -437,7 +437,7 @@ public final class Replayer implements Closeable {
 
     /** Returns the specification of a header, loaded. */
     SpecChecker checker(TraceHeader header) {
-        Path file = module != null ? module : folders.module(header.spec());
+        Path file = module != null ? module : folders.moduleFor(header);
         Key key = new Key(file, header.constants(), header.nullConstant());
         IsolatedEngine engine = loaded.get(key);
         if (engine == null) {

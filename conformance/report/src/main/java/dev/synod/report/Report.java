@@ -606,7 +606,7 @@ public final class Report {
             node.put("spec", header.spec());
             header(node.putObject("header"), header);
             try {
-                node.put("module", modules.add(folders(file).module(header.spec()), library));
+                node.put("module", modules.add(folders(file).moduleFor(header), library));
             } catch (SpecException e) {
                 // The verdict says so.
             } catch (IOException e) {

@@ -2,6 +2,7 @@ package dev.synod.replay.source;
 
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.trace.Printable;
+import dev.synod.trace.TraceHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -82,6 +83,16 @@ public final class SpecFolders {
                 + "\", but there is no " + shown + ".tla "
                 + (folders.isEmpty() ? "(no folder named specs was found)" : "in " + joined() + ", nor in a family's folder there")
                 + ". Name the module's file (--spec FILE) or the folder of specifications (--specs DIR)"));
+    }
+
+    /**
+     * Returns the file of the module for which a trace was recorded. That is the module which its header names, or an earlier
+     * version of it: one that {@code earlier/versions.json} beside the module lists, and whose constants and variables fit the header.
+     *
+     * @throws SpecException if there is no such module, or more than one, or if the list of its versions is malformed
+     */
+    public Path moduleFor(TraceHeader header) {
+        return EarlierVersions.choose(module(header.spec()), header);
     }
 
     /**
