@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -44,6 +45,9 @@ import org.slf4j.LoggerFactory;
  * ones, 400 what is no UTF-8. 409 with an error refuses a number that the client has given to another operation. 403 refuses web
  * pages of other origins.
  *
+ * <p>HEAD works wherever GET does; other methods get 405 with {@code Allow}. A PUT with {@code If-None-Match: *} writes only if the
+ * key has no value, and gets 412 otherwise; {@link Preconditions} has the other conditional headers.
+ *
  * <p>Who waits for an operation holds no thread, nor does who sends slowly ({@link HttpServer}).
  */
 final class HttpInterface implements AutoCloseable {
@@ -54,6 +58,8 @@ final class HttpInterface implements AutoCloseable {
             Pattern.CASE_INSENSITIVE);
     private static final int LONGEST_SHOWN = 60;
     private static final String KEYS = "/keys/";
+    private static final List<String> STATUS_METHODS = List.of("GET", "HEAD");
+    private static final List<String> KEY_METHODS = List.of("GET", "HEAD", "PUT", "POST");
     /** The header with the name of the cluster. */
     static final String CLUSTER = "Cluster";
     /** The header that says how many slots of the log the node has applied. */
@@ -115,8 +121,16 @@ final class HttpInterface implements AutoCloseable {
         }
         try {
             String path = path(request.uri());
-            return path.startsWith(KEYS) ? keys(request, path)
-                    : now(path.equals("/status") ? status() : error(404, "Expected /keys/KEY or /status."));
+            if (!path.startsWith(KEYS) && !path.equals("/status")) {
+                return now(error(404, "Expected /keys/KEY or /status."));
+            }
+            List<String> allowed = path.startsWith(KEYS) ? KEY_METHODS : STATUS_METHODS;
+            if (!allowed.contains(request.method().name())) {
+                return now(error(405, "Expected one of " + String.join(", ", allowed) + "; found "
+                        + Printable.line(request.method().name(), LONGEST_SHOWN) + ".").with("Allow", String.join(", ", allowed)));
+            }
+            Preconditions conditions = new Preconditions(headers);
+            return path.startsWith(KEYS) ? keys(request, path, conditions) : now(status(conditions));
         } catch (BadRequest e) {
             return now(error(e.status, e.getMessage()));
         } catch (IllegalArgumentException e) {
@@ -141,7 +155,7 @@ final class HttpInterface implements AutoCloseable {
         return path;
     }
 
-    private Answer status() {
+    private Answer status(Preconditions conditions) {
         StoreNode.State state = node.state();
         ObjectNode answer = JSON.createObjectNode();
         answer.put("node", node.node().self().name());
@@ -152,18 +166,24 @@ final class HttpInterface implements AutoCloseable {
         answer.put("applied", state.applied());
         answer.put("recovering", state.recovering());
         answer.put("failure", node.failure().orElse(null));
-        return answer(200, answer);
+        return read(conditions, answer);
     }
 
-    private CompletableFuture<Supplier<Answer>> keys(FullHttpRequest request, String path) {
+    /** Returns the answer to a read of something that exists. */
+    private Answer read(Preconditions conditions, ObjectNode found) {
+        int status = conditions.statusOfRead();
+        return status == 412 ? error(status, "If-Match is false: values have no entity tags.") : answer(status, found);
+    }
+
+    private CompletableFuture<Supplier<Answer>> keys(FullHttpRequest request, String path, Preconditions conditions) {
         checkCluster(request.headers());
-        Operation operation = operation(request, path);
+        Operation operation = operation(request, path, conditions);
         String client = request.headers().get("Client");
         String sequence = request.headers().get("Sequence");
         CompletableFuture<Result> result = client == null && sequence == null
                 ? node.execute(operation, timeout)
                 : node.execute(client(client), number(sequence), operation, timeout);
-        return result.handle((found, failure) -> () -> failure == null ? answer(operation, found)
+        return result.handle((found, failure) -> () -> failure == null ? answer(operation, conditions, found)
                 : failed(path, failure instanceof CompletionException ? failure.getCause() : failure));
     }
 
@@ -197,18 +217,20 @@ final class HttpInterface implements AutoCloseable {
         return error(504, reason + " It may take effect yet, or may not; a client that numbers its operations asks again.");
     }
 
-    private static Operation operation(FullHttpRequest request, String path) {
+    private static Operation operation(FullHttpRequest request, String path, Preconditions conditions) {
         String key = key(path.substring(KEYS.length()));
         if (key.isEmpty()) {
             throw new BadRequest(400, "Expected a key behind /keys/.");
         }
-        return switch (request.method().name()) {
-            case "GET" -> Operation.get(key);
-            case "PUT" -> Operation.put(key, body(request, Limits.VALUE));
-            case "POST" -> compareAndSet(key, body(request, LARGEST_JSON));
-            default -> throw new BadRequest(405, "Expected GET, PUT or POST; found "
-                    + Printable.line(request.method().name(), LONGEST_SHOWN) + ".");
-        };
+        String method = request.method().name();
+        if (method.equals("GET") || method.equals("HEAD")) {
+            return Operation.get(key);
+        }
+        conditions.refusalOfWrite().ifPresent(refusal -> {
+            throw new BadRequest(refusal.status(), refusal.message());
+        });
+        return conditions.guarded(method.equals("PUT") ? Operation.put(key, body(request, Limits.VALUE))
+                : compareAndSet(key, body(request, LARGEST_JSON)));
     }
 
     /** Returns the bytes that a part of an address stands for, as text. */
@@ -271,16 +293,16 @@ final class HttpInterface implements AutoCloseable {
                 + Printable.line(String.valueOf(text), LONGEST_SHOWN) + ".");
     }
 
-    private Answer answer(Operation operation, Result result) {
+    private Answer answer(Operation operation, Preconditions conditions, Result result) {
         ObjectNode answer = JSON.createObjectNode();
         answer.put("key", operation.key());
         if (operation.kind() == Operation.Kind.GET) {
             answer.put("value", result.value());
-            return answer(result.value() == null ? 404 : 200, answer);
+            return result.value() == null ? answer(404, answer) : read(conditions, answer);
         }
         answer.put("done", result.done());
         answer.put("before", result.value());
-        return answer(result.done() ? 200 : 409, answer);
+        return answer(result.done() ? 200 : conditions.requiresAbsence() ? 412 : 409, answer);
     }
 
     private Answer error(int status, String message) {

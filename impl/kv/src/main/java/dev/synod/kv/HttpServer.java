@@ -8,16 +8,20 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
@@ -27,8 +31,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Date;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -142,7 +148,7 @@ final class HttpServer implements Closeable {
                 talk.begins();
                 context.fireChannelRead(some);
             }
-        }, new HttpServerCodec(LONGEST_LINE, LONGEST_HEADERS, CHUNK), new HttpObjectAggregator(largest), talk);
+        }, new HttpServerCodec(LONGEST_LINE, LONGEST_HEADERS, CHUNK), new Dated(), new HttpObjectAggregator(largest), talk);
     }
 
     /** Gives up a connection; returns false if somebody waits for an answer on each of those that could be. */
@@ -167,6 +173,17 @@ final class HttpServer implements Closeable {
     @Override
     public void close() {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+
+    /** Adds the header {@code Date} to every response, also to those that the aggregator sends by itself. */
+    private static final class Dated extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            if (message instanceof HttpResponse response) {
+                response.headers().set("Date", DateFormatter.format(Date.from(Instant.now())));
+            }
+            context.write(message, promise);
+        }
     }
 
     /** What is said on one connection. */
