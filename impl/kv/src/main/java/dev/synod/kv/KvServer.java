@@ -9,6 +9,7 @@ import dev.synod.cluster.ledger.LiveTraces;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.trace.TraceSink;
 import dev.synod.runtime.values.NodeId;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -133,7 +134,9 @@ public final class KvServer implements AutoCloseable {
             return List.of();
         }
         Ensemble<Replica, Message> ensemble = StoreNode.ensemble(count);
-        return LiveTraces.export(ensemble, folder, TraceSink.header(ensemble, Map.of("runtime", Value.of("store"))), out);
+        TraceHeader header = TraceSink.header(ensemble, Map.of("runtime", Value.of("store")));
+        return LiveTraces.export(ensemble, folder, LiveTraces.hasEarlierEvents(ensemble, folder) ? EarlierProtocol.header(header) : header,
+                out, EarlierProtocol::translate);
     }
 
     private static Optional<String> clusterIn(Path folder) {

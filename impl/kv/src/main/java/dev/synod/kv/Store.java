@@ -1,5 +1,6 @@
 package dev.synod.kv;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxos;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /**
  * The state machine that is replicated: a map, and for each client its last operation with its result. Not thread-safe.
@@ -54,12 +56,14 @@ final class Store {
 
     /** All that a store holds. */
     private record Image(int applied, Map<String, String> values, Map<String, Last> clients, Map<Integer, String> hashes,
-            byte[] hash) {
+            byte[] hash, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> earlier) {
     }
 
     private final MultiPaxos machine;
     private final Map<String, String> values = new HashMap<>();
     private final Map<String, Last> clients = new HashMap<>();
+    /** For each client the number of its last request in an earlier format. Such requests never expire, so this is never pruned. */
+    private final Map<String, Integer> earlier = new HashMap<>();
     private final Map<Integer, String> hashes = new TreeMap<>();
     private final MessageDigest digest = sha256();
     private byte[] hash = new byte[0];
@@ -82,7 +86,7 @@ final class Store {
     /** Returns everything that the store holds, and the sessions of its clients, as text. */
     String image() {
         try {
-            return JSON.writeValueAsString(new Image(applied, values, clients, hashes, hash));
+            return JSON.writeValueAsString(new Image(applied, values, clients, hashes, hash, earlier));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }
@@ -104,6 +108,8 @@ final class Store {
         values.putAll(other.values());
         clients.clear();
         clients.putAll(other.clients());
+        earlier.clear();
+        earlier.putAll(Objects.requireNonNullElse(other.earlier(), Map.of()));
         hashes.clear();
         hashes.putAll(other.hashes());
         hash = other.hash();
@@ -117,12 +123,21 @@ final class Store {
 
     /** Applies the requests of the next slot, none for a command that does nothing, and returns what each has come to. */
     List<Outcome> apply(List<Request> requests) {
+        return apply(requests, this::executeOnce);
+    }
+
+    /** Applies the next slot, whose command was proposed before the store was upgraded. Its number is never too late. */
+    List<Outcome> applyEarlier(Request request) {
+        return apply(List.of(request), this::executeEarlier);
+    }
+
+    private List<Outcome> apply(List<Request> requests, BiFunction<Request, String, Outcome> execution) {
         applied++;
         List<Outcome> outcomes = new ArrayList<>(requests.size());
         StringBuilder done = new StringBuilder();
         for (Request request : requests) {
             String operation = request.operation().text();
-            Outcome outcome = executeOnce(request, operation);
+            Outcome outcome = execution.apply(request, operation);
             outcomes.add(outcome);
             done.append(request.client()).append(' ').append(request.seq()).append(' ').append(operation).append(' ');
             if (outcome.result() != null) {
@@ -178,6 +193,20 @@ final class Store {
             return new Outcome(another ? null : result(request.client(), request.seq()), another);
         }
         Result result = execute(request.operation());
+        clients.put(request.client(), new Last(request.seq(), brief(operation), result));
+        return new Outcome(result, false);
+    }
+
+    private Outcome executeEarlier(Request request, String operation) {
+        Last last = clients.get(request.client());
+        // An expired session may be forgotten at one replica and not at another, so it must not decide anything.
+        int executed = Math.max(earlier.getOrDefault(request.client(), 0),
+                last == null || machine.isLate(last.seq(), applied) ? 0 : last.seq());
+        if (request.seq() <= executed) {
+            return new Outcome(null, false);
+        }
+        Result result = execute(request.operation());
+        earlier.put(request.client(), request.seq());
         clients.put(request.client(), new Last(request.seq(), brief(operation), result));
         return new Outcome(result, false);
     }

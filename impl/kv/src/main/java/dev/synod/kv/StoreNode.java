@@ -411,9 +411,13 @@ public final class StoreNode implements AutoCloseable {
         while (store.applied() < replica.applied()) {
             Command command = replica.decision(store.applied() + 1).cmd();
             Proposal own = proposals.get(store.applied() + 1);
-            List<Request> requests = command == null ? List.of() : own != null && own.command() == command
-                    ? own.waiting().stream().map(Waiting::request).toList() : Request.parse(command.op());
-            List<Store.Outcome> outcomes = store.apply(requests);
+            List<Store.Outcome> outcomes;
+            if (command != null && EarlierProtocol.wrote(command)) {
+                outcomes = store.applyEarlier(EarlierProtocol.request(command));
+            } else {
+                outcomes = store.apply(command == null ? List.of() : own != null && own.command() == command
+                        ? own.waiting().stream().map(Waiting::request).toList() : Request.parse(command.op()));
+            }
             unanswered.add(new Applied(store.applied(), command, outcomes, store.hashToCompare()));
             log += REST_OF_A_MESSAGE + (command == null ? 0 : command.op().length());
         }

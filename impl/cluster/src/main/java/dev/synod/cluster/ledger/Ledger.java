@@ -36,8 +36,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteOpenMode;
 
@@ -74,12 +75,8 @@ public final class Ledger implements Closeable {
     /** Whether it stands in the place of one that was lost. */
     private static final String REPLACEMENT = "replacement";
     private static final String NO_COMMITS = "0 0 0";
-    /** The key of a component that is no map: no JSON text is empty. */
-    private static final String WHOLE = "";
+    private static final String WHOLE = StateRows.WHOLE;
     private static final String STATE = "select * from state order by variable, key";
-    /** Added to the numbers by which elements of a set are kept, so that all have as many digits. */
-    private static final long FIRST_COMMIT = 1_000_000_000_000L;
-    private static final int FIRST_ELEMENT = 1_000_000;
 
     /**
      * Whose ledger it is; each value is compared when it is opened again.
@@ -153,12 +150,17 @@ public final class Ledger implements Closeable {
     }
 
     /**
-     * Opens the ledger in that folder, or begins one.
+     * Opens the ledger in that folder, or begins one. A ledger in an earlier format is migrated first.
      *
      * @param rejoining whether the node has lost its ledger: then the one there must have been begun in its place
      * @throws LedgerException if there is one that cannot be used, which stays as it is
      */
     public static Ledger open(Path folder, Owner owner, Durability durability, boolean rejoining) {
+        return open(folder, owner, durability, rejoining, step -> { });
+    }
+
+    /** Opens a ledger, and reports each step of its migration. */
+    static Ledger open(Path folder, Owner owner, Durability durability, boolean rejoining, Consumer<LedgerMigration.Step> progress) {
         Path file = folder.resolve(FILE);
         FileChannel lock = null;
         Connection connection = null;
@@ -174,6 +176,7 @@ public final class Ledger implements Closeable {
                 create(folder, owner.values(), rejoining);
             }
             connection = connect(file, false);
+            migrate(file, connection, owner, progress);
             if (!Files.isRegularFile(sealOf(file))) {
                 throw unusable(file, "has no seal beside it (" + sealOf(file).getFileName() + "), so that nobody knows whether it"
                         + " is whole", null);
@@ -198,6 +201,18 @@ public final class Ledger implements Closeable {
                 throw defect;
             }
             throw unusable(file, "cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private static void migrate(Path file, Connection connection, Owner owner, Consumer<LedgerMigration.Step> progress)
+            throws SQLException, IOException {
+        Map<String, String> about = about(connection);
+        if (LedgerMigration.isNeeded(about)) {
+            try {
+                new LedgerMigration(connection, sealOf(file), about, progress).run(owner.values());
+            } catch (LedgerMigration.DamageException e) {
+                throw unusable(file, e.getMessage(), e);
+            }
         }
     }
 
@@ -247,6 +262,10 @@ public final class Ledger implements Closeable {
         config.setGetGeneratedKeys(false);
         Connection connection = config.createConnection("jdbc:sqlite:" + file);
         try {
+            try (Statement statement = connection.createStatement()) {
+                // On macOS a plain fsync leaves the data in the drive's cache. Other systems ignore this.
+                statement.execute("pragma fullfsync = on");
+            }
             String journal = text(connection, "pragma journal_mode");
             String synchronous = text(connection, "pragma synchronous");
             if (!journal.equals("wal") || !synchronous.equals("2")) {
@@ -280,7 +299,14 @@ public final class Ledger implements Closeable {
                 }
             }
             Map<String, String> about = about(connection);
-            owner.values().forEach((what, expected) -> {
+            Map<String, String> values = owner.values();
+            if (LedgerMigration.isNeeded(about)) {
+                values.remove("format");
+                if (LedgerMigration.optionsFit(about.get("options"), owner.options())) {
+                    values.remove("options");
+                }
+            }
+            values.forEach((what, expected) -> {
                 String found = about.get(what);
                 if (!expected.equals(found)) {
                     throw unusable(file, "is another's: its " + what + " is " + found + "; expected " + expected, null);
@@ -332,9 +358,7 @@ public final class Ledger implements Closeable {
         try (Statement statement = connection.createStatement()) {
             statement.execute("pragma application_id = " + APPLICATION);
             statement.execute("create table about (key text primary key, value text) without rowid");
-            // With an index of its own: where rows are sorted themselves, SQLite reads all of a long one to find another's place.
-            statement.execute("create table state (variable text, key text, checksum integer, value text,"
-                    + " unique (variable, key))");
+            statement.execute(StateRows.CREATE);
             statement.execute("create table events (n integer primary key, action text, args text, state text, clock text)");
         }
         try (PreparedStatement insert = connection.prepareStatement("insert into about values (?, ?)")) {
@@ -465,7 +489,7 @@ public final class Ledger implements Closeable {
                 String variable = row.getString(1);
                 String key = row.getString(2);
                 String value = row.getString(3);
-                if (variable == null || key == null || value == null || row.getLong(4) != checksum(variable, key, value)) {
+                if (variable == null || key == null || value == null || row.getLong(4) != StateRows.checksum(variable, key, value)) {
                     throw unusable(file, "is damaged: the checksum of " + variable + " is not that of its value", null);
                 }
                 found++;
@@ -517,15 +541,6 @@ public final class Ledger implements Closeable {
         } catch (TraceFormatException e) {
             throw unusable(file, "is damaged: " + e.getMessage(), e);
         }
-    }
-
-    private static long checksum(String variable, String key, String value) {
-        CRC32C crc = new CRC32C();
-        for (String text : List.of(variable, key, value)) {
-            crc.update(text.getBytes(StandardCharsets.UTF_8));
-            crc.update(0);
-        }
-        return crc.getValue();
     }
 
     /** Returns the number of its last event, 0 if there is none. */
@@ -654,9 +669,9 @@ public final class Ledger implements Closeable {
             removeAll(variable);
             put(variable, WHOLE, ValueJson.text(encoder.encode(Set.of())));
         }
-        int number = FIRST_ELEMENT;
+        int position = 0;
         for (T element : news.orElseGet(() -> List.copyOf(now))) {
-            add(variable, FIRST_COMMIT + commits + "." + number++, ValueJson.text(encoder.encode(element)));
+            add(variable, StateRows.elementKey(commits, position++), ValueJson.text(encoder.encode(element)));
         }
     }
 
@@ -699,7 +714,7 @@ public final class Ledger implements Closeable {
 
     /** Writes a row that is not there, or has been {@link #forget forgotten}. */
     private void add(String variable, String key, String value) throws SQLException {
-        long checksum = checksum(variable, key, value);
+        long checksum = StateRows.checksum(variable, key, value);
         rows++;
         sum += checksum;
         putState.setString(1, variable);
@@ -741,17 +756,43 @@ public final class Ledger implements Closeable {
 
     /** Writes the events of a ledger, up to the event with number {@code last}, as a trace; the node may run. */
     public static long export(Path folder, TraceHeader header, String node, long last, OutputStream out) {
+        return export(folder, header, node, last, out, UnaryOperator.identity());
+    }
+
+    /** Writes events as a trace, and translates those that were recorded in an earlier format. */
+    static long export(Path folder, TraceHeader header, String node, long last, OutputStream out, UnaryOperator<EarlierEvent> translate) {
         Path file = folder.resolve(FILE);
         try (Connection connection = connectToRead(file); Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(
                         "select n, action, args, state, clock from events where n <= " + last + " order by n")) {
             // Not closed: the stream is the caller's.
             TraceWriter writer = new TraceWriter(out, header.withInitial(initial(connection, node, file)));
+            long earlier = LedgerMigration.lastEarlierEvent(about(connection));
             while (row.next()) {
-                writer.writeJson(row.getLong(1), node, row.getString(5), row.getString(2), row.getString(3), row.getString(4));
+                String action = row.getString(2);
+                String args = row.getString(3);
+                if (row.getLong(1) <= earlier && action != null && args != null) {
+                    EarlierEvent event = translate.apply(new EarlierEvent(action, args));
+                    action = event.action();
+                    args = event.args();
+                }
+                writer.writeJson(row.getLong(1), node, row.getString(5), action, args, row.getString(4));
             }
             writer.finish();
             return writer.events();
+        } catch (SQLException e) {
+            throw unusable(file, "is damaged, or no ledger: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns whether the ledger in that folder has an earlier format, or had one and recorded events in it. */
+    static boolean hasEarlierEvents(Path folder) {
+        Path file = folder.resolve(FILE);
+        if (!Files.exists(file)) {
+            return false;
+        }
+        try (Connection connection = connectToRead(file)) {
+            return LedgerMigration.lastEarlierEvent(about(connection)) > 0;
         } catch (SQLException e) {
             throw unusable(file, "is damaged, or no ledger: " + e.getMessage(), e);
         }

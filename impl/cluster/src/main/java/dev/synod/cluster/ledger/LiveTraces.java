@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * The traces of nodes that may be running, up to a consistent cut: no event is in them that knew of one which is not. So they can
@@ -30,6 +31,21 @@ public final class LiveTraces {
      * @throws IOException     if a trace cannot be written
      */
     public static List<Path> export(Ensemble<?, ?> ensemble, Path folders, TraceHeader header, Path out) throws IOException {
+        return export(ensemble, folders, header, out, UnaryOperator.identity());
+    }
+
+    /**
+     * Returns whether a node has recorded events in an earlier ledger format.
+     *
+     * @throws LedgerException if a ledger cannot be read
+     */
+    public static boolean hasEarlierEvents(Ensemble<?, ?> ensemble, Path folders) {
+        return ensemble.nodes().stream().anyMatch(node -> Ledger.hasEarlierEvents(folders.resolve(node.name())));
+    }
+
+    /** Writes the traces like {@link #export(Ensemble, Path, TraceHeader, Path)}, and translates the events of earlier formats. */
+    public static List<Path> export(Ensemble<?, ?> ensemble, Path folders, TraceHeader header, Path out,
+            UnaryOperator<EarlierEvent> translate) throws IOException {
         Map<String, Long> cut = new LinkedHashMap<>();
         for (NodeId node : ensemble.nodes()) {
             if (Files.exists(folders.resolve(node.name()).resolve(Ledger.FILE))) {
@@ -49,7 +65,8 @@ public final class LiveTraces {
         List<Path> traces = new ArrayList<>();
         for (Map.Entry<String, Long> end : cut.entrySet()) {
             Path trace = out.resolve(end.getKey() + ".ndjson");
-            OutputFile.write(trace, stream -> Ledger.export(folders.resolve(end.getKey()), header, end.getKey(), end.getValue(), stream));
+            OutputFile.write(trace,
+                    stream -> Ledger.export(folders.resolve(end.getKey()), header, end.getKey(), end.getValue(), stream, translate));
             traces.add(trace);
         }
         return traces;

@@ -43,7 +43,14 @@ public final class Peers {
 
     /** Begins with no node known. */
     static void create(Path folder) throws IOException {
-        new Peers(folder.resolve(FILE)).write();
+        create(folder, Map.of());
+    }
+
+    /** Begins with the identities of some nodes' ledgers, by node. */
+    static void create(Path folder, Map<String, String> identities) throws IOException {
+        Peers peers = new Peers(folder.resolve(FILE));
+        identities.forEach((node, identity) -> peers.known.put(node, Value.tup(List.of(Value.of(identity), Value.of(0)))));
+        peers.write();
     }
 
     /**
