@@ -9,7 +9,6 @@
   </skin>
   <body>
     <menu name="Synod for Maven">
-      <item name="How to use it" href="usage.html"/>
       <item name="The goals" href="plugin-info.html"/>
     </menu>
   </body>

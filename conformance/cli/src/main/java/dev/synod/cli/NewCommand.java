@@ -97,7 +97,7 @@ final class NewCommand implements Callable<Integer> {
         starter.write(house);
         PrintWriter out = spec.commandLine().getOut();
         starter.files().keySet().forEach(file -> out.println("Made " + file));
-        out.println("Next: CONTRIBUTING.md, \"One more algorithm\", has it all; mvn -DskipTests package, and synod audit --explore "
+        out.println("Next: read conformance/docs/new-algorithm.md, run mvn -DskipTests package, then synod audit --explore "
                 + parts[1] + ", show that it holds, before you change it piece by piece into yours.");
         out.flush();
         return ExitCode.AS_EXPECTED.status();

@@ -16,13 +16,14 @@ import picocli.CommandLine;
 /** Holds the page on the options of all faces to the command line. */
 class FacesTest {
 
-    private static final Path PAGE = Path.of("..", "replay", "src", "site", "markdown", "faces.md");
+    private static final Path PAGE = Path.of("..", "docs", "replay.md");
+    private static final Path COMMANDS = Path.of("..", "docs", "commands.md");
     private static final Set<String> EVERYWHERE = Set.of("--help", "--version");
 
-    private static Set<String> column(int number, String quoted) throws IOException {
+    private static Set<String> column(Path page, String heading, String quoted) throws IOException {
         Pattern name = Pattern.compile("`(" + quoted + ")`");
-        return Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("| "))
-                .flatMap(line -> name.matcher(line.split("\\|")[number]).results())
+        return Files.readAllLines(page).stream().dropWhile(line -> !line.startsWith(heading)).takeWhile(line -> line.startsWith("|"))
+                .flatMap(line -> name.matcher(line.split("\\|")[2]).results())
                 .map(result -> result.group(1)).collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -33,12 +34,18 @@ class FacesTest {
 
     @Test
     void everyOptionOfTheReplayIsOnThePage() throws IOException {
-        assertThat(column(2, "--[a-z-]+")).isEqualTo(options(Main.commandLine().getSubcommands().get("replay")));
+        assertThat(column(PAGE, "| Purpose |", "--[a-z-]+")).isEqualTo(options(Main.commandLine().getSubcommands().get("replay")));
+    }
+
+    @Test
+    void everyCommandIsOnThePage() throws IOException {
+        String page = Files.readString(COMMANDS);
+        assertThat(Main.commandLine().getSubcommands().keySet()).allSatisfy(name -> assertThat(page).contains("`synod " + name));
     }
 
     @Test
     void commandsOnThePageAreThere() throws IOException {
-        Set<String> commands = column(2, "[a-z]+(?: --[a-z]+)?");
+        Set<String> commands = column(COMMANDS, "| Task |", "[a-z]+(?: --[a-z]+)?");
         assertThat(commands).contains("check", "parse", "translate", "typeset", "prove");
         for (String command : commands) {
             String[] words = command.split(" ");

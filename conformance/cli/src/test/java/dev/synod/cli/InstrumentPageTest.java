@@ -23,16 +23,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** The programs that the page on instrumenting one's own lists, taken from the page as it stands there, and run by its commands. */
 class InstrumentPageTest {
 
-    private static final Path PAGE = Path.of("../../impl/trace/src/site/markdown/instrument.md");
+    private static final Path PAGE = Path.of("../docs/trace-validation.md");
+    private static final Path PROOF = Path.of("../docs/first-proof.md");
+    private static final Path MAPPINGS = Path.of("../docs/mappings.md");
 
     @TempDir
     Path folder;
 
     @BeforeEach
     void takeTheListing() throws IOException {
-        assertThat(Listing.write(Files.readString(PAGE), folder))
-                .containsExactly("specs/commit/TwoPhase.tla", "TwoPhaseCommit.java", "specs/commit/TwoPhase_proof.tla",
-                        "TwoThreads.java", "slf4j.mapping.json");
+        assertThat(Listing.write(Files.readString(PAGE) + Files.readString(PROOF) + Files.readString(MAPPINGS), folder))
+                .containsExactly("specs/commit/TwoPhase.tla", "TwoPhaseCommit.java", "TwoThreads.java",
+                        "specs/commit/TwoPhase_proof.tla", "slf4j.mapping.json");
     }
 
     private String run(String file, String... arguments) throws Exception {
@@ -69,7 +71,7 @@ class InstrumentPageTest {
         // What was proved is remembered beside the project's file, and not in the user's home.
         Files.writeString(folder.resolve("pom.xml"), "");
         String commit = specs.resolve("commit").toString();
-        List<String> page = Files.readString(PAGE).lines().toList();
+        List<String> page = Files.readString(PROOF).lines().toList();
 
         String proved = synod(0, "prove", commit, "--specs", specs.toString());
         String said = proved.lines().filter(line -> line.contains("obligations proved")).findFirst().orElseThrow().strip();
@@ -78,6 +80,20 @@ class InstrumentPageTest {
         String refuted = synod(1, "prove", commit, "--specs", specs.toString(), "--without", "DecisionBinds");
         assertThat(page.stream().dropWhile(line -> !line.contains("--without DecisionBinds")).skip(2).limit(2).map(String::strip))
                 .isNotEmpty().allMatch(refuted::contains);
+    }
+
+    @Test
+    void theFirstAttemptAtAProofFailsAsShown() throws IOException {
+        Path specs = folder.resolve("specs");
+        Files.writeString(folder.resolve("pom.xml"), "");
+        String page = Files.readString(PROOF);
+        Files.writeString(specs.resolve("commit/TwoPhase_proof.tla"), page.substring(page.indexOf("---- MODULE"), page.indexOf("====") + 4));
+
+        String refuted = synod(1, "prove", specs.resolve("commit").toString(), "--specs", specs.toString());
+
+        // Which manager plays which part is the solver's choice.
+        assertThat(page.lines().dropWhile(line -> !line.startsWith("    false: Obey")).takeWhile(line -> !line.isEmpty())
+                .filter(line -> !line.contains("=")).map(String::strip)).hasSize(4).allMatch(refuted::contains);
     }
 
     @Test

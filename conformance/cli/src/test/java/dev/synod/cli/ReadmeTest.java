@@ -15,17 +15,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The README's table of algorithms, held to what there is. */
+/** Checks the manual's table of algorithms against the specifications and machines. */
 class ReadmeTest {
 
     private static final Path ROOT = Path.of("../..");
     private static final Pattern ROW = Pattern.compile(
-            "^\\| \\[([\\w-]+)]\\((specs/\\S+\\.tla)\\) \\|[^|]*\\| \\[\\w+]\\((\\S+\\.java)\\) \\| (.*) \\|$", Pattern.MULTILINE);
+            "^\\| \\[([\\w-]+)]\\(\\.\\./\\.\\./(specs/\\S+\\.tla)\\) \\|[^|]*\\| \\[\\w+]\\(\\.\\./\\.\\./(\\S+\\.java)\\) \\| (.*) \\|$", Pattern.MULTILINE);
 
     @Test
     void itsTableTellsWhatThereIs() throws IOException {
         Map<String, String> claimed = new TreeMap<>();
-        Matcher row = ROW.matcher(Files.readString(ROOT.resolve("README.md")));
+        Matcher row = ROW.matcher(Files.readString(ROOT.resolve("conformance/docs/algorithms.md")));
         while (row.find()) {
             claimed.put(row.group(1), row.group(4));
             assertThat(ROOT.resolve(row.group(2))).isRegularFile();

@@ -29,7 +29,7 @@ class RecipeTest {
 
     @BeforeEach
     void takeTheListing() throws IOException {
-        files.addAll(Listing.write(Files.readString(ROOT.resolve("impl/algorithms/src/site/markdown/new-algorithm.md")), folder));
+        files.addAll(Listing.write(Files.readString(ROOT.resolve("conformance/docs/new-algorithm.md")), folder));
         ForeignAlgorithm.copy(ROOT.resolve("specs/lib"), folder.resolve("specs/lib"));
     }
 

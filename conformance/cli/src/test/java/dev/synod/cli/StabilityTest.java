@@ -24,7 +24,7 @@ import org.apiguardian.api.API.Status;
  */
 @AnalyzeClasses(packages = "dev.synod", importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
 class StabilityTest {
-    private static final Path PAGE = Path.of("src", "site", "markdown", "api.md");
+    private static final Path PAGE = Path.of("..", "docs", "api.md");
 
     @ArchTest
     static void thePageListsEveryPackageByItsMark(JavaClasses classes) {
@@ -39,16 +39,16 @@ class StabilityTest {
         }
         assertThat(packages).hasSizeGreaterThan(2);
         String page = """
-                # How stable each package is
+                # API stability
 
-                `StabilityTest` writes this page from the marks in the packages' `package-info.java`. A package inside of one that is
-                listed is as stable as that.
+                `StabilityTest` generates this page from the `@API` annotations in `package-info.java`. A package that is not listed
+                has the status of its parent.
 
                 """
-                + list(packages, Status.STABLE, "These change incompatibly in a major version only")
-                + list(packages, Status.MAINTAINED, "These do not change incompatibly before the next minor version")
-                + list(packages, Status.EXPERIMENTAL, "These may change in any version")
-                + list(packages, Status.INTERNAL, "These are for the kit itself");
+                + list(packages, Status.STABLE, "Incompatible changes only in a major version")
+                + list(packages, Status.MAINTAINED, "No incompatible changes before the next minor version")
+                + list(packages, Status.EXPERIMENTAL, "May change in any version")
+                + list(packages, Status.INTERNAL, "For Synod's own use");
         try {
             if (Boolean.getBoolean("synod.write")) {
                 Files.writeString(PAGE, page);

@@ -1,7 +1,7 @@
 /**
  * Coursework: assignments that grade themselves, and say why.
  *
- * <p>A lab is a folder of data ({@code dev.synod.course.lab}); {@code labs.md} says how one is made. A judge
+ * <p>A lab is a folder of data ({@code dev.synod.course.lab}); {@code conformance/docs/lab-format.md} says how one is made. A judge
  * ({@code dev.synod.course.judge}) decides on one kind of criterion with what the kit has anyway: replay, simulation, explorer.
  *
  * <p>A submission is hostile until proved otherwise. The grader never runs its code, and believes nothing that its process says:

@@ -22,7 +22,7 @@
  *   <li>Not here: real numbers, temporal formulas, references to parts of definitions. They are undetermined.
  * </ul>
  *
- * <p>The page {@code src/site/markdown/definitions.md} goes through the definitions one by one. It is slow, and meant to be.
+ * <p>The page {@code conformance/docs/reference-evaluator.md} goes through the definitions one by one. It is slow, and meant to be.
  */
 @API(status = API.Status.EXPERIMENTAL)
 package dev.synod.evaluate;

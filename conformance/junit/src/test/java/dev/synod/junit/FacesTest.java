@@ -16,12 +16,13 @@ import org.junit.jupiter.api.Test;
 /** Holds the page on the options of all faces to the annotation. */
 class FacesTest {
 
-    private static final Path PAGE = Path.of("..", "replay", "src", "site", "markdown", "faces.md");
+    private static final Path PAGE = Path.of("..", "docs", "replay.md");
     private static final Pattern NAME = Pattern.compile("`([a-z][A-Za-z]*)`");
 
     @Test
     void everyAttributeIsOnThePage() throws IOException {
-        Set<String> documented = Files.readAllLines(PAGE).stream().filter(line -> line.startsWith("| "))
+        Set<String> documented = Files.readAllLines(PAGE).stream().dropWhile(line -> !line.startsWith("| Purpose |"))
+                .takeWhile(line -> line.startsWith("|"))
                 .flatMap(line -> NAME.matcher(line.split("\\|")[4]).results()).map(result -> result.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(documented).isEqualTo(Arrays.stream(Conforms.class.getDeclaredMethods()).map(Method::getName)

@@ -2,14 +2,14 @@ package dev.synod.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.maven.plugin.descriptor.MojoDescriptor;
 import org.apache.maven.plugin.descriptor.Parameter;
 import org.apache.maven.plugin.descriptor.PluginDescriptor;
@@ -17,11 +17,14 @@ import org.apache.maven.plugin.descriptor.PluginDescriptorBuilder;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What {@code synod:help}, the goal pages and the README say of the goals, held to the plugin as Maven sees it. */
+/** Checks {@code synod:help}, the goal pages and the manual against the plugin descriptor. */
 class GoalDocumentationTest {
 
     private static final Path ROOT = Path.of("..", "..");
-    private static final Pattern LIST = Pattern.compile("`synod:(\\w+)`((?:,\\s+(?:and\\s+)?`\\w+`(?:\\s+\\([^)]*\\))?)+)");
+    private static final Path MANUAL = Path.of("..", "docs");
+    private static final Pattern QUOTED = Pattern.compile("`([\\w.]+)`");
+    private static final Pattern CALL = Pattern.compile("mvn synod:([a-z]+)([^`\\n]*)");
+    private static final Pattern PROPERTY = Pattern.compile("-D(synod\\.[\\w.]*\\w|tla2tools\\.jar)");
     private static final Pattern NAMED = Pattern.compile("(?<![\\w.])synod:([a-z]+)");
     /** How a description says what an optional parameter without a default means. */
     private static final Pattern WITHOUT = Pattern.compile("(?i)if (?:it is )?not set");
@@ -70,62 +73,82 @@ class GoalDocumentationTest {
     }
 
     @Test
-    void readmeNamesTheGoalsThatThereAre() throws Exception {
+    void pagesNameOnlyGoalsThatExist() throws Exception {
+        for (Path page : pages()) {
+            assertThat(unknownGoals(Files.readString(page))).as(page.toString()).isEmpty();
+        }
+    }
+
+    /** A property that no goal reads would be ignored silently. */
+    @Test
+    void pagesGiveGoalsOnlyPropertiesThatTheyRead() throws Exception {
+        for (Path page : pages()) {
+            assertThat(unknownProperties(Files.readString(page))).as(page.toString()).isEmpty();
+        }
+        TreeSet<String> all = new TreeSet<>();
+        plugin.getMojos().forEach(goal -> all.addAll(properties(goal)));
+        for (Path page : List.of(ROOT.resolve("README.md"), MANUAL.resolve("model-checking.md"))) {
+            assertThat(all).as(page.toString()).containsAll(found(PROPERTY, Files.readString(page)));
+        }
+    }
+
+    @Test
+    void aMisspeltGoalOrPropertyIsFound() {
+        assertThat(unknownGoals("`mvn synod:check`, `mvn synod:chek`, `dev.synod:synod-trace`")).containsExactly("chek");
+        assertThat(unknownProperties("    mvn synod:check -Dsynod.model=A -Dsynod.modle=B\n`mvn synod:parse -Dsynod.trace=t`"))
+                .containsExactly("check: synod.modle", "parse: synod.trace");
+    }
+
+    @Test
+    void theManualListsEveryGoal() throws Exception {
         TreeSet<String> goals = new TreeSet<>(plugin.getMojos().stream().map(MojoDescriptor::getGoal).toList());
-        String readme = Files.readString(ROOT.resolve("README.md"));
-        Matcher list = LIST.matcher(readme);
-        assertThat(list.find()).as("README.md lists the goals: `synod:check`, `...`").isTrue();
-        TreeSet<String> listed = new TreeSet<>(List.of(list.group(1)));
-        Matcher rest = Pattern.compile("`(\\w+)`").matcher(list.group(2));
-        while (rest.find()) {
-            listed.add(rest.group(1));
-        }
-        TreeSet<String> worked = new TreeSet<>(goals);
-        worked.remove("help");
-        assertThat(listed).as("goals that README.md lists").isEqualTo(worked);
-        for (Path page : List.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md"),
-                Path.of("src", "site", "markdown", "usage.md"))) {
-            Matcher named = NAMED.matcher(Files.readString(page));
-            while (named.find()) {
-                assertThat(goals).as(page.toString()).contains(named.group(1));
-            }
+        goals.remove("help");
+        assertThat(column("commands.md", "| Task |")).isEqualTo(goals);
+    }
+
+    @Test
+    void theManualListsEveryParameterOfTheReplay() throws Exception {
+        TreeSet<String> listed = column("replay.md", "| Purpose |");
+        listed.removeIf(name -> !name.startsWith("synod."));
+        assertThat(listed).isEqualTo(properties(plugin.getMojo("replay")));
+    }
+
+    private static List<Path> pages() throws IOException {
+        try (Stream<Path> manual = Files.list(MANUAL)) {
+            return Stream.concat(Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md").map(ROOT::resolve),
+                    manual.filter(file -> file.toString().endsWith(".md"))).toList();
         }
     }
 
-    /** A property that is written somewhere and that no goal reads would be ignored in silence. */
-    @Test
-    void usagePageNamesPropertiesThatThereAre() throws Exception {
-        TreeSet<String> properties = new TreeSet<>();
-        plugin.getMojos().forEach(goal -> Arrays.stream(goal.getMojoConfiguration().getChildren())
-                .map(setting -> setting.getValue("")).filter(value -> value.startsWith("${"))
-                .forEach(value -> properties.add(value.substring(2, value.length() - 1))));
-        for (Path page : List.of(ROOT.resolve("README.md"), Path.of("src", "site", "markdown", "usage.md"))) {
-            Matcher named = Pattern.compile("-D(synod\\.[\\w.]*\\w|tla2tools\\.jar)").matcher(Files.readString(page));
-            while (named.find()) {
-                assertThat(properties).as(page.toString()).contains(named.group(1));
-            }
-        }
+    private static List<String> found(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(result -> result.group(1)).toList();
     }
 
-    /** Holds the page on the options of all faces to the goals. */
-    @Test
-    void facesPageNamesAllThatAReplayIsAskedAndEveryGoal() throws Exception {
+    private static List<String> unknownGoals(String text) {
+        return found(NAMED, text).stream().filter(goal -> plugin.getMojo(goal) == null).toList();
+    }
+
+    private static List<String> unknownProperties(String text) {
+        return CALL.matcher(text).results().filter(call -> plugin.getMojo(call.group(1)) != null)
+                .flatMap(call -> found(PROPERTY, call.group(2)).stream()
+                        .filter(name -> !properties(plugin.getMojo(call.group(1))).contains(name)).map(name -> call.group(1) + ": " + name))
+                .toList();
+    }
+
+    private static TreeSet<String> properties(MojoDescriptor goal) {
         TreeSet<String> properties = new TreeSet<>();
-        TreeSet<String> goals = new TreeSet<>();
-        Pattern name = Pattern.compile("`([a-z]+|synod\\.[\\w.]+)`");
-        for (String line : Files.readAllLines(Path.of("..", "replay", "src", "site", "markdown", "faces.md"))) {
-            Matcher named = name.matcher(line.startsWith("| ") ? line.split("\\|")[3] : "");
-            while (named.find()) {
-                (named.group(1).startsWith("synod.") ? properties : goals).add(named.group(1));
-            }
-        }
-        TreeSet<String> there = new TreeSet<>(plugin.getMojos().stream().map(MojoDescriptor::getGoal).toList());
-        there.removeAll(List.of("help", "replay"));
-        assertThat(goals).isEqualTo(there);
-        MojoDescriptor replay = plugin.getMojos().stream().filter(goal -> goal.getGoal().equals("replay")).findFirst().orElseThrow();
-        TreeSet<String> read = new TreeSet<>();
-        replay.getParameters().stream().filter(Parameter::isEditable).forEach(parameter -> read.add(
-                replay.getMojoConfiguration().getChild(parameter.getName()).getValue("").replaceAll("[${}]", "")));
-        assertThat(properties).isEqualTo(read);
+        goal.getParameters().stream().filter(Parameter::isEditable)
+                .map(parameter -> goal.getMojoConfiguration().getChild(parameter.getName(), false))
+                .filter(setting -> setting != null && setting.getValue("").startsWith("${"))
+                .forEach(setting -> properties.add(setting.getValue("").replaceAll("[${}]", "")));
+        return properties;
+    }
+
+    /** Returns the quoted names in the Maven column of a table of front ends. */
+    private static TreeSet<String> column(String page, String heading) throws IOException {
+        TreeSet<String> names = new TreeSet<>();
+        Files.readAllLines(MANUAL.resolve(page)).stream().dropWhile(line -> !line.startsWith(heading))
+                .takeWhile(line -> line.startsWith("|")).forEach(line -> names.addAll(found(QUOTED, line.split("\\|")[3])));
+        return names;
     }
 }

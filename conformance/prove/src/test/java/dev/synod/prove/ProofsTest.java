@@ -53,7 +53,7 @@ class ProofsTest {
 
     @Test
     void thePageListsThemAll() throws IOException {
-        String page = Files.readString(Path.of("src", "site", "markdown", "proofs.md"));
+        String page = Files.readString(Path.of("..", "docs", "proofs.md"));
         assertThat(all()).isNotEmpty().allSatisfy(m -> assertThat(page).contains("/" + SPECS.relativize(m).toString().replace('\\', '/') + ") |"));
     }
 

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What they disagree on is a fault of one of them, and stands in the documentation's table.
  */
 class DifferentialTest {
-    private static final Path TABLE = Path.of("src", "site", "markdown", "two-evaluators.md");
+    private static final Path TABLE = Path.of("..", "docs", "reference-evaluator.md");
     /** So many pairs of states are made at a time. */
     private static final int STATES = 50;
     /** After so many formulas TLC's classes begin anew, since they remember what they have seen. */

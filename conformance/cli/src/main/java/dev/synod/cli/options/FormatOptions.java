@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 public final class FormatOptions {
 
     @Option(names = "--mapping", paramLabel = "FILE",
-            description = "How logs that other programs wrote are read as traces; traces/README.md describes the file.")
+            description = "How to read another program's log as a trace; see conformance/docs/mappings.md.")
     private Path mapping;
 
     @Option(names = "--cfg", paramLabel = "FILE",

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 
 /**
  * Tells how to read the log of another program as a trace: where in a line the node, the action, its arguments, the clock and the
- * variables stand, and of which type they are. {@code traces/README.md} describes the file.
+ * variables stand, and of which type they are. {@code conformance/docs/mappings.md} describes the file.
  *
  * <p>A mapping accounts for everything in a line: what it neither reads nor lists under {@code ignore} is an error, since
  * a misspelt place would hide what the program did.
@@ -899,7 +899,7 @@ public final class Mapping {
 
     private TraceFormatException wrong(String here, JsonNode found, String expected) {
         return error(here, found == null || found.isMissingNode() ? "nothing" : found.toString(), expected,
-                "traces/README.md describes the mapping");
+                "conformance/docs/mappings.md describes the mapping");
     }
 
     /** Returns an error at a place of this mapping, which is a JSON pointer. */
