@@ -54,8 +54,7 @@ class TlcFaultsTest {
 
     @Test
     void theTableHasEveryFaultThatAnExpressionShows() {
-        Set<TlcFault> all = EnumSet.allOf(TlcFault.class);
-        all.removeAll(Set.of(TlcFault.SHIFTED_EXCEPT, TlcFault.LAMBDA_IN_ENABLED));
+        Set<TlcFault> all = EnumSet.range(TlcFault.SEQUENCE_WITHOUT_EXCEPT, TlcFault.SEQUENCES_OF_NOTHING);
         assertThat(rows).extracting(Row::fault).containsAll(all);
         assertThat(rows).filteredOn(r -> !r.reported().equals(r.fault().upstream()))
                 .extracting(Row::reported).containsOnly("tlaplus/tlaplus#1432");

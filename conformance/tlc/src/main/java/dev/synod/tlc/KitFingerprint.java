@@ -15,7 +15,8 @@ public final class KitFingerprint {
         private static final Path SOURCE = TlaTools.codeSource(KitFingerprint.class);
         private static final String VALUE = ContentHash.ofClasses(SOURCE,
                 name -> name.startsWith("dev/synod/tlc/") || name.startsWith("tlc2/value/impl/RepairedValues")
-                        || name.startsWith("tlc2/value/impl/Internals"));
+                        || name.startsWith("tlc2/value/impl/Internals") || name.startsWith("tlc2/tool/repair/")
+                        || name.startsWith("tlc2/tool/liveness/RepairedLiveness") || name.startsWith("tlc2/tool/liveness/FairBehaviors"));
     }
 
     private KitFingerprint() {

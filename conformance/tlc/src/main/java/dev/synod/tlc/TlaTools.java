@@ -26,6 +26,7 @@ public final class TlaTools {
     /** The kit's own classes in TLC's packages, which stand beside the tools' in the command line's jar and in no other. */
     private static final Pattern OWN = Pattern.compile("tlc2/(tool/impl/(ReplayTool|Recording)"
             + "|value/impl/(ElementSet|ElementHash|HoleValue|Internals|PackedValues|LargeSetValue|RepairedValues|Symptoms)"
+            + "|tool/repair/.*|tool/liveness/(RepairedLiveness|FairBehaviors|package-info)"
             + "|(tool|value)/impl/package-info)(\\$.*)?\\.class");
 
     private final Path jar;

@@ -1,6 +1,7 @@
 package tlc2.value.impl;
 
 import java.lang.reflect.Proxy;
+import java.util.Arrays;
 import tla2sany.parser.SyntaxTreeNode;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.FormalParamNode;
@@ -13,6 +14,7 @@ import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateFun;
 import tlc2.tool.TLCStateMut;
+import tlc2.tool.liveness.RepairedLiveness;
 import tlc2.util.Context;
 import util.UniqueString;
 
@@ -181,5 +183,50 @@ public final class Symptoms {
                 TLCState.class).newInstance(lambda, evaluator, Context.Empty, TLCStateFun.Empty, TLCStateFun.Empty);
         Internals.apply(made, new Value[0], EvalControl.Clear);
         return !EvalControl.isEnabled(control[0]);
+    }
+
+    /** Returns whether a lazy value is cached without the states in which it was computed. */
+    public static boolean staleArgument() {
+        return Arrays.stream(LazyValue.class.getMethods()).anyMatch(method -> method.getName().equals("setValue"));
+    }
+
+    /** Returns whether TLC has the evaluator of the 1.7 releases; only a parsed module could show this fault itself. */
+    public static boolean hiddenVariable() {
+        return staleArgument();
+    }
+
+    /** Returns whether TLC has the evaluator of the 1.7 releases; only a parsed module could show this fault itself. */
+    public static boolean unchangedConstant() {
+        return staleArgument();
+    }
+
+    /** Returns whether TLC has the evaluator of the 1.7 releases; only a parsed module could show this fault itself. */
+    public static boolean emptyNext() {
+        return staleArgument();
+    }
+
+    /** Returns whether TLC has the evaluator of the 1.7 releases; only a parsed module could show this fault itself. */
+    public static boolean mixedSuccessors() {
+        return staleArgument();
+    }
+
+    /** Returns true: TLC has this fault exactly if it has the call that the repair replaces. */
+    public static boolean lostCycle() {
+        return true;
+    }
+
+    /** Returns whether a state satisfies a tableau node that contains FALSE. */
+    public static boolean constantInTableau() {
+        return RepairedLiveness.ignoresConstants();
+    }
+
+    /** Returns true: the repair changes no formula's meaning, so that it applies wherever it fits. */
+    public static boolean negationInTableau() {
+        return true;
+    }
+
+    /** Returns true: no release of TLC looks for a fair behavior. */
+    public static boolean vacuousLiveness() {
+        return true;
     }
 }

@@ -13,7 +13,8 @@ import org.objectweb.asm.Type;
  * @param ours       the class with our method, as in a class file
  * @param handler    the name of our method, which takes the object first
  */
-record Patch(String type, String method, String descriptor, boolean fixed, boolean whole, String ours, String handler) {
+record Patch(String type, String method, String descriptor, boolean fixed, boolean whole, String ours, String handler)
+        implements Change {
     private static final String VALUES = "tlc2/value/impl/";
 
     /** Returns a patch that replaces a method of a value. */

@@ -1,6 +1,8 @@
 package dev.synod.tlc.repair;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -13,45 +15,85 @@ import org.objectweb.asm.Type;
 final class Patcher extends ClassVisitor {
     private static final String STOCK = "$stock";
 
-    private final List<Patch> patches;
-    private int found;
+    private final List<Change> changes;
+    private final Set<Change> applied = new HashSet<>();
+    private boolean isInterface;
+    private boolean patchedBefore;
 
-    private Patcher(ClassVisitor next, List<Patch> patches) {
+    private Patcher(ClassVisitor next, List<Change> changes) {
         super(Opcodes.ASM9, next);
-        this.patches = patches;
+        this.changes = changes;
     }
 
     /**
-     * Returns the class with the patches.
+     * Returns the class with the changes.
      *
-     * @throws IllegalArgumentException if the class lacks one of the methods
+     * @throws IllegalArgumentException if the class lacks one of the methods or calls
      */
-    static byte[] patched(byte[] code, List<Patch> patches) {
+    static byte[] patched(byte[] code, List<Change> changes) {
         ClassReader reader = new ClassReader(code);
         // Given the reader, it copies the methods without a patch as they are.
         ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        Patcher patcher = new Patcher(writer, patches);
+        Patcher patcher = new Patcher(writer, changes);
         reader.accept(patcher, 0);
-        if (patcher.found != patches.size()) {
-            throw new IllegalArgumentException(reader.getClassName() + " lacks one of " + patches);
+        if (patcher.applied.size() != changes.size()) {
+            throw new IllegalArgumentException(reader.getClassName() + " lacks one of " + changes);
         }
         return writer.toByteArray();
     }
 
-    @Override
-    public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
-        for (Patch patch : patches) {
-            if (patch.matches(name, descriptor)) {
-                found++;
-                call(patch, super.visitMethod(access, name, descriptor, signature, exceptions));
-                int hidden = access & ~(Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED) | Opcodes.ACC_PRIVATE;
-                return super.visitMethod(hidden, name + STOCK, descriptor, signature, exceptions);
-            }
-        }
-        return super.visitMethod(access, name, descriptor, signature, exceptions);
+    /** Returns whether a class has the method or call that a change edits, and has not been edited there yet. */
+    static boolean fits(byte[] code, Change change) {
+        Patcher patcher = new Patcher(null, List.of(change));
+        new ClassReader(code).accept(patcher, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        return !patcher.applied.isEmpty() && !patcher.patchedBefore;
     }
 
-    private static void call(Patch patch, MethodVisitor body) {
+    @Override
+    public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
+        isInterface = (access & Opcodes.ACC_INTERFACE) != 0;
+        super.visit(version, access, name, signature, parent, interfaces);
+    }
+
+    @Override
+    public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
+        for (Change change : changes) {
+            if (change instanceof Patch patch) {
+                patchedBefore |= name.equals(patch.method() + STOCK) && descriptor.equals(patch.descriptor());
+                if (patch.matches(name, descriptor)) {
+                    applied.add(patch);
+                    if (cv != null) {
+                        call(patch, super.visitMethod(access, name, descriptor, signature, exceptions));
+                    }
+                    int hidden = access & ~(Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED) | Opcodes.ACC_PRIVATE;
+                    return super.visitMethod(hidden, name + STOCK, descriptor, signature, exceptions);
+                }
+            }
+        }
+        MethodVisitor body = super.visitMethod(access, name, descriptor, signature, exceptions);
+        for (Change change : changes) {
+            if (change instanceof Redirect redirect && redirect.method().equals(name)) {
+                body = redirecting(redirect, body);
+            }
+        }
+        return body;
+    }
+
+    private MethodVisitor redirecting(Redirect redirect, MethodVisitor next) {
+        return new MethodVisitor(Opcodes.ASM9, next) {
+            @Override
+            public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean onInterface) {
+                if (redirect.matches(name, descriptor)) {
+                    applied.add(redirect);
+                    super.visitMethodInsn(Opcodes.INVOKESTATIC, redirect.ours(), redirect.handler(), redirect.handlerDescriptor(), false);
+                } else {
+                    super.visitMethodInsn(opcode, owner, name, descriptor, onInterface);
+                }
+            }
+        };
+    }
+
+    private void call(Patch patch, MethodVisitor body) {
         Type result = Type.getReturnType(patch.descriptor());
         body.visitCode();
         arguments(patch, body);
@@ -67,7 +109,7 @@ final class Patcher extends ClassVisitor {
             body.visitInsn(Opcodes.POP);
             arguments(patch, body);
             body.visitMethodInsn(patch.fixed() ? Opcodes.INVOKESTATIC : Opcodes.INVOKESPECIAL, patch.type(),
-                    patch.method() + STOCK, patch.descriptor(), false);
+                    patch.method() + STOCK, patch.descriptor(), isInterface);
         }
         body.visitInsn(result.getOpcode(Opcodes.IRETURN));
         body.visitMaxs(0, 0);

@@ -34,8 +34,10 @@ import java.util.zip.ZipOutputStream;
 public final class Repairs {
     private static final String SYMPTOMS = "tlc2.value.impl.Symptoms";
     private static final String CLASS = ".class";
-    private static final List<String> OURS =
-            List.of("tlc2/value/impl/Internals", "tlc2/value/impl/RepairedValues", "tlc2/value/impl/RepairedValues$LastElements");
+    private static final List<String> OURS = List.of("tlc2/value/impl/Internals", "tlc2/value/impl/RepairedValues",
+            "tlc2/value/impl/RepairedValues$LastElements", SearchChanges.STEPS, SearchChanges.LIVENESS, "tlc2/tool/liveness/FairBehaviors",
+            "tlc2/tool/liveness/FairBehaviors$Key", "tlc2/tool/liveness/FairBehaviors$Node", "tlc2/tool/liveness/FairBehaviors$Frame",
+            "tlc2/tool/liveness/FairBehaviors$Component");
     private static final int JAR_YEAR = 2000;
     private static final long JAR_TIME = 946_684_800_000L;
     private static final Map<Path, Repairs> KNOWN = new ConcurrentHashMap<>();
@@ -66,7 +68,7 @@ public final class Repairs {
 
     /** Returns the names of the classes that are repaired, as in a class file. */
     private Set<String> changed() {
-        return faults.stream().flatMap(f -> f.patches().stream()).map(Patch::type)
+        return faults.stream().flatMap(f -> f.patches().stream()).map(Change::type)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -161,7 +163,7 @@ public final class Repairs {
             Class<?> symptoms = loader.loadClass(SYMPTOMS);
             for (TlcFault fault : TlcFault.values()) {
                 try {
-                    if ((boolean) symptoms.getMethod(fault.probe()).invoke(null)) {
+                    if ((boolean) symptoms.getMethod(fault.probe()).invoke(null) && fits(fault, loader)) {
                         found.add(fault);
                     }
                 } catch (ReflectiveOperationException | LinkageError e) {
@@ -175,6 +177,18 @@ public final class Repairs {
             return found;
         }
         return found;
+    }
+
+    /** Returns whether the tools have all the code that the repair of a fault edits. */
+    private static boolean fits(TlcFault fault, ClassLoader tools) throws IOException {
+        for (Change change : fault.patches()) {
+            try (InputStream in = tools.getResourceAsStream(change.type() + CLASS)) {
+                if (in == null || !Patcher.fits(in.readAllBytes(), change)) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** Returns the jar or folder with the kit's own methods. */

@@ -3,8 +3,8 @@ package dev.synod.tlc.repair;
 import java.util.List;
 
 /**
- * A fault of TLC's by which an expression has another value than TLA+ gives it. The documentation's table of faults has an
- * expression for each that shows it.
+ * A fault of TLC's by which an expression has another value than TLA+ gives it, or a model gets a wrong verdict. The documentation's
+ * tables of faults list each of them.
  */
 public enum TlcFault {
     /** A function with EXCEPT, taken as a sequence, has lost the EXCEPT. */
@@ -76,12 +76,30 @@ public enum TlcFault {
     /** EXCEPT changes a neighbour of the element of a sequence that was taken for a function. */
     SHIFTED_EXCEPT("found by this project",
             Patch.before("FcnRcdValue", "takeExcept",
-                    "(Ltlc2/value/impl/ValueExcept;)Ltlc2/value/impl/Value;", "exceptOnInterval"));
+                    "(Ltlc2/value/impl/ValueExcept;)Ltlc2/value/impl/Value;", "exceptOnInterval")),
+    /** An operator's argument keeps a cached value although a variable that it depends on has another one. */
+    STALE_ARGUMENT("tlaplus/tlaplus#798", SearchChanges.staleArgument()),
+    /** A variable behind a label, a LET or an instance's definition is not recognized as one, and gets no value. */
+    HIDDEN_VARIABLE("tlaplus/tlaplus#725", SearchChanges.hiddenVariable()),
+    /** UNCHANGED of a constant is an error. */
+    UNCHANGED_CONSTANT("tlaplus/tlaplus#702", SearchChanges.unchangedConstant()),
+    /** A next-state relation that quantifies over the empty set is an error. */
+    EMPTY_NEXT("tlaplus/tlaplus commit 79297f0", SearchChanges.emptyNext()),
+    /** Liveness checking fails on successors whose values TLC cannot compare. */
+    MIXED_SUCCESSORS("tlaplus/tlaplus commit d2db743", SearchChanges.mixedSuccessors()),
+    /** Part of the behavior graph is never built, so that a liveness violation is missed. */
+    LOST_CYCLE("tlaplus/tlaplus#971", SearchChanges.lostCycle()),
+    /** FALSE inside a temporal formula counts as TRUE. */
+    CONSTANT_IN_TABLEAU("tlaplus/tlaplus#604", SearchChanges.constantInTableau()),
+    /** A negated temporal formula inside another temporal formula counts as TRUE. */
+    NEGATION_IN_TABLEAU("found by this project", SearchChanges.negationInTableau()),
+    /** Liveness properties pass without a warning when no behavior is fair. */
+    VACUOUS_LIVENESS("found by this project", SearchChanges.vacuousLiveness());
 
     private final String upstream;
-    private final List<Patch> patches;
+    private final List<Change> patches;
 
-    TlcFault(String upstream, Patch... patches) {
+    TlcFault(String upstream, Change... patches) {
         this.upstream = upstream;
         this.patches = List.of(patches);
     }
@@ -91,7 +109,7 @@ public enum TlcFault {
         return upstream;
     }
 
-    List<Patch> patches() {
+    List<Change> patches() {
         return patches;
     }
 

@@ -1,0 +1,27 @@
+package dev.synod.tlc.repair;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Calls inside a method of TLC that go to a static method of ours instead.
+ *
+ * @param type       the class that makes the calls, as named in a class file
+ * @param method     the method that makes them; all overloads are edited
+ * @param callee     the name of the called method
+ * @param descriptor the descriptor of the called method
+ * @param receiver   the type by which our method takes the receiver, as its first parameter; empty for a static callee
+ * @param ours       the class of our method
+ * @param handler    the name of our method
+ */
+@NullMarked
+record Redirect(String type, String method, String callee, String descriptor, String receiver, String ours, String handler)
+        implements Change {
+
+    boolean matches(String name, String parameters) {
+        return callee.equals(name) && descriptor.equals(parameters);
+    }
+
+    String handlerDescriptor() {
+        return receiver.isEmpty() ? descriptor : "(L" + receiver + ";" + descriptor.substring(1);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.synod.tlc.repair;
+
+import org.jspecify.annotations.NullMarked;
+
+/** The edits of TLC's state generation and liveness checking, by the fault that they repair. */
+@NullMarked
+final class SearchChanges {
+    static final String STEPS = "tlc2/tool/repair/RepairedSteps";
+    static final String LIVENESS = "tlc2/tool/liveness/RepairedLiveness";
+
+    private static final String TOOL = "tlc2/tool/impl/Tool";
+    private static final String ITOOL = "tlc2/tool/ITool";
+    private static final String LOOKUP = "tlc2/tool/impl/SymbolNodeValueLookupProvider";
+    private static final String LIVE = "tlc2/tool/liveness/";
+    private static final String BIND = "(Ltla2sany/semantic/OpDefNode;[Ltla2sany/semantic/ExprOrOpArgNode;Ltlc2/util/Context;Z"
+            + "Ltlc2/tool/coverage/CostModel;I)Ltlc2/util/Context;";
+    private static final String EVALUATE = "(Ltla2sany/semantic/SemanticNode;Ltlc2/util/Context;Ltlc2/tool/TLCState;"
+            + "Ltlc2/tool/coverage/CostModel;)Ltlc2/value/IValue;";
+
+    private SearchChanges() {
+    }
+
+    static Change[] staleArgument() {
+        return new Change[] {
+            new Redirect(TOOL, "getInitStatesAppl", "getOpContext", BIND, LOOKUP, STEPS, "bindInInit"),
+            new Redirect(TOOL, "getNextStatesApplImpl", "getOpContext", BIND, LOOKUP, STEPS, "bindInNext"),
+            new Redirect(TOOL, "getNextStates0", "eval", EVALUATE, TOOL, STEPS, "subscript"),
+            new Redirect(TOOL, "getNextStatesAllAssigned", "eval", EVALUATE, TOOL, STEPS, "subscript")};
+    }
+
+    static Change[] hiddenVariable() {
+        String primed = "(Ltla2sany/semantic/SemanticNode;Ltlc2/util/Context;Z)Ltla2sany/semantic/SymbolNode;";
+        return new Change[] {
+            new Patch(LOOKUP, "getVar", primed.replace("Z)", "ZI)"), false, false, STEPS, "variable"),
+            new Redirect(TOOL, "getNextStatesApplSwitch", "getPrimedVar", primed, TOOL, STEPS, "primedVariable"),
+            new Redirect(TOOL, "enabledApplImpl", "getPrimedVar", primed, TOOL, STEPS, "primedVariable")};
+    }
+
+    static Change unchangedConstant() {
+        return new Redirect(TOOL, "processUnchangedImpl0Arity", "fail", "(Ljava/lang/String;)V", "", STEPS, "constantIsUnchanged");
+    }
+
+    static Change emptyNext() {
+        return new Redirect("tlc2/tool/ModelChecker", "modelCheckImpl", "getActions", "()[Ltlc2/tool/Action;", ITOOL, STEPS, "actions");
+    }
+
+    static Change mixedSuccessors() {
+        return new Redirect("tlc2/util/SetOfStates", "put", "equals", "(Ljava/lang/Object;)Z", "java/lang/Object", STEPS, "sameState");
+    }
+
+    static Change lostCycle() {
+        return new Redirect(LIVE + "TableauDiskGraph", "recordNode", "put", "(JIJ)V", LIVE + "TableauNodePtrTable", LIVENESS, "record");
+    }
+
+    static Change constantInTableau() {
+        return new Patch(LIVE + "TBGraphNode", "isConsistent", "(Ltlc2/tool/TLCState;Ltlc2/tool/ITool;)Z", false, false, LIVENESS,
+                "consistent");
+    }
+
+    static Change negationInTableau() {
+        return new Redirect(LIVE + "Liveness", "processLiveness", "simplify", "()L" + LIVE + "LiveExprNode;", LIVE + "LiveExprNode",
+                LIVENESS, "simplified");
+    }
+
+    static Change vacuousLiveness() {
+        return new Redirect(LIVE + "LiveCheck", "finalCheck", "check0", "(Ltlc2/tool/ITool;Z)I", LIVE + "LiveCheck", LIVENESS,
+                "finalCheck");
+    }
+}
