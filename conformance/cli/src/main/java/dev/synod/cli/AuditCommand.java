@@ -30,8 +30,7 @@ import picocli.CommandLine.Spec;
 
 /** Examines algorithms from end to end. */
 @Command(name = "audit", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Examine algorithms from end to end: model-check the specification, run the machine through many "
-                + "schedules with faults and replay each, replay the recorded traces; print one table.")
+        description = "Audit algorithms: check their models, simulated schedules, mutants and recorded traces.")
 final class AuditCommand implements Callable<Integer> {
 
     @Spec
@@ -46,20 +45,19 @@ final class AuditCommand implements Callable<Integer> {
     private int schedules;
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "1",
-            description = "The first schedule's seed; each has the next one. Default: ${DEFAULT-VALUE}")
+            description = "The seed of the first schedule; later schedules count up from it. Default: ${DEFAULT-VALUE}")
     private long seed;
 
     @Option(names = "--steps", paramLabel = "K", defaultValue = "500",
-            description = "The most steps of each schedule. Default: ${DEFAULT-VALUE}")
+            description = "The maximum number of steps per schedule. Default: ${DEFAULT-VALUE}")
     private long steps;
 
-    @Option(names = "--explore", description = "Visit every state of each algorithm's small model as well: what the code "
-            + "reaches must be what the specification reaches, and as many states as the manifest pins. Takes longer than "
-            + "the rest.")
+    @Option(names = "--explore", description = "Also explore each algorithm's small model: the code must reach the same states as the "
+            + "specification, and as many as are pinned. Slow.")
     private boolean explore;
 
-    @Option(names = "--mutant", paramLabel = "NAME", description = "Try just this mutant of the algorithm, or several, and "
-            + "nothing else: is it rejected, and for its reason? Takes seconds.")
+    @Option(names = "--mutant", paramLabel = "NAME", description = "Only check that these mutants are rejected for their stated "
+            + "reasons.")
     private List<String> mutants = new ArrayList<>();
 
     @Mixin
@@ -69,8 +67,7 @@ final class AuditCommand implements Callable<Integer> {
     private TracesOption traces;
 
     @Option(names = "--failures", paramLabel = "DIR", defaultValue = "failures",
-            description = "Where the traces of schedules that leave the specification are written. "
-                    + "Default: ${DEFAULT-VALUE}")
+            description = "The folder for traces that violate the specification. Default: ${DEFAULT-VALUE}")
     private Path failures;
 
     @Override

@@ -53,8 +53,9 @@ import picocli.CommandLine.Spec;
 
 /** Model-checks manifests, folders of manifests and single modules with TLC. */
 @Command(name = "check", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Model-check specifications with TLC and compare with what their manifests expect.",
-        footer = {"", "A model whose inputs have not changed since it came out as expected is not run again.",
+        description = "Model-check specifications with TLC and compare the results with their manifests.",
+        footer = {"", "A model that passed is not run again until an input changes. Results and TLC's logs are kept in target/synod of "
+            + "the nearest folder above PATH that has a pom.xml, or else in ~/.cache/synod.",
             "What was found, and what TLC printed, is kept in target/synod of the nearest folder around PATH that has a pom.xml, or, where "
                     + "there is none, in the user's cache (~/.cache/synod)."})
 final class CheckCommand implements Callable<Integer> {
@@ -74,32 +75,31 @@ final class CheckCommand implements Callable<Integer> {
             description = "Only models of this name: MCSynod or synod/MCSynod; * stands for any text. Repeatable.")
     private List<String> models = new ArrayList<>();
 
-    @Option(names = "--deep", description = "Also the models that take more than 30 seconds.")
+    @Option(names = "--deep", description = "Also run the slow models (over 30 seconds).")
     private boolean deep;
 
     @Option(names = "--rerun", description = "Also run models that are up to date.")
     private boolean rerun;
 
     @Option(names = "--workers", paramLabel = "N",
-            description = "TLC's workers for every model. Default: as the manifest says.")
+            description = "The number of TLC workers per model. Default: as the manifest says.")
     private Integer workers;
 
-    @Option(names = "--tla2tools", paramLabel = "FILE", description = "A tla2tools jar to use instead of the "
-            + "release that comes with synod.")
+    @Option(names = "--tla2tools", paramLabel = "FILE", description = "A tla2tools jar to use instead of the bundled one.")
     private Path tools;
 
     @Option(names = "--library", paramLabel = "DIR",
             description = "A folder or jar with more modules. Repeatable; searched in order.")
     private List<Path> library = new ArrayList<>();
 
-    @Option(names = "--timeout", paramLabel = "TIME", description = "The time for each model: 90s, 5m or 2h.")
+    @Option(names = "--timeout", paramLabel = "TIME", description = "The time limit per model, such as 90s, 5m or 2h.")
     private String timeout;
 
     @Option(names = "--simulate", paramLabel = "N",
-            description = "Look at N random behaviours of every model instead of what its manifest asks for.")
+            description = "Check N random behaviours of each model instead of the search in its manifest.")
     private Long simulate;
 
-    @Option(names = "--depth", paramLabel = "N", description = "The most states of a random behaviour. Default: 100")
+    @Option(names = "--depth", paramLabel = "N", description = "The maximum length of a random behaviour. Default: 100")
     private int depth = Search.DEFAULT_DEPTH;
 
     @Option(names = "--seed", paramLabel = "N",
@@ -113,40 +113,39 @@ final class CheckCommand implements Callable<Integer> {
             description = "Write the state graph of every model to this folder, as DOT and, if it is small, as SVG.")
     private Path graphs;
 
-    @Option(names = "--pin", description = "Write what was found into the manifests and siblings' files: counts, and "
-            + "runtimes where there are none. A result or a property that differs is never written.")
+    @Option(names = "--pin", description = "Write state counts and missing runtimes into manifest.json and siblings.json. Expected "
+            + "results are never changed.")
     private boolean pin;
 
     @Option(names = "--export", paramLabel = "DIR",
-            description = "Check nothing; write the models for other tools: modules, and a configuration for each "
-                    + "model, siblings among them.")
+            description = "Export the modules and a configuration for each model and sibling, instead of checking them.")
     private Path export;
 
     @Option(names = "--cores", paramLabel = "N", description = "How many cores to use. Default: all")
     private Integer cores;
 
     @Option(names = "--memory", paramLabel = "MIB",
-            description = "The memory for all models that run at a time. Default: half of the machine's")
+            description = "The total memory for models running in parallel. Default: half of the machine's")
     private Integer memory;
 
     @Option(names = "--checkpoint", paramLabel = "MINUTES",
-            description = "Save the search of every longer model so often.")
+            description = "Checkpoint long searches at this interval.")
     private Integer checkpoint;
 
-    @Option(names = "--resume", description = "Go on from the last checkpoint of a run that was stopped.")
+    @Option(names = "--resume", description = "Resume an interrupted run from its last checkpoint.")
     private boolean resume;
 
     @Option(names = "--disk-reserve", paramLabel = "MIB",
-            description = "Stop a model before the disk has less left. Default: 256")
+            description = "Stop a model before free disk space falls below this. Default: 256")
     private long diskReserve = ModelRun.DEFAULT_DISK_RESERVE >> 20;
 
     @Option(names = "--distributed",
-            description = "Search every model with worker processes of their own (--workers; default: 2).")
+            description = "Run TLC in distributed mode, with --workers worker processes (default: 2).")
     private boolean distributed;
 
     @Option(names = "--host", paramLabel = "NAME",
-            description = "With --distributed, this machine's name for workers on others, which are started by hand "
-                    + "(--workers 0 starts none here). Default: localhost, which keeps everything on this machine")
+            description = "With --distributed, the host name under which remote workers reach this machine. Start them by hand; "
+                    + "--workers 0 starts none locally. Default: localhost, which keeps everything on this machine")
     private String host = Distribution.LOOPBACK;
 
     @Option(names = "--json", description = "Print the report as JSON.")
@@ -156,7 +155,7 @@ final class CheckCommand implements Callable<Integer> {
     private Path junit;
 
     @Option(names = "--sarif", paramLabel = "FILE",
-            description = "Write what is not as expected as SARIF, which code review tools show at the lines.")
+            description = "Write failures as SARIF, for code review tools.")
     private Path sarif;
 
     @Override

@@ -22,12 +22,10 @@ import picocli.CommandLine.Spec;
 
 /** Runs an algorithm on processes of its own, with sockets and disks, and replays what they did. */
 @Command(name = "cluster", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Run an algorithm on real processes with real sockets and disks, each node one, strike them with faults, "
-                + "and hold what they did to the specification.",
-        footer = {"", "Every process listens on the loopback address only, and all are ended when the command ends. DIR has a "
-                + "folder for each node with its ledger (sqlite3 DIR/p1/ledger.db 'select * from state') and its log, the "
-                + "traces in DIR/traces, and in DIR/nemesis.log what was done to the nodes. The seed decides what goes wrong "
-                + "and what the nodes choose; how fast things go it does not decide, so that no two runs are the same."})
+        description = "Run an algorithm with one process per node, inject faults, and validate the traces.",
+        footer = {"", "The processes listen on the loopback address only and end with the command. DIR gets a folder per node with its "
+                + "log and ledger (sqlite3 DIR/p1/ledger.db 'select * from state'), the traces in DIR/traces, and the faults in "
+                + "DIR/nemesis.log. The seed determines faults and choices but not timing, so runs are not reproducible."})
 final class ClusterCommand implements Callable<Integer> {
 
     @Spec
@@ -36,20 +34,20 @@ final class ClusterCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ALGORITHM", description = "The algorithm's name; see synod list.")
     private String algorithm;
 
-    @Option(names = "--policy", paramLabel = "NAME", description = "Who chooses among the enabled actions. "
-            + "Default: the algorithm's first.")
+    @Option(names = "--policy", paramLabel = "NAME", description = "The policy that chooses among enabled actions. Default: the "
+            + "algorithm's first.")
     private String policy;
 
     @Option(names = "--option", paramLabel = "NAME=VALUE", description = "An option of the algorithm. Repeatable.")
     private Map<String, String> options = new LinkedHashMap<>();
 
-    @Option(names = "--synchronizer", paramLabel = "NAME", description = "Run an algorithm that is made for rounds above this "
-            + "synchronizer, such as alpha. Nobody may crash then, since all others would wait for it for ever: a nemesis that "
-            + "kills is refused. The traces of the algorithm are in DIR/rounds, and both are replayed.")
+    @Option(names = "--synchronizer", paramLabel = "NAME", description = "Run a round-based algorithm using this synchronizer, such as "
+            + "alpha. A nemesis that kills is refused, because the other nodes would wait forever. The algorithm's traces go to "
+            + "DIR/rounds; both sets of traces are validated.")
     private String synchronizer;
 
     @Option(names = "--tick", paramLabel = "TIME", defaultValue = "2ms",
-            description = "How long a tick of the policies is. Default: ${DEFAULT-VALUE}")
+            description = "The duration of a policy's tick. Default: ${DEFAULT-VALUE}")
     private String tick;
 
     @Mixin

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
 final class ClusterOptions {
 
     @Option(names = "--out", paramLabel = "DIR", required = true,
-            description = "A folder for all that comes of it, new or empty: ledgers, logs and traces.")
+            description = "A new or empty folder for ledgers, logs and traces.")
     private Path out;
 
     @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
@@ -42,23 +42,22 @@ final class ClusterOptions {
     private int nodes;
 
     @Option(names = "--for", paramLabel = "TIME", defaultValue = "10s",
-            description = "How long they run, such as 30s or 2m. Default: ${DEFAULT-VALUE}")
+            description = "The duration of the run, such as 30s or 2m. Default: ${DEFAULT-VALUE}")
     private String length;
 
     @Option(names = "--nemesis", paramLabel = "LIST", arity = "0..1", fallbackValue = "all",
-            description = "What goes wrong on purpose: all that can happen to the algorithm (also without LIST), or a list of "
-                    + "kill, power, pause, partition, reset, loss, duplication, delay, reordering and treason. The first "
-                    + "five may have the mean time between two: kill=700ms,pause. Default: nothing.")
+            description = "The faults to inject: all (also without LIST), or a list of kill, power, pause, partition, reset, loss, "
+                    + "duplication, delay, reordering and treason. The first five take an optional mean interval: kill=700ms,pause. "
+                    + "Default: nothing.")
     private String nemesis;
 
-    @Option(names = "--seed", paramLabel = "S", description = "The seed of everything random. Default: a new one, which is printed.")
+    @Option(names = "--seed", paramLabel = "S", description = "The random seed. Default: a new one, which is printed.")
     private Long seed;
 
-    @Option(names = "--mutant", paramLabel = "NAME", description = "Run with this bug planted; see synod list --json.")
+    @Option(names = "--mutant", paramLabel = "NAME", description = "Run this mutant (a seeded bug); see synod list --json.")
     private String mutant;
 
-    @Option(names = "--skip-fsync", description = "Run with a bug planted in the ledger: commits are not synced to the disk. "
-            + "Shows with --nemesis power.")
+    @Option(names = "--skip-fsync", description = "Seed a bug: do not sync commits to disk. It shows with --nemesis power.")
     private boolean skipFsync;
 
     @Option(names = "--specs", paramLabel = "DIR",

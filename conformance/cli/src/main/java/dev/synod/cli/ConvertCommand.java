@@ -44,10 +44,10 @@ import picocli.CommandLine.Spec;
 
 /** Writes a trace for other tools. */
 @Command(name = "convert", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Write a trace for other tools, or another tool's trace as one of ours.",
+        description = "Convert a trace to or from another tool's format.",
         footer = {"",
-            "tla      a module and its configuration, with which stock TLC holds the trace to the specification",
-            "itf      the states of the behaviour that explains the trace, in the Informal Trace Format",
+            "tla      a module and configuration with which stock TLC validates the trace",
+            "itf      the matching behaviour, in the Informal Trace Format",
             "shiviz   a log that ShiViz draws as a space-time diagram",
             "trace    the format of synod run; with --mapping, or of a file *.itf.json"})
 final class ConvertCommand implements Callable<Integer> {
@@ -63,7 +63,7 @@ final class ConvertCommand implements Callable<Integer> {
     private Format to;
 
     @Option(names = "--out", paramLabel = "FILE", required = true,
-            description = "The file to write; it is replaced if it is there. For tla NAME.tla, and NAME.cfg is beside it.")
+            description = "The output file. For tla, give NAME.tla; NAME.cfg is written next to it.")
     private Path out;
 
     @Option(names = "--spec", paramLabel = "FILE",

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 
 /** Assignments for courses. */
 @Command(name = "course", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Assignments that grade themselves, and say why: list them, start one, or write one.",
+        description = "List, start or write automatically graded assignments.",
         subcommands = {CourseCommand.ListLabs.class, CourseCommand.New.class, CourseCommand.Author.class})
 final class CourseCommand implements Callable<Integer> {
 
@@ -61,7 +61,7 @@ final class CourseCommand implements Callable<Integer> {
 
     /** Starts an assignment. */
     @Command(name = "new", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-            description = "Make a student's project: the handout, sources with holes, specifications, and a test that judges.")
+            description = "Create a student's project: handout, starter code, specifications and a grading test.")
     static final class New implements Callable<Integer> {
 
         @Spec
@@ -70,7 +70,7 @@ final class CourseCommand implements Callable<Integer> {
         @Parameters(paramLabel = "LAB", description = "The assignment's name; see synod course list.")
         private String name;
 
-        @Option(names = "--out", paramLabel = "DIR", description = "The project's folder, which is made. Default: the assignment's name")
+        @Option(names = "--out", paramLabel = "DIR", description = "The folder to create. Default: the assignment's name")
         private Path out;
 
         @Mixin
@@ -92,8 +92,8 @@ final class CourseCommand implements Callable<Integer> {
 
     /** Helps to write an assignment. */
     @Command(name = "author", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-            description = "Make the skeleton of an assignment; or, if there is one, check it: the reference must get all points, and each "
-                    + "wrong solution those that it deserves.")
+            description = "Create an assignment's skeleton, or check an existing assignment: the reference and each wrong solution "
+                    + "must get the expected points.")
     static final class Author implements Callable<Integer> {
 
         @Spec

@@ -45,10 +45,9 @@ import picocli.CommandLine.Spec;
 
 /** Visits every state that an algorithm's machines can reach in a finite model. */
 @Command(name = "explore", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Visit every state that an algorithm's machines can reach in a finite model, hold every transition "
-                + "to the specification, and compare the states with those of the specification and of TLC.",
-        footer = {"", "What is not given is as in the algorithm's own small model. The network may lose, delay, reorder "
-                + "and duplicate. Any number of crashes may happen, unless --crashes limits them."})
+        description = "Explore every schedule of a finite model, check each transition against the specification, and compare the "
+                + "states with the specification's and TLC's.",
+        footer = {"", "Options default to the algorithm's own small model. Crashes are unlimited unless --crashes is given."})
 final class ExploreCommand implements Callable<Integer> {
     private static final int WALK_STEPS = 1_000;
 
@@ -61,52 +60,51 @@ final class ExploreCommand implements Callable<Integer> {
     @Mixin
     private ModelOptions model;
 
-    @Option(names = "--mutant", paramLabel = "NAME", description = "Explore with this bug planted; see synod list --json.")
+    @Option(names = "--mutant", paramLabel = "NAME", description = "Explore this mutant (a seeded bug); see synod list --json.")
     private String mutant;
 
     @Option(names = "--workers", paramLabel = "N", defaultValue = "1",
-            description = "How many threads search. Default: ${DEFAULT-VALUE}")
+            description = "The number of search threads. Default: ${DEFAULT-VALUE}")
     private int workers;
 
     @Option(names = "--depth", paramLabel = "D",
-            description = "The most steps of a behaviour. Default: no limit; 1000 in random walks. With a limit TLC is "
-                    + "not asked.")
+            description = "The maximum length of a behaviour. With a limit, TLC is not run. Default: none; 1000 for random walks.")
     private Integer depth;
 
     @Option(names = "--states", paramLabel = "N", defaultValue = "20000000",
-            description = "Give up, undecided, after so many states. Default: ${DEFAULT-VALUE}")
+            description = "Stop as undecided after this many states. Default: ${DEFAULT-VALUE}")
     private long states;
 
     @Option(names = "--time", paramLabel = "SECONDS", defaultValue = "3600",
-            description = "Give up, undecided, after that time. Default: ${DEFAULT-VALUE}")
+            description = "Stop as undecided after this time. Default: ${DEFAULT-VALUE}")
     private long time;
 
-    @Option(names = "--no-tlc", description = "Do not let TLC count the states.")
+    @Option(names = "--no-tlc", description = "Do not compare the state count with TLC's.")
     private boolean noTlc;
 
     @Option(names = "--random", paramLabel = "WALKS",
-            description = "Take so many random walks instead, for models too large to finish.")
+            description = "Take this many random walks instead, for models too large to finish.")
     private Integer random;
 
     @Option(names = "--seed", paramLabel = "S",
-            description = "The first walk's seed; each has the next one. Default: a new one, which is printed.")
+            description = "The seed of the first walk; later walks count up from it. Default: a new one, which is printed.")
     private Long seed;
 
     @Option(names = "--planted",
-            description = "Plant a mistake into everything that the machines send (it is not sent, it goes to one too few, it is "
-                    + "sent twice), and look for each on random walks: all must be found.")
+            description = "Seed bugs in every send (dropped, one recipient missing, duplicated) and check that random walks find them "
+                    + "all.")
     private boolean planted;
 
     @Option(names = "--valence",
-            description = "Of an algorithm for consensus: tell which decisions can still be reached from where, and which of "
-                    + "agreement, validity and termination the algorithm gives up, with a run that shows it.")
+            description = "For a consensus algorithm: show which decisions remain reachable from each configuration, and a run that "
+                    + "violates agreement, validity or termination.")
     private boolean valence;
 
     @Mixin
     private SpecsOption specs;
 
     @Option(names = "--failures", paramLabel = "DIR", defaultValue = "failures",
-            description = "Where traces are written that show what is wrong, or given up. Default: ${DEFAULT-VALUE}")
+            description = "The folder for counterexample traces. Default: ${DEFAULT-VALUE}")
     private Path failures;
 
     @Option(names = "--json", description = "Print the result as JSON.")

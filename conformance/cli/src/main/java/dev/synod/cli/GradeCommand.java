@@ -42,8 +42,8 @@ final class GradeCommand implements Callable<Integer> {
     @Option(names = "--lab", required = true, paramLabel = "LAB", description = "The assignment's name.")
     private String name;
 
-    @Option(names = "--all", description = "Grade each folder in SUBMISSION, and write a table of points. What the table has already is "
-            + "passed over.")
+    @Option(names = "--all", description = "Grade each folder in SUBMISSION and write a table of points. Submissions already in the "
+            + "table are skipped.")
     private boolean all;
 
     @Option(names = "--workers", paramLabel = "N", description = "With --all: how many submissions are graded at a time. Default: the cores")
@@ -59,7 +59,8 @@ final class GradeCommand implements Callable<Integer> {
     @Option(names = "--junit", paramLabel = "FILE", description = "Write JUnit XML.")
     private Path junit;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Write a page, with the space-time diagram of the shortest run that is wrong.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Write an HTML page with a space-time diagram of the shortest failing "
+            + "run.")
     private Path html;
 
     @Mixin

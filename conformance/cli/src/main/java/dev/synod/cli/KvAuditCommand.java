@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
 
 /** Checks what a running store has done so far against the specification of Multi-Paxos. */
 @Command(name = "audit", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Write the traces of a store's nodes, and hold them to Multi-Paxos. The store may be running: the traces "
-                + "end where they belong together.")
+        description = "Export the traces of a store's nodes and validate them against Multi-Paxos. The store may be running; the "
+                + "traces end at a consistent cut.")
 final class KvAuditCommand implements Callable<Integer> {
 
     @Spec

@@ -31,15 +31,15 @@ final class KvClientCommands {
         private CommandSpec spec;
 
         @Option(names = "--at", paramLabel = "URL", split = ",", defaultValue = "http://127.0.0.1:8080",
-                description = "Where nodes of the store listen. Default: ${DEFAULT-VALUE}")
+                description = "The addresses of the store's nodes. Default: ${DEFAULT-VALUE}")
         private List<URI> places;
 
-        @Option(names = "--cluster", paramLabel = "NAME", description = "The store's cluster, as its status tells it; nodes of "
-                + "another are not used. Default: that of the first node that answers.")
+        @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name, as in its status; nodes of other clusters "
+                + "are not used. Default: that of the first node that answers.")
         private String cluster;
 
         @Option(names = "--patience", paramLabel = "SECONDS", defaultValue = "10",
-                description = "For how long to ask again. Default: ${DEFAULT-VALUE}")
+                description = "How long to retry. Default: ${DEFAULT-VALUE}")
         private int patience;
 
         @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
@@ -73,7 +73,7 @@ final class KvClientCommands {
 
     /** Prints a key's value. */
     @Command(name = "get", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-            description = "Tell a key's value; exit status 1 if it has none.")
+            description = "Print a key's value; exit status 1 if it has none.")
     static final class Get extends OneOperation {
         @Override
         Operation operation() {
@@ -92,7 +92,7 @@ final class KvClientCommands {
 
     /** Gives a key a value. */
     @Command(name = "put", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-            description = "Give a key a value.")
+            description = "Set a key's value.")
     static final class Put extends OneOperation {
         @Parameters(index = "1", paramLabel = "VALUE", description = "The value.")
         private String value;
@@ -110,7 +110,7 @@ final class KvClientCommands {
 
     /** Compares and sets. */
     @Command(name = "cas", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-            description = "Give a key a value if it has the one expected; exit status 1 if it has another, which is printed.")
+            description = "Compare and set; if the key has another value, print it and exit with status 1.")
     static final class Cas extends OneOperation {
         @Parameters(index = "1", paramLabel = "EXPECTED", description = "The value expected; --none for none.", arity = "1")
         private String expected;
@@ -118,7 +118,7 @@ final class KvClientCommands {
         @Parameters(index = "2", paramLabel = "VALUE", description = "The new value.")
         private String value;
 
-        @Option(names = "--none", description = "Expect that the key has no value; EXPECTED counts for nothing.")
+        @Option(names = "--none", description = "Expect that the key has no value; EXPECTED is ignored.")
         private boolean none;
 
         @Override

@@ -21,12 +21,11 @@ import picocli.CommandLine.Spec;
 
 /** Starts the replicated key-value store; its subcommands are clients of it. */
 @Command(name = "kv", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Start the replicated key-value store: nodes of Multi-Paxos on the loopback address, each with a durable "
-                + "ledger and an HTTP interface. The subcommands are clients of a store that runs, and a trial of one under "
-                + "faults.",
+        description = "Start the replicated key-value store: Multi-Paxos nodes on the loopback address, each with a durable ledger and "
+                + "an HTTP interface.",
         footer = {"", "curl -L http://127.0.0.1:8080/keys/a", "curl -L -X PUT -d 1 http://127.0.0.1:8080/keys/a",
             "curl -L -d '{\"expected\":\"1\",\"value\":\"2\"}' http://127.0.0.1:8080/keys/a", "curl http://127.0.0.1:8080/status",
-            "", "The store runs until it is interrupted; started again on the same folder it goes on with what it has."},
+            "", "The store runs until interrupted, and keeps its data when restarted with the same folder."},
         subcommands = {KvClientCommands.Get.class, KvClientCommands.Put.class, KvClientCommands.Cas.class,
             KvAuditCommand.class, KvTrialCommand.class})
 final class KvCommand implements Callable<Integer> {
@@ -43,14 +42,13 @@ final class KvCommand implements Callable<Integer> {
     private int nodes;
 
     @Option(names = "--port", paramLabel = "PORT", defaultValue = "8080",
-            description = "Where the first node's HTTP interface listens, the others behind it; 0 for free ports. "
-                    + "Default: ${DEFAULT-VALUE}")
+            description = "The first node's HTTP port; the others use the following ports. 0 picks free ports. Default: "
+                    + "${DEFAULT-VALUE}")
     private int port;
 
     @Option(names = "--rejoin", paramLabel = "NODE",
-            description = "Let this node come back, which has lost its ledger: its folder is gone, or was moved away. It "
-                    + "learns what it lacks, and takes part again when all the others have answered. Repeatable; of no effect "
-                    + "once it is back.")
+            description = "Rejoin this node after it lost its ledger; its folder must be absent. It catches up, and votes again once "
+                    + "all other nodes have answered. Repeatable; ignored once it has rejoined.")
     private Set<String> rejoining = Set.of();
 
     @Override

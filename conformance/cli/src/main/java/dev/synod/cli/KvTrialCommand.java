@@ -19,9 +19,8 @@ import picocli.CommandLine.Spec;
 
 /** Lets clients use the store while faults occur, and checks both what the nodes did and what the clients saw. */
 @Command(name = "trial", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Run the store on real processes, each node one, let clients use it while faults strike, and hold two "
-                + "things to their specifications: what the nodes did to Multi-Paxos, and what the clients saw to a linearizable "
-                + "map. When the faults are over every key is read once more, so that no acknowledged write is lost unseen.",
+        description = "Test the store under faults: validate the nodes' logs against Multi-Paxos and check the client history for "
+                + "linearizability. Every key is read at the end to detect lost writes.",
         footer = {"", "Nothing is left running. DIR has the clients' history besides what synod cluster leaves there: "
                 + "synod replay --by k DIR/history.ndjson, and synod report DIR/history.ndjson draws how many calls were "
                 + "answered over time, and the faults. A call that a client gave up may have taken effect or not; many of "
@@ -43,28 +42,27 @@ final class KvTrialCommand implements Callable<Integer> {
     private int keys;
 
     @Option(names = "--value-size", paramLabel = "BYTES", defaultValue = "0",
-            description = "How long a value is, at least. Default: as short as can be")
+            description = "The minimum length of a value. Default: as short as can be")
     private int valueSize;
 
     @Option(names = "--pause", paramLabel = "TIME", defaultValue = "50ms",
-            description = "How long a client rests between an answer and its next call, on average; 0ms for not at all. "
-                    + "Default: ${DEFAULT-VALUE}")
+            description = "The mean pause between a client's calls; 0ms for none. Default: ${DEFAULT-VALUE}")
     private String pause;
 
     @Option(names = "--patience", paramLabel = "TIME", defaultValue = "30s",
-            description = "For how long a client asks again before it gives a call up. Default: ${DEFAULT-VALUE}")
+            description = "How long a client retries before it abandons a call. Default: ${DEFAULT-VALUE}")
     private String patience;
 
     @Option(names = "--longest-gap", paramLabel = "TIME",
-            description = "Fail if no client had an answer for longer than that, faults or not. Default: as long as it takes")
+            description = "Fail if the store is ever unavailable for longer than this. Default: no limit")
     private String longestGap;
 
     @Option(names = "--calm", paramLabel = "TIME", defaultValue = "2s",
-            description = "How long the clients go on when all faults are over. Default: ${DEFAULT-VALUE}")
+            description = "How long the clients continue after the last fault. Default: ${DEFAULT-VALUE}")
     private String calm;
 
     @Option(names = "--longest-calm-gap", paramLabel = "TIME", defaultValue = "30s",
-            description = "Fail if then no client had an answer for longer than that. Default: ${DEFAULT-VALUE}")
+            description = "Fail if the store is unavailable for longer than this after the last fault. Default: ${DEFAULT-VALUE}")
     private String longestCalmGap;
 
     @Option(names = "--least-calls", paramLabel = "N", defaultValue = "1",

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 
 /** Lists every algorithm with its parts: models, mutants, traces. */
 @Command(name = "list", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "List every algorithm and what it has: spec, models, machine, mutants, traces, proof.")
+        description = "List the algorithms with their models, machines, mutants, traces and proofs.")
 final class ListCommand implements Callable<Integer> {
 
     /** The format of a line, which fits into 80 characters. */
@@ -41,8 +41,8 @@ final class ListCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the list as JSON.")
     private boolean json;
 
-    @Option(names = "--cost", description = "Print what each algorithm costs the build instead: the processor time of its "
-            + "quick models, its audit and its tests, as they were last run here, and who is over the share of each.")
+    @Option(names = "--cost", description = "Print each algorithm's CPU time in the last build (models, audit, tests), and which are "
+            + "over budget.")
     private boolean cost;
 
     @Override

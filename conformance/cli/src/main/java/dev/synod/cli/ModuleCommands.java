@@ -48,14 +48,14 @@ final class ModuleCommands {
         private List<String> names = new ArrayList<>();
 
         @Option(names = "--tla2tools", paramLabel = "FILE",
-                description = "A tla2tools jar to use instead of the release that comes with synod.")
+                description = "A tla2tools jar to use instead of the bundled one.")
         private Path jar;
 
         @Option(names = "--library", paramLabel = "DIR|JAR",
                 description = "A folder or jar with more modules. Repeatable; searched in order.")
         private List<Path> library = new ArrayList<>();
 
-        @Option(names = "--timeout", paramLabel = "TIME", description = "The time for each module: 90s, 5m or 2h.")
+        @Option(names = "--timeout", paramLabel = "TIME", description = "The time limit per module, such as 90s, 5m or 2h.")
         private String timeout;
 
         @Override
@@ -103,7 +103,7 @@ final class ModuleCommands {
 
     /** Parses modules. */
     @Command(name = "parse", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-            description = "Parse modules with SANY, the TLA+ parser: a syntax error, an unknown name or a wrong level.")
+            description = "Parse modules with SANY and report syntax, name and level errors.")
     static final class Parse extends OnModules {
         @Override
         ModuleReport apply(ModuleTools tools, Path module, Path work) throws IOException, InterruptedException {
@@ -113,7 +113,7 @@ final class ModuleCommands {
 
     /** Translates PlusCal. */
     @Command(name = "translate", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-            description = "Translate the PlusCal algorithms of modules, in place. What is up to date is not touched.")
+            description = "Translate PlusCal algorithms in place. Up-to-date modules are not changed.")
     static final class Translate extends OnModules {
         @Option(names = "--check", description = "Write nothing; a translation that is out of date is an error.")
         private boolean check;

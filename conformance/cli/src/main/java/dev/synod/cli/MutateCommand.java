@@ -50,10 +50,8 @@ import picocli.CommandLine.Spec;
 
 /** Plants mistakes into an algorithm's machine and into its specification, and tells which ones nothing notices. */
 @Command(name = "mutate", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Plant bugs in an algorithm's specification and in its machine, one at a time, and tell which "
-                + "check notices each: a replay, then a model check, then, if asked, the explorer; and in the fairness that "
-                + "it assumes and in what it promises, which the models must notice. A survivor that nobody explains is a "
-                + "failure. Each check is asked of those mutants only that none before it notices.")
+        description = "Run mutation tests on an algorithm's specification and machine. Each mutant is tried against trace validation, "
+                + "model checking and optionally the explorer, until one kills it. An unexplained survivor is a failure.")
 final class MutateCommand implements Callable<Integer> {
 
     @Spec
@@ -66,47 +64,44 @@ final class MutateCommand implements Callable<Integer> {
     @Option(names = "--spec-only", description = "Mutate the specification only.")
     private boolean specOnly;
 
-    @Option(names = "--code-only", description = "Plant the machine's mutants only.")
+    @Option(names = "--code-only", description = "Run the machine's mutants only.")
     private boolean codeOnly;
 
-    @Option(names = "--liveness-only", description = "Mutate only the fairness that the specification assumes, and what it "
-            + "promises to happen.")
+    @Option(names = "--liveness-only", description = "Mutate only fairness conditions and liveness properties.")
     private boolean livenessOnly;
 
-    @Option(names = "--pin", description = "Write which model notices each mutant of the liveness beside the specification, "
-            + "where the audit reads it.")
+    @Option(names = "--pin", description = "Record in liveness.json which model kills each liveness mutant, for the audit.")
     private boolean pin;
 
-    @Option(names = "--model", paramLabel = "NAME", description = "A model of the manifest with which to check what the "
-            + "replay does not notice; may be repeated. Default: the quick ones that are expected to succeed, and "
-            + "none if there is no manifest.")
+    @Option(names = "--model", paramLabel = "NAME", description = "A model with which to check mutants that survive trace validation. "
+            + "Repeatable. Default: the manifest's quick models that are expected to succeed.")
     private List<String> models = new ArrayList<>();
 
     @Option(names = "--no-model", description = "Replay only.")
     private boolean noModel;
 
-    @Option(names = "--explore", description = "Also visit every state of the algorithm's small model: with each mutant of "
-            + "the machine, and with each of the specification that nothing else notices. Takes long.")
+    @Option(names = "--explore", description = "Also explore the small model, with each machine mutant and each surviving "
+            + "specification mutant. Slow.")
     private boolean explore;
 
-    @Option(names = "--limit", paramLabel = "N", description = "At most that many mutants of the specification, spread "
-            + "over it evenly. Default: all.")
+    @Option(names = "--limit", paramLabel = "N", description = "The maximum number of specification mutants, sampled evenly. Default: "
+            + "all.")
     private Integer limit;
 
-    @Option(names = "--only", paramLabel = "TEXT", description = "Only the mutants of the specification whose names "
-            + "contain that, such as the name of an action; may be repeated.")
+    @Option(names = "--only", paramLabel = "TEXT", description = "Only specification mutants whose names contain this text, such as an "
+            + "action's name. Repeatable.")
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "5m",
-            description = "The time that one model check or one exploration may take. Default: ${DEFAULT-VALUE}")
+            description = "The time limit for one model check or exploration. Default: ${DEFAULT-VALUE}")
     private String timeLimit;
 
-    @Option(names = "--rerun", description = "Ask again what earlier runs have answered. Without it a run that was cut off goes on "
-            + "where it ended, and after a change only that is asked on which the change bears.")
+    @Option(names = "--rerun", description = "Ignore cached results. Otherwise an interrupted run resumes, and only checks affected by "
+            + "a change are repeated.")
     private boolean rerun;
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "1",
-            description = "The seed of schedules and wrong traces. Default: ${DEFAULT-VALUE}")
+            description = "The seed for schedules and corrupted traces. Default: ${DEFAULT-VALUE}")
     private long seed;
 
     @Mixin

@@ -29,9 +29,8 @@ import picocli.CommandLine.Spec;
 
 /** Makes a new project: a specification, its models, a machine, a test and a mutant. */
 @Command(name = "new", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Make a new project, for a module of yours or with one to start from, or a new algorithm inside this one, ready "
-                + "to run.",
-        footer = {"", "Without --spec: a small lock service, to be changed piece by piece into an algorithm of yours."})
+        description = "Create a project from a starter or from your own module, or add an algorithm to Synod.",
+        footer = {"", "Without --spec, the project is a small lock service to adapt to your own algorithm."})
 final class NewCommand implements Callable<Integer> {
 
     @Spec
@@ -50,16 +49,16 @@ final class NewCommand implements Callable<Integer> {
                     + "Default: ${DEFAULT-VALUE}")
     private String group;
 
-    @Option(names = "--inside", paramLabel = "FAMILY/NAME", description = "Write the files of an algorithm, which compile and "
-            + "pass, into this project, that of the kit itself, instead: specification, models, machine, test and mutant.")
+    @Option(names = "--inside", paramLabel = "FAMILY/NAME", description = "Add an algorithm to Synod's own repository instead: "
+            + "specification, models, machine, test and mutant.")
     private String inside;
 
-    @Option(names = "--spec", paramLabel = "FILE", description = "Make the project for this module of yours: its actions as methods "
-            + "that log them, its messages as records, and a test that holds what was logged to it. NAME is its name then, unless given.")
+    @Option(names = "--spec", paramLabel = "FILE", description = "Generate the project for this module: a logging method per action, a "
+            + "record per message, and a test that validates the trace. NAME defaults to the module's name.")
     private Path module;
 
-    @Option(names = "--cfg", paramLabel = "FILE", description = "A TLC configuration that gives the module's constants values. Default: "
-            + "the one beside it that is called like it, with or without MC before")
+    @Option(names = "--cfg", paramLabel = "FILE", description = "A TLC configuration with the module's constants. Default: X.cfg or "
+            + "MCX.cfg next to X.tla")
     private Path cfg;
 
     @Override

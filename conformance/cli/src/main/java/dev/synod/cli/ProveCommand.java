@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
 @Command(name = "prove", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
         description = "Prove invariants and properties by induction, for any number of processes.",
         footer = {"", "X_proof.tla beside X.tla extends X, defines Invariant as a conjunction, and has a theorem Spec => []P "
-                + "for each property P. What was proved once is not proved again; the module is read and translated each time.", "", "Where theorems have proofs of their own, in "
-                + "TLA+'s proof language, these are checked step by step instead."})
+                + "for each property P. What was proved once is not proved again; the module is read and translated each time.", "", "Theorems "
+                + "with proofs in the TLA+ proof language are checked step by step instead."})
 final class ProveCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -52,23 +52,22 @@ final class ProveCommand implements Callable<Integer> {
     private List<Path> library = new ArrayList<>();
 
     @Option(names = "--without", paramLabel = "CONJUNCT",
-            description = "Leave a conjunct out of the invariant, to see what it is good for. Repeatable.")
+            description = "Leave this conjunct out of the invariant, to see why it is needed. Repeatable.")
     private Set<String> without = new LinkedHashSet<>();
 
     @Option(names = "--invariant", paramLabel = "NAME", defaultValue = "Invariant",
             description = "The definition that is the invariant. Default: ${DEFAULT-VALUE}")
     private String invariant;
 
-    @Option(names = "--needed", description = "Leave out each conjunct of the invariant in turn, and say which are needed: show the "
-            + "step that each forbids. X_needed.tla may have a state for each, which is checked; else it is searched for. A conjunct for which "
-            + "no such step is found quickly takes as long as a proof, or longer.")
+    @Option(names = "--needed", description = "Report which conjuncts of the invariant are needed, with the step that each excludes. "
+            + "Uses the states in X_needed.tla if there are any; otherwise the search can take longer than the proof.")
     private boolean needed;
 
-    @Option(names = "--refute", description = "Prove nothing, but look for the smallest step that leads out of the invariant.")
+    @Option(names = "--refute", description = "Only search for the smallest counterexample to induction.")
     private boolean refute;
 
-    @Option(names = "--suggest", description = "Look for conjuncts that the invariant lacks: what is true in all states that small "
-            + "models reach, and forbids the steps that lead out of the invariant.")
+    @Option(names = "--suggest", description = "Suggest missing conjuncts: formulas that hold in all reachable states of small models "
+            + "and exclude the counterexamples to induction.")
     private boolean suggest;
 
     @Option(names = "--bound", paramLabel = "CONSTANT=SIZE",
@@ -76,12 +75,11 @@ final class ProveCommand implements Callable<Integer> {
     private Map<String, Integer> bounds = new LinkedHashMap<>();
 
     @Option(names = "--within", paramLabel = "SECONDS", defaultValue = "10",
-            description = "How long to try each formula. Default: ${DEFAULT-VALUE}")
+            description = "The solver's time limit per formula. Default: ${DEFAULT-VALUE}")
     private int seconds;
 
     @Option(names = "--tlapm", paramLabel = "PROGRAM", arity = "0..1", fallbackValue = "tlapm",
-            description = "Have the TLA+ proof system check proofs that are written in steps as well, and lay its verdicts beside. "
-                    + "Default: ${FALLBACK-VALUE}")
+            description = "Also check structured proofs with the TLA+ proof system, and show its verdicts. Default: ${FALLBACK-VALUE}")
     private String tlapm;
 
     @Override

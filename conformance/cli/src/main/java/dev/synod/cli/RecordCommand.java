@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
 
 /** Records the traces of algorithms anew. */
 @Command(name = "record", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Record the traces of algorithms anew, as their Recordings say, and write which verdict each gets.",
-        footer = {"", "Look at every verdict, and commit only what you understand: later replays are held to it."})
+        description = "Record the traces defined by an algorithm's Recordings class, with their verdicts.",
+        footer = {"", "Review the verdicts before you commit them: later builds expect them."})
 final class RecordCommand implements Callable<Integer> {
 
     @Spec

@@ -46,8 +46,8 @@ import picocli.CommandLine.Spec;
 
 /** Replays traces against their specifications. */
 @Command(name = "replay", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Hold traces to their specifications: every event must be a step that the specification allows.",
-        footer = {"", "A trace without its footer is not known to be whole: exit status 2, unless --incomplete is given."})
+        description = "Validate traces: check that the specification allows every event.",
+        footer = {"", "A trace without a footer may be truncated and gives exit status 2, unless --incomplete is given."})
 final class ReplayCommand implements Callable<Integer> {
 
     private static final Path STANDARD_INPUT = Path.of("-");
@@ -60,13 +60,12 @@ final class ReplayCommand implements Callable<Integer> {
     private List<Path> traces = new ArrayList<>();
 
     @Option(names = "--spec", paramLabel = "FILE",
-            description = "The module to hold the traces to, instead of the one that their headers name.")
+            description = "The module to validate against, instead of the one in the trace header.")
     private Path module;
 
     @Option(names = "--specs", paramLabel = "DIR",
-            description = "The folder of specifications. Default: the folders named specs in or up to eight folders above "
-                    + "the working folder and the traces, but none in a folder where others may put files, such as /tmp; "
-                    + "and then the specifications that come with synod.")
+            description = "The folder of specifications. Default: folders named specs in or up to eight levels above the working "
+                    + "folder and the traces, except in shared folders such as /tmp; then the bundled specifications.")
     private Path specs;
 
     @Mixin
@@ -76,12 +75,12 @@ final class ReplayCommand implements Callable<Integer> {
     private FormatOptions reading;
 
     @Option(names = "--merge",
-            description = "The traces are the logs of several processes of one run, and are merged by their vector clocks.")
+            description = "Merge the traces, one per process of a run, by their vector clocks.")
     private boolean merge;
 
     @Option(names = "--by", paramLabel = "ARGUMENT",
-            description = "Look at the events apart, by the value of this argument, where the specification consists of "
-                    + "parts that have nothing to do with each other, such as the keys of a map.")
+            description = "Partition the events by this argument, if the specification consists of independent parts such as the keys "
+                    + "of a map.")
     private String by;
 
     @Option(names = "--follow",
@@ -89,11 +88,11 @@ final class ReplayCommand implements Callable<Integer> {
     private boolean follow;
 
     @Option(names = "--idle", paramLabel = "SECONDS",
-            description = "With --follow: take the trace to end if nothing more comes for so long. Default: wait.")
+            description = "With --follow: end the trace after this long without new input. Default: wait.")
     private Integer idle;
 
     @Option(names = "--listen", paramLabel = "PORT",
-            description = "Replay the trace that a program writes to this port of this machine; 0 for a free one.")
+            description = "Validate the trace that a program sends to this local port; 0 picks a free one.")
     private Integer port;
 
     @Mixin

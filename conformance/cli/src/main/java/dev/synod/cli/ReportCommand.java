@@ -22,11 +22,10 @@ import picocli.CommandLine.Spec;
 
 /** Writes a report on algorithms, models and traces as one HTML page. */
 @Command(name = "report", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Write one HTML page that needs no server and no network: algorithms, models and their counterexamples, "
-                + "traces as space-time diagrams, coverage. Traces are replayed for it; all else is shown as the last check, "
-                + "audit or exploration left it.",
-        footer = {"", "The exit status tells of what the page shows: 1 if something is wrong, 2 if a trace cannot be used, 3 if "
-                + "something is undecided."})
+        description = "Write a self-contained HTML report of algorithms, models, counterexamples, traces and coverage. Traces are "
+                + "validated now; other results come from the last check, audit or exploration.",
+        footer = {"", "The exit status reflects the report: 1 if a check failed, 2 if a trace is invalid input, 3 if something is "
+                + "undecided."})
 final class ReportCommand implements Callable<Integer> {
 
     @Spec
@@ -48,7 +47,7 @@ final class ReportCommand implements Callable<Integer> {
     private long first;
 
     @Option(names = "--events", paramLabel = "N", defaultValue = "200000",
-            description = "The most events of each trace to be shown; the verdict is on all. Default: ${DEFAULT-VALUE}")
+            description = "The maximum number of events shown per trace; all are validated. Default: ${DEFAULT-VALUE}")
     private long events;
 
     @Mixin

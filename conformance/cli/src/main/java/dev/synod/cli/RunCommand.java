@@ -41,48 +41,46 @@ final class RunCommand implements Callable<Integer> {
     private String algorithm;
 
     @Option(names = "--out", paramLabel = "FILE",
-            description = "The file for the trace; it is replaced if it is there. - for the standard output.")
+            description = "The trace file, replaced if it exists; - for standard output.")
     private String out;
 
     @Option(names = "--split", paramLabel = "DIR",
-            description = "A folder for one trace for each node, as programs that run apart would write them, instead of "
-                    + "--out; see synod replay --merge.")
+            description = "Write one trace per node to this folder, instead of --out; see synod replay --merge.")
     private Path split;
 
     @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
             description = "The number of nodes. Default: ${DEFAULT-VALUE}")
     private int nodes;
 
-    @Option(names = "--seed", paramLabel = "S", description = "The seed of everything random. Default: a new one, which is printed.")
+    @Option(names = "--seed", paramLabel = "S", description = "The random seed. Default: a new one, which is printed.")
     private Long seed;
 
     @Option(names = "--steps", paramLabel = "K", defaultValue = "1000",
-            description = "The most steps. Default: ${DEFAULT-VALUE}")
+            description = "The maximum number of steps. Default: ${DEFAULT-VALUE}")
     private long steps;
 
     @Option(names = "--faults", paramLabel = "LIST", defaultValue = "all",
-            description = "What goes wrong: none, all that can happen to the algorithm, or a list such as "
-                    + "loss=0.1,duplication=0.1,delay=1..20,crash=0.001,downtime=10..100,partition=0.001,healing=20..200,"
-                    + "traitors=1,stops=1. A node may stop for ever in any algorithm, also where its system model forbids it. "
-                    + "Default: ${DEFAULT-VALUE}")
+            description = "The faults to inject: none, all (every fault in the algorithm's system model), or a list such as "
+                    + "loss=0.1,duplication=0.1,delay=1..20,crash=0.001,downtime=10..100,partition=0.001,healing=20..200,traitors=1,stops=1. "
+                    + "stops is allowed even outside the system model. Default: ${DEFAULT-VALUE}")
     private String faults;
 
-    @Option(names = "--policy", paramLabel = "NAME", description = "Who chooses among the enabled actions. "
-            + "Default: the algorithm's first.")
+    @Option(names = "--policy", paramLabel = "NAME", description = "The policy that chooses among enabled actions. Default: the "
+            + "algorithm's first.")
     private String policy;
 
     @Option(names = "--option", paramLabel = "NAME=VALUE", description = "An option of the algorithm. Repeatable.")
     private Map<String, String> options = new LinkedHashMap<>();
 
-    @Option(names = "--mutant", paramLabel = "NAME", description = "Run with this bug planted; see synod list --json.")
+    @Option(names = "--mutant", paramLabel = "NAME", description = "Run this mutant (a seeded bug); see synod list --json.")
     private String mutant;
 
-    @Option(names = "--synchronizer", paramLabel = "NAME", description = "Run an algorithm that is made for rounds on an "
-            + "asynchronous network, above this synchronizer, such as alpha. Nobody may crash then, since all others would wait "
-            + "for it for ever. The synchronizer's own trace is written beside the other, with its name before the ending.")
+    @Option(names = "--synchronizer", paramLabel = "NAME", description = "Run a round-based algorithm on an asynchronous network, "
+            + "using this synchronizer, such as alpha. Crashes are not allowed, because the other nodes would wait forever. The "
+            + "synchronizer's trace is written next to the algorithm's, with its name before the extension.")
     private String synchronizer;
 
-    @Option(names = "--until-done", description = "Stop as soon as the run has reached what the algorithm is for.")
+    @Option(names = "--until-done", description = "Stop as soon as the algorithm has reached its goal.")
     private boolean untilDone;
 
     @Override

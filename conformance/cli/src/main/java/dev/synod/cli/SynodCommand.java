@@ -11,7 +11,7 @@ import picocli.CommandLine.Spec;
 
 /** The command without a subcommand, which lists the subcommands. */
 @Command(name = "synod", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Ties distributed algorithms in Java to their TLA+ specifications.",
+        description = "Checks Java programs against their TLA+ specifications.",
         subcommands = {ListCommand.class, CheckCommand.class, RunCommand.class, ClusterCommand.class, ReplayCommand.class,
             ConvertCommand.class, ExploreCommand.class, ProveCommand.class,
             ModuleCommands.Parse.class, ModuleCommands.Translate.class, ModuleCommands.Typeset.class, AuditCommand.class, RecordCommand.class,
@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
             "0:everything is as expected",
-            "1:something is wrong with what was checked",
-            "2:the input could not be used",
+            "1:a check failed",
+            "2:the input is invalid",
             "3:undecided: a limit was reached, or nothing was run"})
 final class SynodCommand implements Callable<Integer> {
 

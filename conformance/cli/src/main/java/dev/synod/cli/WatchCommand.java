@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 
 /** Judges a student's project whenever it is saved. */
 @Command(name = "watch", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Judge an assignment's project whenever one of its files is saved: what mvn verify says, at once. Ctrl-C ends it.")
+        description = "Grade an assignment's project whenever a file is saved, as mvn verify would. Stop with Ctrl-C.")
 final class WatchCommand implements Callable<Integer> {
 
     @Spec
@@ -29,7 +29,7 @@ final class WatchCommand implements Callable<Integer> {
     @Parameters(paramLabel = "DIR", arity = "0..1", defaultValue = "", description = "The project's folder. Default: the working folder")
     private Path project;
 
-    @Option(names = "--once", description = "Judge once, and end.")
+    @Option(names = "--once", description = "Grade once and exit.")
     private boolean once;
 
     @Override

@@ -33,62 +33,61 @@ import org.apache.maven.plugins.annotations.Parameter;
 abstract class AbstractModelsMojo extends AbstractToolMojo {
 
     /**
-     * Models that no manifest lists: each {@code <model>} with {@code <module>}; {@code <config>}, if it is not the one of
-     * the module's name; {@code <result>} in the words of manifests, and {@code <violates>}, if it is not meant to
-     * succeed; {@code <distinctStates>} and {@code <totalStates>} to pin. Where there are any, manifests are read only if
-     * {@code specs} is set, too. None, if not set.
+     * Models that no manifest lists. Each {@code <model>} has a {@code <module>} and optionally a {@code <config>} (by default named
+     * like the module), a {@code <result>} and {@code <violates>} as in manifests, and pinned {@code <distinctStates>} and {@code
+     * <totalStates>}. If any are given, manifests are read only if {@code specs} is also set. None, if not set.
      */
     @Parameter
     private List<ModelConfiguration> models;
 
-    /** Names of models, separated by commas; the rest is left out. A {@code *} stands for any text. All, if not set. */
+    /** The models to check, separated by commas; {@code *} is a wildcard. All, if not set. */
     @Parameter(property = "synod.model")
     private String model;
 
-    /** Whether to run also the models that take more than 30 seconds. */
+    /** Whether to also run the slow models (over 30 seconds). */
     @Parameter(property = "synod.deep", defaultValue = "false")
     private boolean deep;
 
-    /** Whether to run also models that are up to date. */
+    /** Whether to also run models that are up to date. */
     @Parameter(property = "synod.rerun", defaultValue = "false")
     private boolean rerun;
 
-    /** TLC's workers for every model. As the manifests say, if not set. */
+    /** The number of TLC workers per model. As in the manifests, if not set. */
     @Parameter(property = "synod.workers")
     private Integer workers;
 
-    /** How many cores to use for all models that run at a time. All of the machine's, if not set. */
+    /** The total number of cores for models running in parallel. All, if not set. */
     @Parameter(property = "synod.cores")
     private Integer cores;
 
-    /** The memory for all models that run at a time, in MiB. Half of the machine's, if not set. */
+    /** The total memory for models running in parallel, in MiB. Half of the machine's, if not set. */
     @Parameter(property = "synod.memory")
     private Integer memory;
 
-    /** How often a longer run saves its search, in minutes, so that it can be resumed. Never, if not set. */
+    /** The interval between checkpoints of long searches, in minutes. No checkpoints, if not set. */
     @Parameter(property = "synod.checkpoint")
     private Integer checkpoint;
 
-    /** Whether to go on from the last checkpoint of a run that was stopped. Needs {@code synod.checkpoint}. */
+    /** Whether to resume an interrupted run from its last checkpoint. Needs {@code synod.checkpoint}. */
     @Parameter(property = "synod.resume", defaultValue = "false")
     private boolean resume;
 
-    /** A model is stopped before the disk has less than this left, in MiB. */
+    /** The free disk space, in MiB, below which a model is stopped. */
     @Parameter(property = "synod.diskReserve", defaultValue = "256")
     private long diskReserve;
 
-    /** Whether to search every model with worker processes of their own, {@code synod.workers} of them, or 2. */
+    /** Whether to run TLC in distributed mode, with {@code synod.workers} worker processes (by default 2). */
     @Parameter(property = "synod.distributed", defaultValue = "false")
     private boolean distributed;
 
     /**
-     * With {@code synod.distributed}, the name under which workers on other machines, which are started by hand, reach
-     * this one. {@code localhost} keeps everything on this machine.
+     * With {@code synod.distributed}, the host name under which remote workers, started by hand, reach this machine. {@code
+     * localhost} keeps everything local.
      */
     @Parameter(property = "synod.host", defaultValue = Distribution.LOOPBACK)
     private String host;
 
-    /** Whether models that need what the tools at hand do not have fail the build. */
+    /** Whether a model that needs a missing library or a newer TLC fails the build. */
     @Parameter(property = "synod.failOnUnsupported", defaultValue = "true")
     private boolean failOnUnsupported;
 
@@ -96,10 +95,7 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
     @Parameter(property = "synod.junit")
     private File junit;
 
-    /**
-     * A file to write as SARIF, which code review tools show at the lines of the specification, for the models that did
-     * not come out as expected. None, if not set.
-     */
+    /** A SARIF file for failed models, for code review tools. None, if not set. */
     @Parameter(property = "synod.sarif")
     private File sarif;
 

@@ -33,7 +33,7 @@ abstract class AbstractSpecMojo extends AbstractMojo {
     @Parameter(property = "synod.specs")
     private File specs;
 
-    /** Whether to do nothing. */
+    /** Whether to skip all Synod goals that read specifications. */
     @Parameter(property = "synod.skip", defaultValue = "false")
     private boolean skip;
 

@@ -15,11 +15,11 @@ abstract class AbstractToolMojo extends AbstractWorkMojo {
     static final String TIMEOUT = "synod.timeout";
     static final String JAR = "tla2tools.jar";
 
-    /** The time that each model or module may take: {@code 90s}, {@code 5m} or {@code 2h}. Any, if not set. */
+    /** The time limit per model or module, such as {@code 90s}, {@code 5m} or {@code 2h}. No limit, if not set. */
     @Parameter(property = TIMEOUT)
     private String timeout;
 
-    /** A tla2tools jar to use. If not set: the release that comes with the plugin. */
+    /** A tla2tools jar to use. The bundled one, if not set. */
     @Parameter(property = JAR)
     private File tla2toolsJar;
 

@@ -21,10 +21,9 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Examines every algorithm among the plugin's dependencies from end to end, and fails the build where something is not as
- * it must be: TLC checks its models, its machine is run through many schedules with faults and every trace is replayed,
- * its mutants must be rejected, and its recorded traces must get their verdicts. Of a specification without a machine the
- * models and the recorded traces are examined. Prints one table each.
+ * Audits every algorithm among the plugin's dependencies and fails the build if a check fails. TLC checks the models, simulated
+ * schedules are validated, mutants must be rejected, and recorded traces must get their recorded verdicts. For a specification
+ * without a machine, only models and recorded traces are checked.
  */
 @Mojo(name = "audit", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true)
 public final class AuditMojo extends AbstractMojo {
@@ -53,19 +52,19 @@ public final class AuditMojo extends AbstractMojo {
     @Parameter(property = "skipTests", defaultValue = "false")
     private boolean skipTests;
 
-    /** The first schedule's seed; each has the next one. */
+    /** The seed of the first schedule; later schedules count up from it. */
     @Parameter(property = "synod.seed", defaultValue = "1")
     private long seed;
 
-    /** The most steps of most schedules. If not set: 500, or 200 where the build skips its tests. */
+    /** The usual maximum number of steps per schedule. If not set: 500, or 200 if the build skips its tests. */
     @Parameter(property = "synod.steps")
     private Long steps;
 
-    /** Whether to visit every state of each algorithm's small model as well, which takes longer than the rest. */
+    /** Whether to also explore each algorithm's small model, which is slow. */
     @Parameter(property = "synod.explore", defaultValue = "false")
     private boolean explore;
 
-    /** Whether to examine nothing. */
+    /** Whether to skip this goal. */
     @Parameter(property = "synod.skip", defaultValue = "false")
     private boolean skip;
 
@@ -73,7 +72,7 @@ public final class AuditMojo extends AbstractMojo {
     @Parameter(property = "synod.work", defaultValue = "${project.build.directory}/synod", required = true)
     private File work;
 
-    /** Where the traces of schedules that leave the specification are written. */
+    /** The folder for traces that violate the specification. */
     @Parameter(property = "synod.failures", defaultValue = "${project.build.directory}/failures", required = true)
     private File failures;
 

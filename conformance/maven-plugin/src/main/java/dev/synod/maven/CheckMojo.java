@@ -6,13 +6,11 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Model-checks specifications with TLC, and fails the build where the result, the violated property or a pinned count is
- * not the expected one.
+ * Model-checks specifications with TLC, and fails the build if a result, a violated property or a pinned count is not as expected.
  *
- * <p>The models are those that manifests list, in the schema of {@code tlaplus/Examples}; in a folder without manifests
- * every configuration is a model that has to succeed; and the pom may list models. A model whose inputs (the modules
- * that it reaches, its configuration, the tools, the options, the expectation) have not changed since it came out as
- * expected is not run again.
+ * <p>Models come from manifests in the schema of {@code tlaplus/Examples} and from the POM. In a folder without a manifest, every
+ * configuration is a model that must succeed. A model that passed is not run again until its modules, configuration, tools, options
+ * or expected result change.
  */
 @Mojo(name = "check", defaultPhase = LifecyclePhase.VERIFY, requiresProject = false, threadSafe = true)
 public final class CheckMojo extends AbstractModelsMojo {
@@ -20,14 +18,11 @@ public final class CheckMojo extends AbstractModelsMojo {
     /** Who checks what a build without tests leaves out. */
     static final String TESTS = "a build with its tests (without -DskipTests) checks it";
 
-    /** Whether to check nothing. */
+    /** Whether to skip this goal. */
     @Parameter(property = "synod.check.skip", defaultValue = "false")
     private boolean skipCheck;
 
-    /**
-     * Whether to check the models that are meant to fail, too. If not set: unless tests are skipped ({@code skipTests});
-     * they are tests of the properties, not of the specification.
-     */
+    /** Whether to also check the models that are expected to fail. If not set, they are checked unless {@code skipTests} is set. */
     @Parameter(property = "synod.failing")
     private Boolean failing;
 

@@ -22,7 +22,7 @@ public final class CoverageMojo extends AbstractModelsMojo {
     @Parameter(property = "synod.everyAction", defaultValue = "false")
     private boolean everyAction;
 
-    /** Whether to count nothing. */
+    /** Whether to skip this goal. */
     @Parameter(property = "synod.coverage.skip", defaultValue = "false")
     private boolean skipCoverage;
 

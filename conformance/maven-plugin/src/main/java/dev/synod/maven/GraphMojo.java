@@ -6,10 +6,7 @@ import java.nio.file.Path;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
-/**
- * Model-checks specifications and writes the state graph of every model, in the language of Graphviz, and as SVG where
- * it is small enough to be looked at.
- */
+/** Model-checks specifications and writes each model's state graph as Graphviz DOT, and as SVG if it is small. */
 @Mojo(name = "graph", requiresProject = false, threadSafe = true)
 public final class GraphMojo extends AbstractModelsMojo {
 

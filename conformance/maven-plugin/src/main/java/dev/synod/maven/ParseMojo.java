@@ -8,14 +8,11 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
-/**
- * Parses every module with SANY, the TLA+ parser, and fails the build where a module is not TLA+, or a name or a level in
- * it is wrong.
- */
+/** Parses every module with SANY, and fails the build on syntax, name and level errors. */
 @Mojo(name = "parse", defaultPhase = LifecyclePhase.VALIDATE, requiresProject = false, threadSafe = true)
 public final class ParseMojo extends AbstractModulesMojo {
 
-    /** Whether to parse nothing. */
+    /** Whether to skip this goal. */
     @Parameter(property = "synod.parse.skip", defaultValue = "false")
     private boolean skipParse;
 

@@ -19,9 +19,8 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Proves what the modules {@code X_proof.tla} state, by induction, for any number of processes, or checks their proofs if they
- * have any; what was proved once is not proved again. Proofs in other modules are for the TLA+ proof manager. Where it is not installed these are skipped, and the
- * goal says so.
+ * Proves the theorems of the modules {@code X_proof.tla} by induction, or checks their structured proofs. Results are cached. Proofs
+ * in other modules are checked with the TLA+ proof manager, or reported as skipped if it is not installed.
  */
 @Mojo(name = "prove", requiresProject = false, threadSafe = true)
 public final class ProveMojo extends AbstractModulesMojo {
@@ -30,7 +29,7 @@ public final class ProveMojo extends AbstractModulesMojo {
     @Parameter(property = "synod.tlapm", defaultValue = "tlapm")
     private String tlapm;
 
-    /** Whether to prove nothing. */
+    /** Whether to skip this goal. */
     @Parameter(property = "synod.prove.skip", defaultValue = "false")
     private boolean skipProve;
 

@@ -30,8 +30,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Holds traces to their specifications: every event must be a step that the specification allows. Fails the build where
- * a trace leaves its specification, cannot be read, or is undecided.
+ * Validates traces: the specification must allow every event. Fails the build if a trace diverges, cannot be read, or is undecided.
  */
 @Mojo(name = "replay", defaultPhase = LifecyclePhase.VERIFY, requiresProject = false, threadSafe = true)
 public final class ReplayMojo extends AbstractWorkMojo {
@@ -42,17 +41,17 @@ public final class ReplayMojo extends AbstractWorkMojo {
     @Parameter(property = "synod.trace", required = true)
     private File trace;
 
-    /** The module to hold the traces to. If not set: the one that their headers name. */
+    /** The module to validate against. If not set: the one in the trace header. */
     @Parameter(property = "synod.spec")
     private File spec;
 
-    /** How logs that other programs wrote are read as traces: a mapping. If not set: they are traces of ours. */
+    /** A mapping that describes how to read another program's log. If not set, traces must be in Synod's own format. */
     @Parameter(property = "synod.mapping")
     private File mapping;
 
     /**
-     * A TLC configuration: the values of constants, what the specification is, what takes the place of its definitions,
-     * what bounds it, and what must hold. If not set: the module's own Spec, or its Init and Next.
+     * A TLC configuration with constants, the specification, substitutions, constraints and properties. If not set: the module's
+     * Spec, or its Init and Next.
      */
     @Parameter(property = "synod.cfg")
     private File cfg;
@@ -70,84 +69,82 @@ public final class ReplayMojo extends AbstractWorkMojo {
     private boolean merge;
 
     /**
-     * An argument by whose value the events are looked at apart, where the specification consists of parts that have nothing
-     * to do with each other, such as the keys of a map. If not set: they are looked at together.
+     * An argument by which to partition the events, if the specification consists of independent parts such as the keys of a map. No
+     * partitioning, if not set.
      */
     @Parameter(property = "synod.by")
     private String by;
 
     /**
-     * A model whose invariants and properties are judged, too: unbounded, with the trace's constants. If not set: none is.
+     * A model whose invariants and properties are also checked, with the trace's constants and without the model's bounds. None, if
+     * not set.
      */
     @Parameter(property = "synod.model")
     private String model;
 
-    /** More invariants to judge, of the model's module or the specification, separated by commas. None, if not set. */
+    /** More invariants to check, separated by commas. None, if not set. */
     @Parameter(property = "synod.invariant")
     private String invariant;
 
     /**
-     * More properties to judge, separated by commas: their conjuncts {@code P}, {@code []P} and {@code [][A]_v}. None, if not
-     * set.
+     * More properties to check, separated by commas; their conjuncts {@code P}, {@code []P} and {@code [][A]_v} are checked. None,
+     * if not set.
      */
     @Parameter(property = "synod.property")
     private String property;
 
-    /** Whether to tell which disjuncts, and arms of IF and CASE, no accepted trace took. */
+    /** Whether to list the disjuncts and IF and CASE branches that no accepted trace took. */
     @Parameter(property = "synod.coverage", defaultValue = "false")
     private boolean coverage;
 
-    /** The least share of these places, in per cent, that the accepted traces must take. If not set: any will do. */
+    /** The minimum percentage of coverage points that the accepted traces must reach. No minimum, if not set. */
     @Parameter(property = "synod.coverageThreshold")
     private Double coverageThreshold;
 
-    /** Known divergences, each with its reason; one that no trace has is an error. If not set: there are none. */
+    /** A file of known divergences to accept; an unused entry is an error. None, if not set. */
     @Parameter(property = "synod.allow")
     private File allow;
 
-    /**
-     * Whether to shrink a trace that fails to one with fewer events that fails for the same reason, in
-     * {@code minimised} in the folder for recorded results.
-     */
+    /** Whether to shrink a failing trace. The result is written to {@code minimised} in the folder for recorded results. */
     @Parameter(property = "synod.minimise", defaultValue = "false")
     private boolean minimise;
 
-    /** Whether to accept traces without a footer: beginnings of runs. */
+    /** Whether to accept traces without a footer, as prefixes of runs. */
     @Parameter(property = "synod.incomplete", defaultValue = "false")
     private boolean incomplete;
 
-    /** Whether a second evaluator judges besides TLC's; where they disagree the verdict is unknown. */
+    /** Whether to cross-check with the reference evaluator. If it disagrees with TLC's, the verdict is unknown. */
     @Parameter(property = "synod.secondOpinion", defaultValue = "false")
     private boolean secondOpinion;
 
-    /** The most states that may explain a trace at the same time. If not set: 10,000. */
+    /** The maximum number of states that match a prefix of the trace. If not set: 10,000. */
     @Parameter(property = "synod.candidates")
     private Integer candidates;
 
-    /** The most values tried for arguments that an event does not give, per event. If not set: a million. */
+    /** The maximum number of values tried per event for unlogged arguments. If not set: 1,000,000. */
     @Parameter(property = "synod.choices")
     private Integer choices;
 
-    /** The most hidden actions between two events, in every direction. If not set: 8. */
+    /** The maximum number of hidden actions between two events in the exhaustive search. If not set: 8. */
     @Parameter(property = "synod.hiddenSteps")
     private Integer hiddenSteps;
 
-    /** Where none of these ways leads to an event, the most hidden actions towards it. If not set: 100. */
+    /** The maximum number of hidden actions in the directed search that follows if the exhaustive one fails. If not set: 100. */
     @Parameter(property = "synod.hiddenReach")
     private Integer hiddenReach;
 
-    /** The most events tried in the search for an order of several logs. If not set: two million. */
+    /** The maximum number of events tried while searching for an order of merged logs. If not set: 2,000,000. */
     @Parameter(property = "synod.mergeSteps")
     private Long mergeSteps;
 
     /**
-     * Modules whose operators a replay runs even if they are Java code that may start programs, read the environment or
-     * write files, separated by commas. If it is not set, none.
+     * Modules whose Java operators may have side effects, such as starting programs or writing files, separated by commas. None, if
+     * not set.
      */
     @Parameter(property = "synod.allowJava")
     private String allowJava;
 
-    /** Whether to replay nothing. */
+    /** Whether to skip this goal. */
     @Parameter(property = "synod.replay.skip", defaultValue = "false")
     private boolean skipReplay;
 

@@ -13,9 +13,8 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Writes one HTML page that needs no server and no network: algorithms, models and their counterexamples, traces as
- * space-time diagrams, coverage. Traces are replayed for it; all else is shown as the goals check and audit left it. It
- * tells of what is wrong and fails no build.
+ * Writes a self-contained HTML report of algorithms, models, counterexamples, traces and coverage. Traces are validated now; other
+ * results come from the last run of the goals check and audit. Failed checks are shown but do not fail the build.
  */
 @Mojo(name = "report", defaultPhase = LifecyclePhase.VERIFY, requiresProject = false, threadSafe = true)
 public final class ReportMojo extends AbstractWorkMojo {
@@ -28,13 +27,13 @@ public final class ReportMojo extends AbstractWorkMojo {
     @Parameter(property = "synod.traces")
     private File traces;
 
-    /** Traces, or folders of traces, to show besides; separated by commas. If not set: none. */
+    /** More traces or folders of traces to show, separated by commas. None, if not set. */
     @Parameter(property = "synod.trace")
     private String trace;
 
     /**
-     * Modules whose operators a replay runs even if they are Java code that may start programs, read the environment or
-     * write files, separated by commas. If it is not set, none.
+     * Modules whose Java operators may have side effects, such as starting programs or writing files, separated by commas. None, if
+     * not set.
      */
     @Parameter(property = "synod.allowJava")
     private String allowJava;
@@ -47,7 +46,7 @@ public final class ReportMojo extends AbstractWorkMojo {
     @Parameter(property = "synod.report.first", defaultValue = "1")
     private long first;
 
-    /** The most events of each trace to be shown; the verdict is on all. */
+    /** The maximum number of events shown per trace; all are validated. */
     @Parameter(property = "synod.report.events", defaultValue = "200000")
     private long events;
 

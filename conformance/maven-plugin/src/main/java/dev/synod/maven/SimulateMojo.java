@@ -7,8 +7,8 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Has TLC look at random behaviours of every model, and fails the build where one violates a property that should hold.
- * Finding no violation proves nothing about the other behaviours.
+ * Checks random behaviours of every model with TLC, and fails the build if one violates a property. A pass says nothing about other
+ * behaviours.
  */
 @Mojo(name = "simulate", defaultPhase = LifecyclePhase.VERIFY, requiresProject = false, threadSafe = true)
 public final class SimulateMojo extends AbstractModelsMojo {
@@ -17,7 +17,7 @@ public final class SimulateMojo extends AbstractModelsMojo {
     @Parameter(property = "synod.behaviours", defaultValue = "1000")
     private long behaviours;
 
-    /** The most states of each behaviour. */
+    /** The maximum length of a behaviour. */
     @Parameter(property = "synod.depth", defaultValue = "100")
     private int depth;
 
@@ -25,7 +25,7 @@ public final class SimulateMojo extends AbstractModelsMojo {
     @Parameter(property = "synod.seed", defaultValue = "1")
     private long seed;
 
-    /** Whether to simulate nothing. */
+    /** Whether to skip this goal. */
     @Parameter(property = "synod.simulate.skip", defaultValue = "false")
     private boolean skipSimulate;
 

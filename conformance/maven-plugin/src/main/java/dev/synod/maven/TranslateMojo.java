@@ -19,7 +19,7 @@ public final class TranslateMojo extends AbstractModulesMojo {
     @Parameter(property = "synod.write", defaultValue = "true")
     private boolean write;
 
-    /** Whether to translate nothing. */
+    /** Whether to skip this goal. */
     @Parameter(property = "synod.translate.skip", defaultValue = "false")
     private boolean skipTranslate;
 

@@ -24,11 +24,11 @@ public final class TypesetMojo extends AbstractModulesMojo {
     @Parameter(property = "synod.typeset.options")
     private String options;
 
-    /** The folder for what is made. If not set: {@code typeset} in the folder for recorded results. */
+    /** The output folder. If not set: {@code typeset} in the folder for recorded results. */
     @Parameter(property = "synod.typeset")
     private File folder;
 
-    /** Whether to typeset nothing. */
+    /** Whether to skip this goal. */
     @Parameter(property = "synod.typeset.skip", defaultValue = "false")
     private boolean skipTypeset;
 

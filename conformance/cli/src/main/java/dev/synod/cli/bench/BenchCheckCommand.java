@@ -39,10 +39,8 @@ import picocli.CommandLine.Spec;
 
 /** Measures what checking models costs through the kit and by hand, in one session. */
 @Command(name = "check", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Measure TLC through synod beside TLC by hand, one virtual machine after another: a folder of "
-                + "small models, and each longer model alone.",
-        footer = {"", "Every round measures everything in turn. A ratio is that of the same round; its median over the "
-                + "rounds is printed, with the least and the greatest."})
+        description = "Benchmark synod check against running TLC directly, on a folder of small models and on each larger model.",
+        footer = {"", "Ratios are computed per round; the median, minimum and maximum are printed."})
 public final class BenchCheckCommand implements Callable<Integer> {
 
     private static final String SMALL = """

@@ -10,8 +10,7 @@ import picocli.CommandLine.Spec;
 
 /** Measures the kit. Each subcommand measures one part. */
 @Command(name = "bench", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Measure what the kit costs, beside TLC in the same session; the key-value store; and what "
-                + "algorithms cost, in messages and time.",
+        description = "Benchmark Synod against TLC, the key-value store, and the algorithms' message complexity.",
         subcommands = {BenchReplayCommand.class, BenchStepsCommand.class, BenchExploreCommand.class, BenchCheckCommand.class,
             BenchKvCommand.class, BenchMessagesCommand.class})
 public final class BenchCommand implements Runnable {
@@ -19,7 +18,7 @@ public final class BenchCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(hidden = true, arity = "0..*", description = "What is none of the subcommands.")
+    @Parameters(hidden = true, arity = "0..*", description = "Unrecognised arguments.")
     private List<String> others = List.of();
 
     @Override

@@ -21,9 +21,8 @@ import picocli.CommandLine.Spec;
 
 /** Measures the explorer. */
 @Command(name = "explore", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Measure how many distinct states a second the explorer visits, and TLC in the same session: the same "
-                + "model, as many workers.",
-        footer = {"", "Takes minutes. Let nothing else run meanwhile."})
+        description = "Benchmark the explorer against TLC, with the same model and number of workers.",
+        footer = {"", "Takes minutes. Use an idle machine."})
 final class BenchExploreCommand implements Callable<Integer> {
 
     @Spec
@@ -36,7 +35,7 @@ final class BenchExploreCommand implements Callable<Integer> {
     private ModelOptions model;
 
     @Option(names = "--workers", paramLabel = "N", split = ",",
-            description = "How many threads search, separated by commas. Default: 1, and as many as there are cores")
+            description = "The numbers of search threads, separated by commas. Default: 1, and as many as there are cores")
     private List<Integer> workers;
 
     @Option(names = "--no-tlc", description = "Do not measure TLC.")

@@ -22,16 +22,15 @@ import picocli.CommandLine.Spec;
 
 /** Measures the key-value store. */
 @Command(name = "kv", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Measure the key-value store when it is warm: commands a second and the latencies that clients see, nodes "
-                + "that are processes on the loopback address, each commit synced to the disk, with tracing and without, beside how "
-                + "often a second SQLite alone commits to the same disk.",
+        description = "Benchmark the warm key-value store: throughput and latency with synced commits, with and without tracing, next "
+                + "to SQLite's commit rate on the same disk.",
         footer = {"", "Clients put one value after the other, over HTTP. The store first runs until it has filled 10,000 slots "
                 + "of its log and two spans of 5 s in a row have the same rate, up to 10 %. Let nothing else run "
                 + "meanwhile: clients and nodes share the processors.",
-                "", "Work is the processor time that all nodes together take for a command; SQLite alone, its synced commits a second "
-                + "between the rounds; the ratio, commands for each of these commits.",
-                "", "One client cannot have more than half as many commands as SQLite alone has commits: the leader's vote is on "
-                + "its disk before it asks the others for theirs, and one of them is on a disk before the client is answered."})
+                "", "Work is the CPU time of all nodes per command. SQLite alone is its synced commits per second, measured between "
+                + "rounds. The ratio is commands per such commit.",
+                "", "One client gets at most half of SQLite's commit rate, because each command needs two sequential syncs: the "
+                + "leader's and a follower's."})
 final class BenchKvCommand implements Callable<Integer> {
 
     private static final double MICROS = 1e3;
@@ -51,16 +50,16 @@ final class BenchKvCommand implements Callable<Integer> {
     private String length;
 
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "3",
-            description = "How often each is measured; the median rate is printed, and the latencies of all. Default: ${DEFAULT-VALUE}")
+            description = "The number of rounds; the median rate and the latencies over all rounds are printed. Default: "
+                + "${DEFAULT-VALUE}")
     private int rounds;
 
     @Option(names = "--warm-up", paramLabel = "TIME", defaultValue = "2m",
-            description = "How long the store may take at most until it is warm, for each number of clients. Default: "
-                    + "${DEFAULT-VALUE}")
+            description = "The maximum warm-up time for each number of clients. Default: ${DEFAULT-VALUE}")
     private String warmUp;
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "42",
-            description = "The seed of everything random. Default: ${DEFAULT-VALUE}")
+            description = "The random seed. Default: ${DEFAULT-VALUE}")
     private long seed;
 
     @Option(names = "--dir", paramLabel = "DIR", defaultValue = ".",

@@ -29,8 +29,8 @@ import picocli.CommandLine.Spec;
 
 /** Counts what runs of algorithms cost. */
 @Command(name = "messages", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Count the messages that runs of algorithms send, and how long they take, beside what the literature says "
-                + "of it: over all inputs where there are few, such as arrangements of identities, else over random ones.",
+        description = "Measure message and time complexity and compare them with the published bounds. Uses all inputs if there are "
+                + "few, and random ones otherwise.",
         footer = {"", "Time is the number of rounds, or else the longest chain of messages, each sent after the one before had "
                 + "arrived. Exit status 1: a run is beyond a bound; the output says how to run it again. synod report draws the "
                 + "figures."})
@@ -39,16 +39,16 @@ final class BenchMessagesCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "FAMILY|ALGORITHM", arity = "0..*", description = "What to measure: algorithms by their names, or "
-            + "by the folder of their family. Default: every algorithm of which it is known what the literature says.")
+    @Parameters(paramLabel = "FAMILY|ALGORITHM", arity = "0..*", description = "The algorithms or families to measure. Default: all "
+            + "with published bounds.")
     private List<String> names = List.of();
 
-    @Option(names = "--nodes", paramLabel = "N", split = ",", description = "The numbers of nodes, separated by commas. Default: "
-            + "some from 2 to 1000, as far as a run takes no more steps than can be waited for")
+    @Option(names = "--nodes", paramLabel = "N", split = ",", description = "The numbers of nodes, separated by commas. Default: a "
+            + "range from 2 to 1000, as far as runs stay short.")
     private List<Integer> nodes = MessageBench.SIZES;
 
-    @Option(names = "--runs", paramLabel = "N", defaultValue = "" + MessageBench.RUNS, description = "At most so many runs with "
-            + "each number of nodes; if there are no more inputs, each is taken equally often. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--runs", paramLabel = "N", defaultValue = "" + MessageBench.RUNS, description = "The maximum number of runs per "
+            + "number of nodes; if there are fewer inputs, each is used equally often. Default: ${DEFAULT-VALUE}")
     private int runs;
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "1",

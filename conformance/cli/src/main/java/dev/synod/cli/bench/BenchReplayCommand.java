@@ -27,9 +27,8 @@ import picocli.CommandLine.Spec;
 
 /** Measures replays. */
 @Command(name = "replay", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Measure replays of simulated runs: what a trace tells more or less, how the cost grows with the "
-                + "trace's length, and what stock TLC needs for the same traces.",
-        footer = {"", "Takes about two minutes an algorithm. Let nothing else run meanwhile."})
+        description = "Benchmark trace validation by level of logging and trace length, and against stock TLC.",
+        footer = {"", "Takes about two minutes per algorithm. Use an idle machine."})
 final class BenchReplayCommand implements Callable<Integer> {
 
     @Spec
@@ -43,15 +42,15 @@ final class BenchReplayCommand implements Callable<Integer> {
                     + "Default: 10000,100000,1000000")
     private List<Long> events;
 
-    @Option(names = "--deep", description = "A trace of 10 million events as well: minutes, and some gigabytes of disk "
-            + "in the folder for temporary files.")
+    @Option(names = "--deep", description = "Also use a trace of 10 million events; takes minutes and gigabytes of temporary disk "
+            + "space.")
     private boolean deep;
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "42",
-            description = "The first run's seed; each has the next one. Default: ${DEFAULT-VALUE}")
+            description = "The seed of the first run; later runs count up from it. Default: ${DEFAULT-VALUE}")
     private long seed;
 
-    @Option(names = "--no-tlc", description = "Do not let TLC judge the traces.")
+    @Option(names = "--no-tlc", description = "Do not measure TLC.")
     private boolean noTlc;
 
     @Mixin

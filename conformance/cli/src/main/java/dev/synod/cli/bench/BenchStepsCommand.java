@@ -24,9 +24,8 @@ import picocli.CommandLine.Spec;
 
 /** Compares the evaluators of steps. */
 @Command(name = "steps", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Measure what compiled actions are worth: which share of a replay's steps they judge, what is left to "
-                + "TLC's evaluator and why, and how fast a replay is with them and without.",
-        footer = {"", "Takes about eight seconds an algorithm."})
+        description = "Benchmark compiled actions: the share of steps they handle, what is left to TLC's evaluator, and the speedup.",
+        footer = {"", "Takes about eight seconds per algorithm."})
 final class BenchStepsCommand implements Callable<Integer> {
 
     @Spec
@@ -36,11 +35,11 @@ final class BenchStepsCommand implements Callable<Integer> {
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "42",
-            description = "The first run's seed; each has the next one. Default: ${DEFAULT-VALUE}")
+            description = "The seed of the first run; later runs count up from it. Default: ${DEFAULT-VALUE}")
     private long seed;
 
     @Option(names = "--events", paramLabel = "N", defaultValue = "20000",
-            description = "How many events are replayed in a turn. Default: ${DEFAULT-VALUE}")
+            description = "The number of events per round. Default: ${DEFAULT-VALUE}")
     private int events;
 
     @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "2",

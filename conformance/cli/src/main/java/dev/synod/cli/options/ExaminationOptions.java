@@ -11,35 +11,36 @@ import picocli.CommandLine.Option;
 public final class ExaminationOptions {
 
     @Option(names = "--model", paramLabel = "NAME",
-            description = "Judge the invariants and properties of this model, too: unbounded, with the trace's constants.")
+            description = "Also check this model's invariants and properties, with the trace's constants and without the model's "
+                + "bounds.")
     private String model;
 
     @Option(names = "--invariant", paramLabel = "NAME",
-            description = "Judge this invariant, of the model's module or the specification. Repeatable.")
+            description = "Check this invariant of the model's module or the specification. Repeatable.")
     private List<String> invariants = new ArrayList<>();
 
     @Option(names = "--property", paramLabel = "NAME",
-            description = "Judge this property: its conjuncts P, []P and [][A]_v. Repeatable.")
+            description = "Check the conjuncts of this property that have the form P, []P or [][A]_v. Repeatable.")
     private List<String> properties = new ArrayList<>();
 
     @Option(names = "--coverage",
-            description = "Tell which disjuncts, and arms of IF and CASE, no accepted trace took.")
+            description = "List the disjuncts and IF and CASE branches that no accepted trace took.")
     private boolean coverage;
 
     @Option(names = "--coverage-threshold", paramLabel = "PERCENT",
-            description = "Fail if the accepted traces take less than that of these places. Implies --coverage.")
+            description = "Fail if the accepted traces reach less than this percentage of coverage points. Implies --coverage.")
     private Double threshold;
 
     @Option(names = "--allow", paramLabel = "FILE",
-            description = "Known divergences, each with its reason. One that no trace has is an error.")
+            description = "A file of known divergences to accept. An unused entry is an error.")
     private Path allow;
 
-    @Option(names = "--incomplete", description = "Accept traces without a footer: beginnings of runs.")
+    @Option(names = "--incomplete", description = "Accept traces without a footer, as prefixes of runs.")
     private boolean incomplete;
 
     @Option(names = "--second-opinion",
-            description = "Have a second evaluator judge too, which has nothing of TLC's. Where they "
-                    + "disagree the verdict is unknown.")
+            description = "Cross-check with the reference evaluator, which shares no code with TLC. If they disagree, the verdict is "
+                    + "unknown.")
     private boolean secondOpinion;
 
     /** Returns the examination that the options ask for. */

@@ -21,8 +21,7 @@ public final class FormatOptions {
     private Path mapping;
 
     @Option(names = "--cfg", paramLabel = "FILE",
-            description = "A TLC configuration: the values of constants, what the specification is, what takes the place of "
-                    + "its definitions, what bounds it, and what must hold.")
+            description = "A TLC configuration with constants, the specification, substitutions, constraints and properties.")
     private Path config;
 
     @Option(names = "--init", paramLabel = "NAME", description = "The definition that is the initial predicate.")

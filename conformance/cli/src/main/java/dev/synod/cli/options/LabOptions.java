@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 /** The options for the folders of labs and of specifications. */
 public final class LabOptions {
 
-    @Option(names = "--labs", paramLabel = "DIR|JAR", description = "The folder or jar with the labs, such as that for teachers, which "
-            + "has solutions and seeds. Default: the labs that come with synod, without these")
+    @Option(names = "--labs", paramLabel = "DIR|JAR", description = "The folder or jar with the labs, such as the teachers' jar with "
+            + "solutions and hidden seeds. Default: the bundled labs, without those")
     private Path labs;
 
     @Option(names = "--specs", paramLabel = "DIR", description = "The folder of specifications. Default: those that come with synod, or "

@@ -12,13 +12,13 @@ import picocli.CommandLine.Option;
 /** The options for modules and operators' code, for commands that read specifications which may be another's. */
 public final class LibraryOptions {
     @Option(names = "--library", paramLabel = "DIR|JAR",
-            description = "A folder or jar with modules that the specification extends or instantiates, and with classes for "
-                    + "their operators. Repeatable. Classes from elsewhere, such as beside a module, are never run.")
+            description = "A folder or jar with more modules and their Java operator overrides. Repeatable. Classes elsewhere, such as "
+                    + "next to a module, are never run.")
     private List<Path> library = new ArrayList<>();
 
     @Option(names = "--allow-java", paramLabel = "MODULE",
-            description = "Run the operators of this module even if they are Java code that may start programs, read the "
-                    + "environment or write files, as those of IOUtils do. Repeatable.")
+            description = "Allow this module's Java operators to have side effects, such as starting programs or writing files "
+                    + "(IOUtils). Repeatable.")
     private Set<String> java = new LinkedHashSet<>();
 
     /** Returns the folders and jars with modules and classes, in the order given. */

@@ -8,23 +8,24 @@ import picocli.CommandLine.Option;
 public final class LimitOptions {
 
     @Option(names = "--candidates", paramLabel = "N",
-            description = "The most states that may explain a trace at the same time. Default: 10000")
+            description = "The maximum number of states that match a prefix of the trace. Default: 10000")
     private Integer candidates;
 
     @Option(names = "--choices", paramLabel = "N",
-            description = "The most values tried for arguments that an event does not give, per event. Default: 1000000")
+            description = "The maximum number of values tried per event for unlogged arguments. Default: 1000000")
     private Integer choices;
 
     @Option(names = "--hidden-steps", paramLabel = "N",
-            description = "The most hidden actions between two events, in every direction. Default: 8")
+            description = "The maximum number of hidden actions between two events in the exhaustive search. Default: 8")
     private Integer hiddenSteps;
 
     @Option(names = "--hidden-reach", paramLabel = "N",
-            description = "Where none of these ways leads to an event, the most hidden actions towards it. Default: 100")
+            description = "The maximum number of hidden actions in the directed search that follows if the exhaustive one fails. "
+                + "Default: 100")
     private Integer hiddenReach;
 
     @Option(names = "--merge-steps", paramLabel = "N",
-            description = "The most events tried in the search for an order of several logs. Default: 2000000")
+            description = "The maximum number of events tried while searching for an order of merged logs. Default: 2000000")
     private Long mergeSteps;
 
     /** Returns the limits, at their defaults where none is given. */

@@ -12,18 +12,17 @@ import picocli.CommandLine.Option;
 /** The options for making failing traces small. */
 public final class MinimiseOptions {
 
-    @Option(names = "--minimise", description = "Shrink a trace that fails to one with fewer events that fails for the same "
-            + "reason, in NAME.min.ndjson.")
+    @Option(names = "--minimise", description = "Shrink a failing trace to NAME.min.ndjson, which fails for the same reason.")
     private boolean minimise;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Where to write the smaller trace, of one trace only.")
+    @Option(names = "--out", paramLabel = "FILE", description = "The file for the shrunk trace; only with a single trace.")
     private Path out;
 
     @Option(names = "--junit", paramLabel = "CLASS",
-            description = "Write a test class beside the smaller trace, which expects it to fail as it does.")
+            description = "Write a JUnit test that expects the shrunk trace to fail in the same way.")
     private String junit;
 
-    @Option(names = "--time", paramLabel = "SECONDS", description = "The longest time to shrink a trace. Default: 60")
+    @Option(names = "--time", paramLabel = "SECONDS", description = "The time limit for shrinking a trace. Default: 60")
     private Long time;
 
     /** Returns whether failing traces are to be made small. */

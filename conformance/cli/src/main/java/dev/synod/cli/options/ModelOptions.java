@@ -15,36 +15,34 @@ public final class ModelOptions {
     private Integer nodes;
 
     @Option(names = "--bound", paramLabel = "NAME=SET",
-            description = "A finite set, in TLA+, in the place of a definition of the specification, such as Nat=0..1. "
-                    + "Repeatable.")
+            description = "Replace a definition with a finite set, such as Nat=0..1. Repeatable.")
     private Map<String, String> bounds = new LinkedHashMap<>();
 
-    @Option(names = "--without", paramLabel = "ACTION", description = "An action that never happens. Repeatable.")
+    @Option(names = "--without", paramLabel = "ACTION", description = "Disable this action. Repeatable.")
     private List<String> without = List.of();
 
-    @Option(names = "--at-most", paramLabel = "ACTION=N", description = "An action that happens at most so often in a "
-            + "behaviour, such as a loss; how often each has happened is part of a state. Repeatable.")
+    @Option(names = "--at-most", paramLabel = "ACTION=N", description = "Limit how often an action occurs in a behaviour; the count "
+            + "becomes part of the state. Repeatable.")
     private Map<String, Integer> atMost = new LinkedHashMap<>();
 
-    @Option(names = "--crashes", paramLabel = "N", description = "At most so many crashes in a behaviour: --at-most, for "
-            + "the algorithm's action of a crash.")
+    @Option(names = "--crashes", paramLabel = "N", description = "The maximum number of crashes in a behaviour; short for --at-most "
+            + "with the crash action.")
     private Integer crashes;
 
-    @Option(names = "--constraint", paramLabel = "EXPR", description = "A state predicate in TLA+, with the meaning of TLC's "
-            + "CONSTRAINT: states in which it is false do not count, and nothing is reached from them.")
+    @Option(names = "--constraint", paramLabel = "EXPR", description = "A TLA+ state constraint, like TLC's CONSTRAINT: states that "
+            + "violate it are neither counted nor expanded.")
     private String constraint;
 
-    @Option(names = "--symmetry", paramLabel = "SET", description = "A constant, a set of strings, whose elements are "
-            + "interchangeable. TLC counts states up to that, which takes it less time; the explorer still visits all, and "
-            + "refuses the claim where it is false. Repeatable.")
+    @Option(names = "--symmetry", paramLabel = "SET", description = "A constant set of strings whose elements are interchangeable. TLC "
+            + "counts states modulo this symmetry; the explorer visits all states and verifies it. Repeatable.")
     private List<String> symmetry = List.of();
 
-    @Option(names = "--possible", paramLabel = "EXPR", description = "A state predicate in TLA+: from every state that is "
-            + "reached there must be a way to one in which it is true. Repeatable.")
+    @Option(names = "--possible", paramLabel = "EXPR", description = "Check that a state satisfying this TLA+ predicate is reachable "
+            + "from every state. Repeatable.")
     private List<String> possible = List.of();
 
-    @Option(names = "--option", paramLabel = "NAME=VALUE", description = "An option of the algorithm. Of a sweep "
-            + "over that option one instance is left. Repeatable.")
+    @Option(names = "--option", paramLabel = "NAME=VALUE", description = "An option of the algorithm. If the model sweeps over this "
+            + "option, only that instance is explored. Repeatable.")
     private Map<String, String> options = new LinkedHashMap<>();
 
     /** Returns the model. */
