@@ -69,7 +69,7 @@ final class GradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!Files.isDirectory(submission)) {
-            throw new UnusableInputException("SUBMISSION", submission + ", which is no folder", "a student's project, or a folder of them with --all",
+            throw new UnusableInputException("SUBMISSION", submission + " (no such directory)", "a student's project, or a folder of them with --all",
                     "name it");
         }
         try (Labs labs = options.labs()) {

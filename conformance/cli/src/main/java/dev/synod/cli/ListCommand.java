@@ -62,7 +62,7 @@ final class ListCommand implements Callable<Integer> {
                         algorithm.deep(), algorithm.siblings(), yes(algorithm.machine()), algorithm.mutants().size(),
                         algorithm.traces(), yes(algorithm.proof()));
             }
-            out.println("quick and deep: models; wrong: those of them that are meant to fail");
+            out.println("quick and deep: models; wrong: models that are expected to fail");
             out.flush();
         }
         return ExitCode.AS_EXPECTED.status();

@@ -59,11 +59,11 @@ public final class Main {
         try {
             return line.execute(arguments);
         } catch (StackOverflowError e) {
-            line.getErr().println("synod: the input is nested too deep to be followed; nothing is known of it");
+            line.getErr().println("synod: stack overflow: the input is nested too deeply; the result is unknown");
         } catch (OutOfMemoryError e) {
-            line.getErr().println("synod: the memory does not suffice; nothing is known of the input. Allow Java more (-Xmx)");
+            line.getErr().println("synod: out of memory; the result is unknown. Increase the Java heap (-Xmx)");
         } catch (Error e) {
-            line.getErr().println("synod: this is a fault of synod's own; please report it with what follows");
+            line.getErr().println("synod: internal error in synod; please report it with the stack trace below");
             e.printStackTrace(line.getErr());
         }
         return ExitCode.UNDECIDED.status();

@@ -90,14 +90,14 @@ final class NewCommand implements Callable<Integer> {
             taken = starter.files().keySet().stream().map(house::resolve).filter(Files::exists).findFirst();
         }
         if (taken.isPresent()) {
-            throw new UnusableInputException("--inside " + inside, Words.path(taken.get()) + ", which is there already",
+            throw new UnusableInputException("--inside " + inside, Words.path(taken.get()) + ", which already exists",
                     "a name that no algorithm has, whatever its family: nothing is ever overwritten", "choose another name");
         }
         starter.write(house);
         PrintWriter out = spec.commandLine().getOut();
         starter.files().keySet().forEach(file -> out.println("Made " + file));
         out.println("Next: read conformance/docs/new-algorithm.md, run mvn -DskipTests package, then synod audit --explore "
-                + parts[1] + ", show that it holds, before you change it piece by piece into yours.");
+                + parts[1] + " to check it before you adapt it.");
         out.flush();
         return ExitCode.AS_EXPECTED.status();
     }
@@ -169,12 +169,12 @@ final class NewCommand implements Callable<Integer> {
     /** Returns the folder for a new project, which must not exist yet. */
     private Path folder(String called) {
         if (Files.exists(in) && !Files.isDirectory(in)) {
-            throw new UnusableInputException("--in", in + ", which is no folder", "a folder", "name another one");
+            throw new UnusableInputException("--in", in + " (no such directory)", "a folder", "name another one");
         }
         Path folder = in.resolve(called);
         if (Files.exists(folder)) {
-            throw new UnusableInputException("synod new " + called, folder + ", which is there already",
-                    "a folder that is not there yet: nothing is ever overwritten",
+            throw new UnusableInputException("synod new " + called, folder + ", which already exists",
+                    "a folder that does not exist yet; nothing is overwritten",
                     "choose another name, or another folder to make it in (--in DIR)");
         }
         return folder;

@@ -110,7 +110,7 @@ final class ProveCommand implements Callable<Integer> {
             out.println("  " + result.proved() + " of " + result.obligations().size() + " obligations proved. The proof rests on "
                     + String.join("; ", result.rests()));
             if (result.obligations().stream().anyMatch(o -> o.verdict() == ProofVerdict.REFUTED)) {
-                out.println("  A counterexample to induction is no run of the algorithm: its state need only make the invariant true");
+                out.println("  A counterexample to induction is not a run of the algorithm: its first state only has to satisfy the invariant");
             }
             result.notes().forEach(n -> out.println("  " + n));
             out.flush();
@@ -161,7 +161,7 @@ final class ProveCommand implements Callable<Integer> {
         out.flush();
         return prover.needed(module, library, each -> {
             out.println("  " + switch (each.without()) {
-                case REFUTED -> each.conjunct() + " is needed: without it, this is not so: " + each.against().orElseThrow().name();
+                case REFUTED -> each.conjunct() + " is needed: without it, this fails: " + each.against().orElseThrow().name();
                 case PROVED -> each.conjunct() + " is not needed: the rest is inductive, and implies the properties";
                 case UNKNOWN -> (each.infinite() ? each.conjunct() + " is needed by the solver only, which knows infinite sets, too: it is true in "
                         + "every state whose sets are finite, if the rest is. Without it the solver has no proof of this: "

@@ -244,7 +244,7 @@ final class ReplayCommand implements Callable<Integer> {
     /** Returns a replayer for one module if it is given, else for the specifications in a folder or near the files. */
     static Replayer replayer(Path module, Path specs, LibraryOptions library, List<Path> files) {
         if (module != null && !Files.isRegularFile(module)) {
-            throw new UnusableInputException("--spec", module + ", which is no file", "a module (.tla)", "name its file");
+            throw new UnusableInputException("--spec", module + " (no such file)", "a module (.tla)", "name its file");
         }
         Replayer replayer = module != null ? Replayer.ofModule(module) : Replayer.of(folders(specs, files));
         return library.applied(replayer);

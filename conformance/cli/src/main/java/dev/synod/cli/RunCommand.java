@@ -90,7 +90,7 @@ final class RunCommand implements Callable<Integer> {
         }
         if ((out == null) == (split == null)) {
             throw new UnusableInputException("synod run " + algorithm, out == null ? "neither --out nor --split"
-                    : "both --out and --split", "one of them", "say where the trace is to go");
+                    : "both --out and --split", "one of them", "name a file or folder for the trace");
         }
         AlgorithmProvider<?, ?> provider;
         Simulation<?, ?> simulation;
@@ -122,8 +122,8 @@ final class RunCommand implements Callable<Integer> {
                 result.lost(), result.ending().name().toLowerCase(Locale.ROOT));
         if (!result.stopped().isEmpty()) {
             console.printf("stopped for ever: %s%s%n", String.join(", ", result.stopped().stream().map(NodeId::toString).toList()),
-                    simulation.ensemble().crashes() ? "" : ", which the system model of " + algorithm + " forbids: whoever needs "
-                            + "an answer waits in vain");
+                    simulation.ensemble().crashes() ? "" : ", which the system model of " + algorithm + " forbids: nodes that need "
+                            + "an answer will wait forever");
         }
         int diameter = simulation.ensemble().topology().diameter();
         if (diameter > 1) {

@@ -76,7 +76,7 @@ class ColoursTest {
         "'  again     synod replay ok.ndjson'",
         "'  where     x = \"a: ok\"'",
         "'{\"verdict\": \"ok\"}'",
-        "'quick and deep: models; wrong: those of them that are meant to fail'"})
+        "'quick and deep: models; wrong: models that are expected to fail'"})
     void otherLinesStayAsTheyAre(String line) {
         assertThat(Colours.of(line)).isEqualTo(line);
     }

@@ -33,7 +33,7 @@ record CommandRun(int status, String out, String err) {
         line.setErr(new PrintWriter(err, true));
         int status = Main.execute(line, arguments.stream().map(Object::toString).toArray(String[]::new));
         CommandRun run = new CommandRun(status, out.toString(), err.toString());
-        assertThat(run.all()).doesNotContain("\tat ", "Exception in thread", "a fault of synod's own");
+        assertThat(run.all()).doesNotContain("\tat ", "Exception in thread", "internal error in synod");
         return run;
     }
 

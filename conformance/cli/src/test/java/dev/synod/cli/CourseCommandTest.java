@@ -41,6 +41,6 @@ class CourseCommandTest {
         assertThat(err.toString()).contains("lab.json");
 
         assertThat(run("grade", folder.resolve("nobody").toString(), "--lab", "time", "--labs", LABS)).isEqualTo(2);
-        assertThat(err.toString()).contains("no folder");
+        assertThat(err.toString()).contains("no such directory");
     }
 }

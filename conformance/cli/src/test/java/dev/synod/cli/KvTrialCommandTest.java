@@ -146,7 +146,7 @@ class KvTrialCommandTest {
             bench kv --clients 0                | needs nodes, clients and rounds
             bench kv --nodes 0                  | needs nodes, clients and rounds
             bench kv --for 3                    | no length of time
-            bench kv --dir nosuch               | which is no folder
+            bench kv --dir nosuch               | no such directory
             """)
     void whatCannotRunIsReportedAndNothingIsStarted(String command, String why) {
         String out = command.startsWith("kv") ? " --out " + folder.resolve("run") : "";

@@ -24,7 +24,7 @@ class MutateCommandTest {
     @CsvSource(delimiter = '|', value = {
         "mutate                                                                  | ALGORITHM",
         "mutate nothing --specs ../../specs                                      | Known: ",
-        "mutate synod --specs none                                               | none, which is no folder",
+        "mutate synod --specs none                                               | none (no such directory)",
         "mutate synod --specs ../../specs --spec-only --code-only                | leave one out",
         "mutate synod --specs ../../specs --model MCSynod --no-model             | leave one out",
         "mutate synod --specs ../../specs --code-only --pin                       | not all mutants of the liveness",

@@ -95,7 +95,7 @@ class NewCommandTest {
         assertThat(result.out()).contains("synod audit --explore two-locks");
         CommandRun again = make("--inside", "other/two-locks");
         assertThat(again.status()).isEqualTo(2);
-        assertThat(again.err()).contains("which is there already").contains("whatever its family");
+        assertThat(again.err()).contains("which already exists").contains("whatever its family");
     }
 
     private void house() throws IOException {
@@ -181,7 +181,7 @@ class NewCommandTest {
         CommandRun result = make("lock");
 
         assertThat(result.status()).isEqualTo(2);
-        assertThat(result.err()).contains("there already").contains("remedy");
+        assertThat(result.err()).contains("already exists").contains("remedy");
         assertThat(files(folder)).containsExactly("lock/mine.txt");
         assertThat(there).hasContent("mine");
     }

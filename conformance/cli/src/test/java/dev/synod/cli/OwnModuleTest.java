@@ -81,7 +81,7 @@ class OwnModuleTest {
                 folder.resolve("commit/traces/example-2.ndjson").toString(), "--specs", folder.resolve("commit/specs").toString(), "--coverage"))
                 .contains("2 traces: 2 ok", "7 of 7 places")
                 // What is under way belongs to no node that could log it.
-                .contains("it does not log msgs,").doesNotContain("it does not tell");
+                .contains("it does not log msgs,").doesNotContain("it does not record");
     }
 
     /** Windows ends lines with two characters: in modules, configurations, mappings, traces and other logs. */

@@ -116,7 +116,7 @@ class ReplayExaminationTest {
     void aTraceWithoutEventsSaysNothing() throws IOException {
         CommandRun run = synod(trace("none"), trace("one", 1));
         assertThat(run.status()).isEqualTo(3);
-        assertThat(run.out()).contains("none.ndjson: unknown after 0 events", "a trace without events says nothing", "2 traces: 1 ok, 1 without events");
+        assertThat(run.out()).contains("none.ndjson: unknown after 0 events", "the trace has no events, so nothing was checked", "2 traces: 1 ok, 1 without events");
     }
 
     @Test
@@ -125,7 +125,7 @@ class ReplayExaminationTest {
         Path all = trace("all", 1, -1);
         CommandRun some = synod(one, "--coverage");
         assertThat(some.status()).isZero();
-        assertThat(some.out()).contains("3 of 4 places of the next-state relation taken by 1 accepted trace, 75.0 %",
+        assertThat(some.out()).contains("3 of 4 coverage points reached by 1 accepted trace, 75.0 %",
                 "never     Pop: THEN Len(s) = 1 (", "Stack.tla:10:38)");
         assertThat(synod(one, "--coverage-threshold", "75").status()).isZero();
         CommandRun low = synod(one, "--coverage-threshold", "75.5");
@@ -157,7 +157,7 @@ class ReplayExaminationTest {
         CommandRun allowed = synod(bad, "--allow", known(""));
         assertThat(allowed.status()).as(allowed.out()).isZero();
         assertThat(allowed.out()).contains("bad.ndjson: known divergence, 3 events explained", "event     3 (line 4) at a: Pop",
-                "allowed   pops the wrong end (issue 12)").doesNotContain("not looked at");
+                "allowed   pops the wrong end (issue 12)").doesNotContain("not checked");
         assertThat(synod(bad, "--allow", known(",'args':{'v':'3'}")).status()).isZero();
         CommandRun other = synod(bad, "--allow", known(",'args':{'v':'4'}"));
         assertThat(other.status()).isEqualTo(1);
@@ -194,7 +194,7 @@ class ReplayExaminationTest {
         byte[] before = Files.readAllBytes(small);
         CommandRun twice = synod(bad, "--minimise");
         assertThat(twice.status()).isEqualTo(2);
-        assertThat(twice.err()).contains("bad.min.ndjson, which is there already");
+        assertThat(twice.err()).contains("bad.min.ndjson, which already exists");
         assertThat(small).hasBinaryContent(before);
 
         // The test passes; with another trace in the same place it fails, and tells why.

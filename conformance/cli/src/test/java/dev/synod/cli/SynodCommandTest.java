@@ -130,7 +130,7 @@ class SynodCommandTest {
             "check SPECS --tla2tools none    | no such file",
             "check SPECS --library none      | the library path",
             "check SPECS --unknown           | Unknown option",
-            "list --specs SPECS/nowhere      | which is no folder",
+            "list --specs SPECS/nowhere      | no such directory",
             "frobnicate                      | frobnicate",
             "''                              | a command is missing",
     })

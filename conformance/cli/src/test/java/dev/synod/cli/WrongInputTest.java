@@ -50,7 +50,7 @@ class WrongInputTest {
 
     @ParameterizedTest(name = "synod {0}")
     @CsvSource(delimiter = '|', value = {
-        "foo                                                | there is no command \"foo\"",
+        "foo                                                | unknown command \"foo\"",
         "replya t.ndjson                                    | Did you mean: synod replay",
         "list paxos                                         | \"paxos\" is one argument too many",
         "list --what                                        | Unknown option: '--what'",
@@ -66,8 +66,8 @@ class WrongInputTest {
         "replay @/good.ndjson --spec @/Lease.tla --invariant Nope | the invariant Nope is not defined",
         "replay @/good.ndjson --spec @/Lease.tla --allow @/array.json | an array",
         "replay @/good.ndjson --spec @/Lease.tla --cfg @/open.cfg | open.cfg:1",
-        "replay @/good.ndjson --cfg @/none.cfg              | which is no file",
-        "replay @/good.ndjson --candidates x                | 'x' is no whole number",
+        "replay @/good.ndjson --cfg @/none.cfg              | no such file",
+        "replay @/good.ndjson --candidates x                | 'x' is not an integer",
         "replay @/state.itf.json --spec @/Lease.tla         | no \"vars\"",
         "replay @/good.ndjson --mapping @/three.json        | found 3 at /node",
         "replay @/good.ndjson --mapping @/two.json          | more than one value",
@@ -75,7 +75,7 @@ class WrongInputTest {
         "run paxos                                          | neither --out nor --split",
         "run paxos --out @/hello.ndjson/x                   | is no folder",
         "run paxos --out @/x --nodes 0                      | at least one node",
-        "run paxos --out @/x --seed abc                     | 'abc' is no whole number",
+        "run paxos --out @/x --seed abc                     | 'abc' is not an integer",
         "run paxos --out @/x --steps -3                     | at least one step",
         "run paxos --out @/x --faults los=1                 | \"los=1\" names no fault",
         "run paxos --out @/x --mutant nope                  | Known: acceptsBelowItsPromise",

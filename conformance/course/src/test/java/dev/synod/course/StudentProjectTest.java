@@ -53,7 +53,7 @@ class StudentProjectTest {
                 assertThat(project.resolve(solved.getKey())).isRegularFile().content().isNotEqualTo(solved.getValue());
             }
             assertThat(project.resolve("pom.xml")).content().contains("<version>1.2.3</version>");
-            assertThatThrownBy(() -> made(name, folder)).isInstanceOf(UnusableInputException.class).hasMessageContaining("there already");
+            assertThatThrownBy(() -> made(name, folder)).isInstanceOf(UnusableInputException.class).hasMessageContaining("already exists");
         }
     }
 

@@ -116,7 +116,7 @@ final class ConformsExtension implements ParameterResolver, AfterEachCallback {
     }
 
     private static AssertionFailedError nothingRecorded(String what, String remedy) {
-        return Failures.of("The test " + what + ", so that there is nothing to hold to a specification. " + remedy
+        return Failures.of("The test " + what + ", so there is nothing to validate. " + remedy
                 + ", or take @Conforms away.");
     }
 

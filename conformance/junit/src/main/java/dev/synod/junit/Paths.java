@@ -15,7 +15,7 @@ final class Paths {
     static Path nearestFile(String text) {
         Path found = nearest(text);
         if (!Files.isRegularFile(found)) {
-            throw new UnusableInputException(text, found + ", which is no file", "a file", "correct the annotation");
+            throw new UnusableInputException(text, found + " (no such file)", "a file", "correct the annotation");
         }
         return found;
     }

@@ -68,13 +68,13 @@ final class TakenActions implements AutoCloseable {
         }
         List<String> lacking = replay.lacking(results);
         if (!lacking.isEmpty()) {
-            throw Failures.of("Every step is allowed, but all traces together are not what the test wants:" + System.lineSeparator()
+            throw Failures.of("Every step is allowed, but the traces together fail a check:" + System.lineSeparator()
                     + String.join(System.lineSeparator(), lacking));
         }
         Set<String> names = times.keySet().stream().map(Action::name).collect(Collectors.toCollection(LinkedHashSet::new));
         List<String> unknown = unseen.stream().filter(name -> !name.equals(ANY) && !names.contains(name)).toList();
         if (!unknown.isEmpty()) {
-            throw Failures.of("@Conforms names under unseen what is no action of the specification: "
+            throw Failures.of("@Conforms lists under unseen an action that the specification does not have: "
                     + String.join(", ", unknown) + ". Its actions are " + String.join(", ", names) + ".");
         }
         Set<Action> never = times.entrySet().stream().filter(e -> e.getValue() == 0).map(Map.Entry::getKey)

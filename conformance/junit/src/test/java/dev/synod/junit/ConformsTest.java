@@ -362,7 +362,7 @@ class ConformsTest {
 
         results.testEvents().assertStatistics(s -> s.started(3).succeeded(1).failed(2));
         assertThat(Kit.failures(results))
-                .anySatisfy(f -> assertThat(f).hasMessageContaining("a trace without events says nothing"))
+                .anySatisfy(f -> assertThat(f).hasMessageContaining("the trace has no events, so nothing was checked"))
                 .anySatisfy(f -> assertThat(f).hasMessageContaining("1: Tick").hasMessageContaining("--spec ")
                         .hasMessageContaining("time[\"n1\"]: 0 -> 1 in the specification, 0 -> 2 in the trace"));
     }
@@ -457,7 +457,7 @@ class ConformsTest {
         }
 
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("aLogWithMoreThanSteps", ": ok, skipped 1 line: 1 \"hum\"",
-                ": ok, weaker: it does not tell the initial value of time");
+                ": ok, weaker: it does not record the initial value of time");
         assertThat(results.testEvents().succeeded().count()).isEqualTo(1);
         assertThat(Kit.failures(results)).hasSize(3)
                 .anySatisfy(f -> assertThat(f)

@@ -148,7 +148,7 @@ abstract class AbstractSpecMojo extends AbstractMojo {
      */
     static Path existing(File file, String property, String what) {
         if (file != null && !file.isFile()) {
-            throw new UnusableInputException(property, file + ", which is no file", what, "name its file");
+            throw new UnusableInputException(property, file + " (no such file)", what, "name its file");
         }
         return file == null ? null : file.toPath();
     }

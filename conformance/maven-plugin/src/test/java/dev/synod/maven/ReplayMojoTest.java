@@ -62,7 +62,7 @@ class ReplayMojoTest {
     void aMappingThatSkipsAllFailsTheBuild() throws Exception {
         logged("{\"event\":\"toggle\"}\n");
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
-        assertThat(log.lines).contains("ERROR   because   a trace without events says nothing",
+        assertThat(log.lines).contains("ERROR   because   the trace has no events, so nothing was checked",
                 "ERROR   skipped   1 line: 1 \"toggle\"; no line is \"switch\", which the mapping names");
     }
 

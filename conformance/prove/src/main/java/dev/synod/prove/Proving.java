@@ -159,7 +159,7 @@ final class Proving implements AutoCloseable {
             reason = Refuting.REFUTED;
             against = against.map(worlds::reached);
         } else if (against.isPresent()) {
-            reason += ". In a small world it found this step, but " + against.get().confirmed().get();
+            reason += ". In a finite instance it found this step, but " + against.get().confirmed().get();
         }
         if (!refuted && isGoal && !worlds.unspoken().isEmpty()) {
             reason += ". It knows nothing of " + String.join(", ", worlds.unspoken()) + ", of which there is no translation";

@@ -90,7 +90,7 @@ final class Refuting implements AutoCloseable {
         ProofResult.Judged judged = refute(induction.proof().conjuncts(), List.of(), milliseconds)
                 .map(r -> new ProofResult.Judged(r.name(), r.step(), r.goal(), r.verdict(), r.reason(), r.against().map(worlds::reached)))
                 .orElseGet(() -> new ProofResult.Judged("the invariant is inductive, and implies the properties", "", "",
-                        ProofVerdict.UNKNOWN, "No counterexample was found in small worlds. That proves nothing", Optional.empty()));
+                        ProofVerdict.UNKNOWN, "No counterexample was found in finite instances. That proves nothing", Optional.empty()));
         return new ProofResult(specification.root(), List.of(judged), List.of(), List.of());
     }
 

@@ -44,7 +44,7 @@ final class Universe {
     /** Says how many values a sort has, if it is not one of unknown values. */
     void sized(String sort, int values) {
         if (values > MANY) {
-            throw new UntranslatableException("has more values than a small world can hold", null);
+            throw new UntranslatableException("has more values than a finite instance can hold", null);
         }
         sizes.put(sort, values);
     }

@@ -181,7 +181,7 @@ public final class ReplayExamination {
         List<String> lines = new ArrayList<>(ReplayStory.of(result, again, unfinished));
         if (unfinished) {
             lines.add("  remedy    " + (formats.isMapped() ? "let \"end\" in the mapping say which line ends a whole log, record the log"
-                    : "record the trace") + " to its end, or accept the beginning of a run (" + style.name("incomplete") + ")");
+                    : "record the trace") + " to its end, or accept a prefix of a run (" + style.name("incomplete") + ")");
         }
         return lines;
     }
@@ -224,7 +224,7 @@ public final class ReplayExamination {
         for (KnownDivergences.Entry entry : unused(results)) {
             lines.add(known.file() + ":" + entry.line() + ": no trace has this divergence");
             lines.add("  known     " + entry.action() + " of " + entry.spec() + ", where it has " + entry.conjunct());
-            lines.add("  remedy    remove the entry, or correct it; the story of a divergence has the action and the conjunct");
+            lines.add("  remedy    remove the entry, or correct it; the diagnostic of a divergence shows the action and the conjunct");
         }
         return lines;
     }

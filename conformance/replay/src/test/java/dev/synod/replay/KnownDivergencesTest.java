@@ -69,7 +69,7 @@ class KnownDivergencesTest {
         assertThat(trace.event("a", "Sub", "{'n':1}", "{'x':1}").replay().verdict()).isInstanceOfSatisfying(Verdict.Diverged.class,
                 d -> assertThat(d.divergence().event().n()).isEqualTo(4));
         assertThat(String.join("\n", ReplayStory.of(trace(known, "x", "y").event("a", "Add", "{'n':4}", "{'x':4}").replay(), "")))
-                .contains("known divergence").contains("issue 7").doesNotContain("not looked at");
+                .contains("known divergence").contains("issue 7").doesNotContain("not checked");
     }
 
     @Test
@@ -77,7 +77,7 @@ class KnownDivergencesTest {
         KnownDivergences known = known(entry("Add", "n < 3", null));
         TestTrace trace = trace(known, "x").event("a", "Add", "{'n':4}", "{'x':4}").event("a", "Sub", "{'n':1}", "{'x':9}");
         assertThat(trace.isKnown().stopped()).isTrue();
-        assertThat(String.join("\n", ReplayStory.of(trace.replay(), ""))).contains("not looked at");
+        assertThat(String.join("\n", ReplayStory.of(trace.replay(), ""))).contains("not checked");
     }
 
     @Test

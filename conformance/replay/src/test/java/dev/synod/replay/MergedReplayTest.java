@@ -225,7 +225,7 @@ class MergedReplayTest {
     void stepsThatOnlyTheClocksKnowOfAreReported() throws IOException {
         assertThat(merge(log("a|'a':1|Tick|", "a|'a':2|Tick|"), log("b|'b':1,'a':1|Tick|")).weaknesses()).noneMatch(w -> w.contains("missing"));
         assertThat(merge(log("a|'a':1|Tick|", "a|'a':3|Tick|"), log("b|'b':1,'a':2|Tick|")).weaknesses())
-                .anySatisfy(w -> assertThat(w).startsWith("log1:3: the clock of a goes from 1 to 3, so that steps are missing"));
+                .anySatisfy(w -> assertThat(w).startsWith("log1:3: the clock of a goes from 1 to 3, so steps are missing"));
         Path alone = Files.writeString(folder.resolve("alone.ndjson"), """
                 {"format":"synod-trace/1","spec":"S","constants":{},"observed":[]}
                 {"n":1,"node":"a","clock":{"a":2},"action":"Tick"}

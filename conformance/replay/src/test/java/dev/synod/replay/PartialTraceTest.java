@@ -66,7 +66,7 @@ class PartialTraceTest {
                 """;
         ReplayResult open = TestTrace.of(folder, spec).event("b", "Use", null, null).replay();
         assertThat(open.verdict()).isInstanceOf(Verdict.Ok.class);
-        assertThat(open.weaknesses()).anySatisfy(w -> assertThat(w).contains("it does not tell p of Use").contains("\"self\""));
+        assertThat(open.weaknesses()).anySatisfy(w -> assertThat(w).contains("it does not record p of Use").contains("\"self\""));
         TestTrace.of(folder, spec).header("'self':'p'").event("b", "Use", null, null).diverges(1);
         TestTrace.of(folder, spec).event("b", "Use", "{'p':'b'}", null).diverges(1);
         assertThat(TestTrace.of(folder, spec).event("b", "Use", "{'p':'a'}", null).replay().weaknesses())

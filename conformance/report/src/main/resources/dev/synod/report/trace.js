@@ -107,7 +107,7 @@ function Verdict({ trace, view }) {
     return h("section", { class: "verdict open" }, h("h2", null, "It leaves the specification where it is known to"),
       r.known.map((k) => h("p", null, h(EventLink, { trace, n: k.divergence.event.n }), " ", k.divergence.event.text, ": ",
         h("code", null, k.divergence.attempts[0].conjunct), " is false. Let pass: ", k.reason)),
-      r.stopped ? h("p", null, "The trace does not log every variable, so that the events after it were not looked at.") : null,
+      r.stopped ? h("p", null, "The trace does not log every variable, so that the events after it were not checked.") : null,
       h(Command, { text: trace.again }));
   } else if (r.verdict === "unknown") {
     return h("section", { class: "verdict open" }, h("h2", null, "Undecided after " + plural(r.events, "event")),

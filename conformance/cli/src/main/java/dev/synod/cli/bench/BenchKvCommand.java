@@ -69,7 +69,7 @@ final class BenchKvCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (rounds < 1 || !Files.isDirectory(folder)) {
-            throw new UnusableInputException("synod bench kv", rounds < 1 ? rounds + " rounds" : folder + ", which is no folder",
+            throw new UnusableInputException("synod bench kv", rounds < 1 ? rounds + " rounds" : folder + " (no such directory)",
                     rounds < 1 ? "1 or more" : "a folder that exists", "correct the option");
         }
         StoreBench.Setting traced;

@@ -73,7 +73,7 @@ public final class FormatOptions {
 
     private static void mustBeFile(String option, Path file, String what) {
         if (file != null && !Files.isRegularFile(file)) {
-            throw new UnusableInputException(option, file + ", which is no file", what, "name its file");
+            throw new UnusableInputException(option, file + " (no such file)", what, "name its file");
         }
     }
 

@@ -28,7 +28,7 @@ public final class SpecsOption {
      */
     public static void check(Path specs) {
         if (!Files.isDirectory(specs)) {
-            throw new UnusableInputException("--specs", specs + ", which is no folder", "the folder of specifications",
+            throw new UnusableInputException("--specs", specs + " (no such directory)", "the folder of specifications",
                     "name it, or change to the project's folder");
         }
     }

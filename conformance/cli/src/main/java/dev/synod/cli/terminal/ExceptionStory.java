@@ -37,7 +37,7 @@ public final class ExceptionStory implements CommandLine.IExecutionExceptionHand
             line.getErr().println("synod: interrupted");
             return ExitCode.UNDECIDED.status();
         }
-        line.getErr().println("synod: this is a fault of synod's own; please report it with what follows");
+        line.getErr().println("synod: internal error in synod; please report it with the stack trace below");
         thrown.printStackTrace(line.getErr());
         return ExitCode.UNDECIDED.status();
     }

@@ -14,7 +14,7 @@ public final class UsageStory implements CommandLine.IParameterExceptionHandler 
         PrintWriter err = line.getErr();
         err.println("synod: " + words(thrown));
         UnmatchedArgumentException.printSuggestions(thrown, err);
-        err.println("  remedy    " + line.getCommandSpec().qualifiedName() + " --help describes what there is");
+        err.println("  remedy    " + line.getCommandSpec().qualifiedName() + " --help lists the commands and options");
         return ExitCode.UNUSABLE.status();
     }
 
@@ -23,9 +23,9 @@ public final class UsageStory implements CommandLine.IParameterExceptionHandler 
         if (thrown instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
             String first = unmatched.getUnmatched().get(0);
             return thrown.getCommandLine().getSubcommands().isEmpty() ? "\"" + first + "\" is one argument too many"
-                    : "there is no command \"" + first + "\"";
+                    : "unknown command \"" + first + "\"";
         }
-        return thrown.getMessage().replaceFirst("is not an? (int|long)$", "is no whole number")
+        return thrown.getMessage().replaceFirst("is not an? (int|long)$", "is not an integer")
                 .replaceFirst("is not a (double|float)$", "is no number");
     }
 

@@ -84,11 +84,11 @@ final class Runs {
         if (shortest.isPresent()) {
             ReplayResult result = shortest.get().result();
             List<String> story = new ArrayList<>();
-            String runs = "In " + failures.size() + " of " + schedules.size() + " runs the specification is left. ";
+            String runs = failures.size() + " of " + schedules.size() + " runs violate the specification. ";
             // Who waits for a message that was not sent, or gets one that nobody should have sent, did nothing wrong.
             Optional<Exploration.Difference> sent = isOfMessages(result) ? wronglySent(one, algorithm) : Optional.empty();
             if (sent.isPresent()) {
-                story.add(runs + "This is how it begins:");
+                story.add(runs + "The first wrong step:");
                 story.addAll(story(one, sent.get()));
                 return Optional.of(Finding.wrong(story, shortest.get().trace()).in(part(one, last(sent.get().steps()))));
             }

@@ -41,7 +41,7 @@ public record Submission(String name, Map<String, String> files) {
      */
     public static Submission read(Path folder, Lab lab) throws IOException, RefusedSubmissionException {
         if (!Files.isDirectory(folder)) {
-            throw new UnusableInputException("SUBMISSION", folder + ", which is no folder", "a student's project, or a folder with the files "
+            throw new UnusableInputException("SUBMISSION", folder + " (no such directory)", "a student's project, or a folder with the files "
                     + String.join(", ", lab.handIn()), "name it");
         }
         Map<String, String> files = new TreeMap<>();

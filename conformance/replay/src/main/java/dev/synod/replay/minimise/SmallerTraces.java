@@ -115,7 +115,7 @@ public final class SmallerTraces {
 
     private void mustBeNew(String option, Path file) {
         if (!wanted.anew() && Files.exists(file)) {
-            throw new UnusableInputException(style.name(option), file + ", which is there already",
+            throw new UnusableInputException(style.name(option), file + ", which already exists",
                     "a file that is not there yet", "name another file, or remove it");
         }
     }

@@ -45,7 +45,7 @@ public record ReplayResult(
         SkippedLines skipped) {
 
     /** Why a trace without events is not ok. */
-    static final String NO_EVENTS = "a trace without events says nothing";
+    static final String NO_EVENTS = "the trace has no events, so nothing was checked";
     /** What a header's source has if the trace is that of a machine of the kit. */
     private static final String MACHINE = "algorithm";
 
@@ -119,19 +119,19 @@ public record ReplayResult(
         List<String> weaknesses = new ArrayList<>();
         List<String> unknown = header == null ? List.of() : header.unknownInitially();
         if (!unknown.isEmpty()) {
-            weaknesses.add("it does not tell the initial value of " + String.join(", ", unknown)
-                    + ", so that nothing holds the code to where it begins");
+            weaknesses.add("it does not record the initial value of " + String.join(", ", unknown)
+                    + ", so the initial state is not checked");
         }
         // A machine of the kit logs all of its state. What is left is the network, which is no node's to log.
         if (!open.variables().isEmpty() && header != null && !header.source().containsKey(MACHINE)) {
             weaknesses.add("it does not log " + String.join(", ", open.variables())
-                    + ", so that the code may have other values there than the specification");
+                    + ", so the program's values are not checked");
         }
-        open.arguments().forEach((action, arguments) -> weaknesses.add("it does not tell " + String.join(", ", arguments) + " of " + action
-                + ", so that any value will do that allows the step"
-                + (header != null && header.self() == null ? "; if that is the acting node, say so (\"self\")" : "")));
+        open.arguments().forEach((action, arguments) -> weaknesses.add("it does not record " + String.join(", ", arguments) + " of " + action
+                + ", so any value that allows the step is accepted"
+                + (header != null && header.self() == null ? "; if that is the acting node, declare it (\"self\")" : "")));
         if (open.gap() != null) {
-            weaknesses.add(open.gap() + ", so that steps are missing from the log, unless the program counts more than these");
+            weaknesses.add(open.gap() + ", so steps are missing from the log, unless the clock also counts other events");
         }
         return weaknesses;
     }

@@ -74,7 +74,7 @@ public final class ReplayStory {
             lines.add(result.trace() + ": unknown after " + count(result.events(), "event"));
             lines.add("  because   " + unknown.reason());
             if (!unknown.variables().isEmpty()) {
-                lines.add("  to blame  the trace does not log " + String.join(", ", unknown.variables()));
+                lines.add("  cause     the trace does not log " + String.join(", ", unknown.variables()));
             }
             lines.add("  again     " + again);
         } else if (verdict instanceof Verdict.Malformed malformed) {
@@ -99,7 +99,7 @@ public final class ReplayStory {
      */
     public static List<String> of(Coverage coverage, long traces) {
         List<String> lines = new ArrayList<>();
-        lines.add(String.format(java.util.Locale.ROOT, "%s: %d of %d places of the next-state relation taken by %s, %.1f %%",
+        lines.add(String.format(java.util.Locale.ROOT, "%s: %d of %d coverage points reached by %s, %.1f %%",
                 relative(Path.of(coverage.module())), coverage.taken(), coverage.places().size(),
                 count(traces, "accepted trace"), coverage.percent()));
         for (Coverage.Place place : coverage.never()) {
@@ -160,8 +160,8 @@ public final class ReplayStory {
         }
         long more = here.size() - Math.min(MAX_ENABLED, here.size()) + d.enabled().elsewhere();
         if (more > 0) {
-            lines.add(label + (here.isEmpty() ? "nothing" + at(d.event()) + "; " : "and ") + more
-                    + (d.enabled().cut() ? " or more" : "") + " elsewhere or besides");
+            lines.add(label + (here.isEmpty() ? "nothing" + at(d.event()) + "; " : "") + (d.enabled().cut() ? "at least " : "") + more
+                    + " more enabled " + (more == 1 ? "action" : "actions"));
         }
     }
 
@@ -193,7 +193,7 @@ public final class ReplayStory {
             label = "            ";
         }
         if (v.explanations() > 1) {
-            lines.add("  and so    in every other way to explain the trace, which may end in " + v.explanations() + " states");
+            lines.add("  likewise  in every other behaviour that matches the trace, ending in one of " + v.explanations() + " states");
         }
     }
 
@@ -209,8 +209,8 @@ public final class ReplayStory {
             lines.add("  allowed   " + met.entry().reason());
         }
         if (known.stopped()) {
-            lines.add("  but       the trace does not log every variable, so that the state after it is not known: the "
-                    + "events after it were not looked at");
+            lines.add("  but       the trace does not log every variable, so the next state is unknown: the "
+                    + "events after it were not checked");
         }
     }
 
