@@ -73,7 +73,7 @@ class WrongInputTest {
         "replay @/good.ndjson --mapping @/two.json          | more than one value",
         "run                                                | 'ALGORITHM'",
         "run paxos                                          | neither --out nor --split",
-        "run paxos --out @/hello.ndjson/x                   | is no folder",
+        "run paxos --out @/hello.ndjson/x                   | is not a directory",
         "run paxos --out @/x --nodes 0                      | at least one node",
         "run paxos --out @/x --seed abc                     | 'abc' is not an integer",
         "run paxos --out @/x --steps -3                     | at least one step",
