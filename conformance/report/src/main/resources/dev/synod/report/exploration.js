@@ -13,7 +13,7 @@ function ExplorationStory({ exploration, name }) {
     h("div", { class: "scroll", tabIndex: 0, role: "region", "aria-label": "States" }, h("table", { class: "list" }, h("caption", null, "States"),
       h("tbody", null, figure("of the specification", e.specStates, most), figure("of these reached by the code", e.codeStates, most),
         e.tlcStates === undefined ? null : figure("found by TLC", e.tlcStates, most)))),
-    h("p", { class: "note" }, count(e.transitions) + " transitions of the code were held to the specification; " + e.model.nodes + " nodes"
+    h("p", { class: "note" }, count(e.transitions) + " transitions of the code were checked against the specification; " + e.model.nodes + " nodes"
       + Object.entries(e.model.bounds).map(([k, v]) => ", " + k + " <- " + v).join("") + "; on " + when(exploration.when) + "."),
     e.refusal ? h(Fragment, null, h("h3", null, "The shortest behaviour that only the specification has"),
       h("p", null, count(e.refusal.missing) + " states of the specification are not reached by the code. This leads to one of them:"),

@@ -119,7 +119,7 @@ function problems() {
     }
     if (a.mutation && a.mutation.current) {
       a.mutation.facts.mutants.filter((m) => mutantKind(m) === "bad")
-        .forEach((m) => all.push({ to: "algorithm/" + a.name, what: a.name + ": a planted bug survives", why: m.mutant }));
+        .forEach((m) => all.push({ to: "algorithm/" + a.name, what: a.name + ": a mutant survives", why: m.mutant }));
       a.mutation.facts.stale.forEach((why) => all.push({ to: "algorithm/" + a.name, what: a.name + ": mutants.json", why }));
     }
     if (a.messages && a.messages.current) {
@@ -198,7 +198,7 @@ function LastMutation({ algorithm }) {
   const [filter, setFilter] = useState("");
   const mutation = algorithm.mutation;
   if (!mutation) {
-    return h("section", null, h("h2", null, "Mutation"), h("p", null, "No bugs have been planted in the specification here. ", h("code", null, "synod mutate " + algorithm.name)));
+    return h("section", null, h("h2", null, "Mutation"), h("p", null, "No mutation tests have been run here. ", h("code", null, "synod mutate " + algorithm.name)));
   }
   const status = (m) => m.status !== "survives" ? m.status : m.explanation ? m.explanation.kind : "survives";
   const about = (m) => m.status === "caught" ? m.by + ": " + m.detail : m.explanation ? m.explanation.why : m.detail;
@@ -212,7 +212,7 @@ function LastMutation({ algorithm }) {
     h("p", { class: "note" }, Object.entries(mutation.facts.figures).map(([what, n]) => count(n) + " " + what).join(", ") + "."),
     mutation.facts.stale.map((s) => h("p", { key: s, class: "stop" }, h(Badge, { kind: "bad" }, "explains nothing"), " ", s)),
     h("div", { class: "scroll", tabIndex: 0, role: "region", "aria-label": "Mutants" }, h("table", { class: "list" },
-      h("thead", null, h("tr", null, ["planted bug", "where", "verdict", "by what, or why not"].map((t) => h("th", { scope: "col", key: t }, t)))),
+      h("thead", null, h("tr", null, ["mutant", "where", "verdict", "by what, or why not"].map((t) => h("th", { scope: "col", key: t }, t)))),
       h("tbody", null, shown.map((m) => h("tr", { key: m.side + m.mutant }, h("th", { scope: "row" }, m.mutant),
         h("td", null, m.side === "spec" ? m.place : "machine, " + m.place), h("td", null, h(Badge, { kind: mutantKind(m) }, status(m))),
         h("td", { class: "wide" }, about(m))))))));

@@ -86,7 +86,7 @@ function TraceHead({ trace }) {
     h("h1", null, trace.name, " ", h(Badge, { kind: v.kind }, v.text)),
     h("p", { class: "facts" }, [
       trace.rows ? plural(trace.result.events, "event") + " explained by the specification" : null,
-      trace.spec ? h("span", null, "held to ", trace.module ? h(Link, { to: "module/" + trace.module }, DATA.modules[trace.module].path) : trace.spec) : null,
+      trace.spec ? h("span", null, "validated against ", trace.module ? h(Link, { to: "module/" + trace.module }, DATA.modules[trace.module].path) : trace.spec) : null,
       ...Object.entries(source).filter(([k]) => ["seed", "faults", "policy", "mutant", "runtime"].includes(k))
         .map(([k, value]) => k + " " + value.replace(/^"|"$/g, "")),
     ].filter(Boolean).map((fact, i) => [i > 0 ? " \u00b7 " : null, fact])),
@@ -402,7 +402,7 @@ function Steps({ view, event }) {
           h("kbd", null, "\u2192"), " at the same node, ", h("kbd", null, "["), h("kbd", null, "]"), " to the sender, the receiver",
           view.bad === null ? null : [", ", h("kbd", null, "d"), " the event that is not allowed"], ", ", h("kbd", null, "/"), " search, ",
           h("kbd", null, "n"), " next"),
-        trace.lookedAt < trace.rows ? h("p", { class: "note" }, "Below the dashed line: what the run went on to do. These events were not held to the specification.") : null,
+        trace.lookedAt < trace.rows ? h("p", { class: "note" }, "Below the dashed line: what the run went on to do. These events were not validated.") : null,
         trace.leftOut > 0 || trace.first > 1 ? h("p", { class: "note" }, "Events " + count(events.number(0)) + " to " + count(events.number(events.size - 1))
           + " are shown, " + count(trace.leftOut) + " are not; the verdict is on all. Choose others: synod report --first N --events N " + trace.path) : null,
         h(SavePicture, { view, selected })),

@@ -612,7 +612,7 @@ class ReportPageTest {
 
     @Test
     void tellsWhichPlantedBugsNothingNotices() {
-        browser.open(page, "overview").untilText(".first", "a planted bug survives Elect: drop UNCHANGED");
+        browser.open(page, "overview").untilText(".first", "a mutant survives Elect: drop UNCHANGED");
         assertThat(browser.text(".overview")).contains("1 of 5 noticed, 1 survive, 1 undecided, 1 gap, 1 explained");
         browser.open(page, "algorithm/chang-roberts").untilText("main", "Elect: drop UNCHANGED");
         assertThat(browser.all(".mutation tbody tr").stream().map(WebElement::getText).toList()).hasSize(6)

@@ -149,7 +149,7 @@ public record KnownDivergences(Path file, List<Entry> entries) {
     private static TlaValue value(LocatedJson json) {
         TlaValue value = TlaValue.parse(text(json));
         if (value instanceof TlaValue.Unread) {
-            throw json.wrong('"' + text(json) + '"', "a value in TLA+, as the story of the divergence has it",
+            throw json.wrong('"' + text(json) + '"', "a value in TLA+, as the diagnostic of the divergence shows it",
                     "write strings in quotes, \"\\\"p1\\\"\", and records as [field |-> value]");
         }
         return value;

@@ -47,17 +47,17 @@ public final class SarifReport {
     private static final Map<String, String> RULES = new TreeMap<>(Map.ofEntries(
             Map.entry("assumption-failure", "An assumption of the specification is false for this model."),
             Map.entry("configuration-error", "TLC cannot use the model's configuration."),
-            Map.entry("deadlock-failure", "A state without successor can be reached."),
+            Map.entry("deadlock-failure", "A deadlock is reachable."),
             Map.entry("evaluation-error", "TLC cannot evaluate the specification."),
             Map.entry("limit-reached", "The time, the memory or the disk ran out before the search was complete."),
             Map.entry("liveness-failure", "An infinite behaviour violates a temporal property."),
             Map.entry(MISSING, "A failure that the manifest expects was not found."),
-            Map.entry("not-supported", "The model needs what the tools at hand do not have."),
-            Map.entry("parse-error", "The specification is not TLA+."),
-            Map.entry(PINNED, "A figure, or the name of the violated property, is not the one that the manifest pins."),
+            Map.entry("not-supported", "The model needs a missing library or a newer TLC."),
+            Map.entry("parse-error", "The specification does not parse."),
+            Map.entry(PINNED, "A state count or the violated property differs from the manifest."),
             Map.entry("safety-failure", "A finite behaviour violates a property."),
             Map.entry("stopped", "The check was stopped before the model was done."),
-            Map.entry("tool-crash", "TLC ended as it should not."),
+            Map.entry("tool-crash", "TLC terminated abnormally."),
             Map.entry(UNUSABLE, "A file of the model cannot be used.")));
 
     private final Function<ModelReport, String> again;
