@@ -14,7 +14,11 @@
   <description>Checks TLA+ specifications, and traces against them, in a Maven build.</description>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-explore</artifactId></dependency>
-    <dependency><groupId>dev.synod</groupId><artifactId>synod-prove</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-prove</artifactId>
+      <exclusions><exclusion><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- The goal prove downloads it when it is needed. -->
+    <dependency><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-report</artifactId></dependency>
     <dependency><groupId>org.apache.maven</groupId><artifactId>maven-plugin-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.maven</groupId><artifactId>maven-core</artifactId><scope>provided</scope></dependency>
@@ -26,6 +30,19 @@
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -203,7 +203,15 @@ abstract class AbstractSpecMojo extends AbstractMojo {
     static void property(StringBuilder command, String name, Object value) {
         if (value != null) {
             String text = value.toString();
-            command.append(" -D").append(name).append('=').append(text.contains(" ") ? '"' + text + '"' : text);
+            command.append(" -D").append(name).append('=').append(Words.shell(text));
         }
+    }
+
+    final MavenProject project() {
+        return project;
+    }
+
+    final MavenSession session() {
+        return session;
     }
 }

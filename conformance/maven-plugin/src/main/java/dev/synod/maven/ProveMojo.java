@@ -15,8 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.inject.Inject;
+import org.apache.maven.plugin.descriptor.PluginDescriptor;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.eclipse.aether.RepositorySystem;
 
 /**
  * Proves the theorems of the modules {@code X_proof.tla} by induction, or checks their structured proofs. Results are cached. Proofs
@@ -33,6 +36,12 @@ public final class ProveMojo extends AbstractModulesMojo {
     @Parameter(property = "synod.prove.skip", defaultValue = "false")
     private boolean skipProve;
 
+    @Parameter(defaultValue = "${plugin}", readonly = true)
+    private PluginDescriptor plugin;
+
+    @Inject
+    private RepositorySystem repositories;
+
     /** Creates the goal; Maven fills in the parameters. */
     public ProveMojo() {
     }
@@ -47,7 +56,10 @@ public final class ProveMojo extends AbstractModulesMojo {
         return module.getFileName().toString().endsWith(Prover.PROOF) ? prove(module) : tools.prove(module, tlapm);
     }
 
-    private ModuleReport prove(Path module) {
+    private ModuleReport prove(Path module) throws IOException {
+        if (!Z3Download.isPresent()) {
+            Z3Download.add(plugin, repositories, session().getRepositorySession(), project().getRemotePluginRepositories());
+        }
         Path known = work().resolve("proofs");
         if (ProofChecker.isFor(module, library())) {
             ProofChecker checker = new ProofChecker().remembering(known);

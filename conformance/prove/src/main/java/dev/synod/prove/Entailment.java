@@ -123,7 +123,7 @@ public final class Entailment {
         Map<String, Specification.Meaning> meanings = new HashMap<>();
         Set<Formula> meant = new HashSet<>();
         for (int i = 0; i < MOST; i++) {
-            try (Context z3 = new Context()) {
+            try (Context z3 = Z3Library.open()) {
                 return new Translation(z3, null, known, meanings, meant, claim).proved();
             } catch (Knowledge.Again e) {
                 continue;
@@ -149,7 +149,7 @@ public final class Entailment {
             Knowledge known = new Knowledge(true);
             Map<String, Specification.Meaning> meanings = new HashMap<>();
             for (int i = 0; i < MOST && left[0] > 0; i++) {
-                try (Context z3 = new Context()) {
+                try (Context z3 = Z3Library.open()) {
                     Optional<Structure> found = new Translation(z3, new Universe(size[0], size[1], size[2], texts()), known, meanings,
                             Set.of(), claim).refuted(left);
                     if (found.isPresent() && isConfirmed(claim, found.get())) {

@@ -49,7 +49,7 @@ final class Solving {
 
     /** A question in a context of its own, so that several can be asked at the same time. */
     static final class Question implements AutoCloseable {
-        private final Context z3 = new Context();
+        private final Context z3 = Z3Library.open();
         private final List<Part> given;
         private final Part goal;
         private final List<Part> facts;

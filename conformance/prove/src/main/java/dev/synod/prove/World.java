@@ -30,7 +30,7 @@ final class World implements AutoCloseable {
 
     /** Translates an induction; returns null if the world has no room for its values. */
     static World of(Induction induction, Universe universe) {
-        Context z3 = new Context();
+        Context z3 = Z3Library.open();
         try {
             return new World(induction, universe, z3);
         } catch (UntranslatableException e) {
@@ -171,7 +171,7 @@ final class World implements AutoCloseable {
      * @return null if there are none in this world
      */
     static Counterexample constants(Induction induction, Universe universe) {
-        try (Context z3 = new Context()) {
+        try (Context z3 = Z3Library.open()) {
             Induction.Translation translation = induction.assumptions(z3, universe);
             List<BoolExpr> wanted = new ArrayList<>();
             translation.constants().values().forEach(c -> {

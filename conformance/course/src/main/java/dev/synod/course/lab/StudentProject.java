@@ -25,6 +25,10 @@ public final class StudentProject {
             %s</body></html>
             """;
 
+    /** Only a lab with proofs needs the solver, which is most of the download. */
+    private static final String WITHOUT_Z3 =
+            "\n      <exclusions><exclusion><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId></exclusion></exclusions>\n    ";
+
     private StudentProject() {
     }
 
@@ -49,7 +53,8 @@ public final class StudentProject {
         files.put(Lab.FILE, Files.readString(lab.folder().resolve(Lab.FILE)));
         files.put(".gitignore", "target/\n");
         files.put("src/test/java/HandoutTest.java", template("HandoutTest.java"));
-        String pom = template("pom.xml").replace("@name@", lab.name());
+        String pom = template("pom.xml").replace("@name@", lab.name())
+                .replace("@exclusions@", lab.criteria().stream().anyMatch(criterion -> criterion.kind().equals("proved")) ? "" : WITHOUT_Z3);
         for (Map.Entry<String, String> version : versions.entrySet()) {
             pom = pom.replace("@" + version.getKey() + "@", version.getValue());
         }

@@ -15,7 +15,7 @@
 
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-runtime</artifactId><version>@synod.version@</version></dependency>
-    <dependency><groupId>dev.synod</groupId><artifactId>synod-course</artifactId><version>@synod.version@</version><scope>test</scope></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-course</artifactId><version>@synod.version@</version><scope>test</scope>@exclusions@</dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>@junit.version@</version><scope>test</scope></dependency>
   </dependencies>
 
