@@ -99,10 +99,14 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
     @Parameter(property = "synod.sarif")
     private File sarif;
 
+    /** Whether to print only the summary and what failed. All results are in the JSON report in the work folder. */
+    @Parameter(property = "synod.brief", defaultValue = "false")
+    private boolean brief;
+
     @Override
     final void run() throws IOException, InterruptedException, MojoExecutionException, MojoFailureException {
         CheckSettings settings = settings();
-        Checker checker = new Checker(settings, new ProgressLines(getLog()::info));
+        Checker checker = new Checker(settings, new ProgressLines(brief ? getLog()::debug : getLog()::info));
         StopOnShutdown watch = StopOnShutdown.of(checker);
         try {
             CheckReport report = StepNames.named(checker.check(models()), library());
@@ -112,8 +116,9 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
             if (sarif != null) {
                 SarifReport.write(report, this::again, sarif.toPath());
             }
-            TextReport.repairs(settings.tools()).ifPresent(getLog()::info);
-            TextReport.lines(report).forEach(getLog()::info);
+            TextReport.repairs(settings.tools()).ifPresent(brief ? getLog()::debug : getLog()::info);
+            List<String> lines = TextReport.lines(report);
+            lines.subList(brief ? lines.size() - 1 : 0, lines.size()).forEach(getLog()::info);
             tell(report);
             judge(report);
         } finally {

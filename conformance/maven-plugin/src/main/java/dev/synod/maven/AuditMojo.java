@@ -3,16 +3,21 @@ package dev.synod.maven;
 import dev.synod.explore.audit.Audit;
 import dev.synod.explore.audit.Audits;
 import dev.synod.explore.audit.Costs;
+import dev.synod.files.OutputFile;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.RunOptions;
 import dev.synod.tlc.report.ProgressLines;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
@@ -52,6 +57,10 @@ public final class AuditMojo extends AbstractMojo {
     @Parameter(property = "skipTests", defaultValue = "false")
     private boolean skipTests;
 
+    /** Whether to run the shorter audit, which also leaves out the models that are meant to fail. If not set: as {@code skipTests}. */
+    @Parameter(property = "synod.quick")
+    private Boolean quick;
+
     /** The seed of the first schedule; later schedules count up from it. */
     @Parameter(property = "synod.seed", defaultValue = "1")
     private long seed;
@@ -76,6 +85,10 @@ public final class AuditMojo extends AbstractMojo {
     @Parameter(property = "synod.failures", defaultValue = "${project.build.directory}/failures", required = true)
     private File failures;
 
+    /** Whether to print one line for each algorithm that passes instead of its table. The tables are in {@code audit.txt} in the work folder. */
+    @Parameter(property = "synod.brief", defaultValue = "false")
+    private boolean brief;
+
     /** Creates the goal; Maven fills in the parameters. */
     public AuditMojo() {
     }
@@ -94,54 +107,72 @@ public final class AuditMojo extends AbstractMojo {
         if (schedules != null && schedules < 1) {
             throw new MojoExecutionException("synod.schedules is " + schedules + ", expected a number, 1 or more.");
         }
-        int count = schedules != null ? schedules : skipTests ? FEW_SCHEDULES : MANY_SCHEDULES;
-        long length = steps != null ? steps : skipTests ? FEW_STEPS : MANY_STEPS;
-        if (schedules == null && skipTests) {
+        boolean shorter = quick == null ? skipTests : quick;
+        int count = schedules != null ? schedules : shorter ? FEW_SCHEDULES : MANY_SCHEDULES;
+        long length = steps != null ? steps : shorter ? FEW_STEPS : MANY_STEPS;
+        if (schedules == null && shorter && !brief) {
             getLog().info(FEW_SCHEDULES + " schedules of each algorithm, shorter ones; " + MANY_SCHEDULES
-                    + " in a build with its tests");
+                    + (quick == null ? " in a build with its tests" : " without synod.quick"));
         }
         CheckSettings settings = CheckSettings.defaults(work.toPath());
-        if (skipTests) {
-            settings = settings.with(RunOptions.DEFAULTS.withoutFailing(CheckMojo.TESTS));
+        if (shorter) {
+            settings = settings.with(RunOptions.DEFAULTS.withoutFailing(quick == null ? CheckMojo.TESTS : "synod.quick is set"));
         }
         List<String> bad = new ArrayList<>();
+        List<Audit.Report> reports = new ArrayList<>();
+        Consumer<String> progress = brief ? getLog()::debug : getLog()::info;
         try {
             Audit audit = new Audit(specs.toPath(), traces.toPath(), settings, failures.toPath())
-                    .explored(explore).brief(skipTests);
-            Audits audits = new Audits(audit, new ProgressLines(getLog()::info));
+                    .explored(explore).brief(shorter);
+            Audits audits = new Audits(audit, new ProgressLines(progress));
             for (AlgorithmProvider<?, ?> algorithm : algorithms) {
-                audits.add(algorithm, count, seed, length, getLog()::info);
+                audits.add(algorithm, count, seed, length, progress);
             }
             audit.withoutMachine().forEach(audits::add);
-            audits.run(settings.cores(), report -> tell(report, bad));
+            audits.run(settings.cores(), report -> {
+                reports.add(report);
+                tell(report, bad);
+            });
         } catch (UnusableInputException e) {
             throw new MojoExecutionException(e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new MojoExecutionException("interrupted");
         }
-        tellCosts();
+        tellCosts(progress);
+        summarize(reports);
         if (!bad.isEmpty()) {
             throw new MojoFailureException(String.join(", ", bad) + ": checks failed; see above for what went wrong.");
         }
     }
 
     /** Logs the algorithms that take more than their share of the build's time, which fails no build. */
-    private void tellCosts() throws MojoExecutionException {
+    private void tellCosts(Consumer<String> table) throws MojoExecutionException {
         try {
             Costs costs = new Costs(work.toPath());
             List<Costs.Share> shares = costs.shares();
             costs.write(shares);
-            Costs.table(shares).forEach(getLog()::info);
-            Costs.over(skipTests ? shares : shares.stream().map(Costs.Share::ofTests).toList()).forEach(getLog()::warn);
+            Costs.table(shares).forEach(table);
+            Costs.over(skipTests ? shares : shares.stream().map(Costs.Share::ofTests).toList()).forEach(brief ? table : getLog()::warn);
         } catch (IOException e) {
             throw new MojoExecutionException(work + ": " + e.getMessage(), e);
         }
     }
 
+    private void summarize(List<Audit.Report> reports) throws MojoExecutionException {
+        try {
+            Path tables = OutputFile.writeString(work.toPath().resolve("audit.txt").normalize(), reports.stream()
+                    .map(report -> String.join("\n", Audit.table(report)) + "\n").collect(Collectors.joining("\n")));
+            getLog().info(AuditSummary.total(reports) + "; details: " + Words.path(tables));
+        } catch (IOException e) {
+            throw new MojoExecutionException(e.getMessage(), e);
+        }
+    }
+
     private void tell(Audit.Report report, List<String> bad) {
         report.stories().forEach(getLog()::error);
-        Audit.table(report).forEach(getLog()::info);
+        (brief && report.standing() == Audit.Standing.GOOD ? List.of(AuditSummary.line(report)) : Audit.table(report))
+                .forEach(getLog()::info);
         if (report.standing() != Audit.Standing.GOOD) {
             bad.add(report.algorithm());
         }
