@@ -55,13 +55,31 @@
         <includes>
           <include>**/*.tla</include>
           <include>**/*.cfg</include>
-          <include>**/manifest.json</include>
-          <include>**/siblings.json</include>
-          <include>**/versions.json</include>
+          <include>**/*.json</include>
         </includes>
         <excludes>
           <exclude>target/**</exclude>
         </excludes>
+      </resource>
+      <resource>
+        <!-- So that list, audit and report work in any folder. -->
+        <directory>${project.basedir}/../../traces</directory>
+        <targetPath>traces</targetPath>
+        <includes>
+          <include>**/*.ndjson</include>
+          <include>**/*.json</include>
+        </includes>
+        <excludes>
+          <exclude>target/**</exclude>
+        </excludes>
+      </resource>
+      <resource>
+        <!-- The launchers, in target/bin. -->
+        <directory>src/main/assembly</directory>
+        <targetPath>../bin</targetPath>
+        <includes>
+          <include>synod*</include>
+        </includes>
       </resource>
       <resource>
         <directory>${maven.multiModuleProjectDirectory}</directory>
@@ -144,6 +162,8 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <exclude>META-INF/io.netty.versions.properties</exclude>
+                    <exclude>tlc2/**/package-info.class</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -161,6 +181,8 @@
       -->
       <id>release</id>
       <dependencies>
+        <!-- The archive contains it, so it is built first. -->
+        <dependency><groupId>dev.synod</groupId><artifactId>synod-maven-plugin</artifactId><version>${project.version}</version><scope>test</scope></dependency>
         <dependency><groupId>info.picocli</groupId><artifactId>picocli-codegen</artifactId><version>${picocli.version}</version><scope>provided</scope></dependency>
         <dependency><groupId>org.asciidoctor</groupId><artifactId>asciidoctorj-cli</artifactId><version>3.0.1</version><scope>provided</scope></dependency>
       </dependencies>

@@ -32,6 +32,58 @@
     <file>
       <source>../../LICENSE</source>
     </file>
+    <file>
+      <source>../../README.md</source>
+    </file>
+    <file>
+      <source>../../CHANGELOG.md</source>
+    </file>
+    <file>
+      <source>../../CONTRIBUTING.md</source>
+    </file>
+    <file>
+      <source>../../impl/agent/target/synod-agent-${project.version}-all.jar</source>
+      <outputDirectory>lib</outputDirectory>
+      <destName>synod-agent.jar</destName>
+    </file>
+    <file>
+      <source>../../impl/trace/target/synod-trace-${project.version}.jar</source>
+      <outputDirectory>lib</outputDirectory>
+      <destName>synod-trace.jar</destName>
+    </file>
+    <!-- A Maven repository with what generated projects need; synod new and synod course new copy it into them. -->
+    <file><source>../../pom.xml</source><outputDirectory>repository/dev/synod/synod/${project.version}</outputDirectory><destName>synod-${project.version}.pom</destName></file>
+    <file><source>../../impl/pom.xml</source><outputDirectory>repository/dev/synod/synod-impl/${project.version}</outputDirectory><destName>synod-impl-${project.version}.pom</destName></file>
+    <file><source>../../conformance/pom.xml</source><outputDirectory>repository/dev/synod/synod-conformance/${project.version}</outputDirectory><destName>synod-conformance-${project.version}.pom</destName></file>
+    <file><source>../../conformance/bom/pom.xml</source><outputDirectory>repository/dev/synod/synod-bom/${project.version}</outputDirectory><destName>synod-bom-${project.version}.pom</destName></file>
+    <file><source>../../impl/files/pom.xml</source><outputDirectory>repository/dev/synod/synod-files/${project.version}</outputDirectory><destName>synod-files-${project.version}.pom</destName></file>
+    <file><source>../../impl/files/target/synod-files-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-files/${project.version}</outputDirectory></file>
+    <file><source>../../impl/trace/pom.xml</source><outputDirectory>repository/dev/synod/synod-trace/${project.version}</outputDirectory><destName>synod-trace-${project.version}.pom</destName></file>
+    <file><source>../../impl/trace/target/synod-trace-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-trace/${project.version}</outputDirectory></file>
+    <file><source>../../impl/runtime/pom.xml</source><outputDirectory>repository/dev/synod/synod-runtime/${project.version}</outputDirectory><destName>synod-runtime-${project.version}.pom</destName></file>
+    <file><source>../../impl/runtime/target/synod-runtime-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-runtime/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/trace/pom.xml</source><outputDirectory>repository/dev/synod/synod-trace-reader/${project.version}</outputDirectory><destName>synod-trace-reader-${project.version}.pom</destName></file>
+    <file><source>../../conformance/trace/target/synod-trace-reader-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-trace-reader/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/tlc/pom.xml</source><outputDirectory>repository/dev/synod/synod-tlc/${project.version}</outputDirectory><destName>synod-tlc-${project.version}.pom</destName></file>
+    <file><source>../../conformance/tlc/target/synod-tlc-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-tlc/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/spec/pom.xml</source><outputDirectory>repository/dev/synod/synod-spec/${project.version}</outputDirectory><destName>synod-spec-${project.version}.pom</destName></file>
+    <file><source>../../conformance/spec/target/synod-spec-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-spec/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/evaluate/pom.xml</source><outputDirectory>repository/dev/synod/synod-evaluate/${project.version}</outputDirectory><destName>synod-evaluate-${project.version}.pom</destName></file>
+    <file><source>../../conformance/evaluate/target/synod-evaluate-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-evaluate/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/replay/pom.xml</source><outputDirectory>repository/dev/synod/synod-replay/${project.version}</outputDirectory><destName>synod-replay-${project.version}.pom</destName></file>
+    <file><source>../../conformance/replay/target/synod-replay-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-replay/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/prove/pom.xml</source><outputDirectory>repository/dev/synod/synod-prove/${project.version}</outputDirectory><destName>synod-prove-${project.version}.pom</destName></file>
+    <file><source>../../conformance/prove/target/synod-prove-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-prove/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/explore/pom.xml</source><outputDirectory>repository/dev/synod/synod-explore/${project.version}</outputDirectory><destName>synod-explore-${project.version}.pom</destName></file>
+    <file><source>../../conformance/explore/target/synod-explore-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-explore/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/junit/pom.xml</source><outputDirectory>repository/dev/synod/synod-junit/${project.version}</outputDirectory><destName>synod-junit-${project.version}.pom</destName></file>
+    <file><source>../../conformance/junit/target/synod-junit-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-junit/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/report/pom.xml</source><outputDirectory>repository/dev/synod/synod-report/${project.version}</outputDirectory><destName>synod-report-${project.version}.pom</destName></file>
+    <file><source>../../conformance/report/target/synod-report-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-report/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/course/pom.xml</source><outputDirectory>repository/dev/synod/synod-course/${project.version}</outputDirectory><destName>synod-course-${project.version}.pom</destName></file>
+    <file><source>../../conformance/course/target/synod-course-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-course/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/maven-plugin/pom.xml</source><outputDirectory>repository/dev/synod/synod-maven-plugin/${project.version}</outputDirectory><destName>synod-maven-plugin-${project.version}.pom</destName></file>
+    <file><source>../../conformance/maven-plugin/target/synod-maven-plugin-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-maven-plugin/${project.version}</outputDirectory></file>
   </files>
   <fileSets>
     <fileSet>
@@ -40,6 +92,10 @@
       <includes>
         <include>*.1</include>
       </includes>
+    </fileSet>
+    <fileSet>
+      <directory>../docs</directory>
+      <outputDirectory>conformance/docs</outputDirectory>
     </fileSet>
   </fileSets>
 </assembly>

@@ -1,5 +1,6 @@
 package dev.synod.cli;
 
+import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.NamedAlgorithms;
 import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
@@ -64,6 +65,9 @@ final class AuditCommand implements Callable<Integer> {
     private SpecsOption specs;
 
     @Mixin
+    private ClassPathOption classPath;
+
+    @Mixin
     private TracesOption traces;
 
     @Option(names = "--failures", paramLabel = "DIR", defaultValue = "failures",
@@ -81,8 +85,8 @@ final class AuditCommand implements Callable<Integer> {
             return tryMutants(out).status();
         }
         PrintWriter err = spec.commandLine().getErr();
-        CheckSettings settings = CheckSettings.defaults(WorkFiles.defaultFolder(specs.folder()));
-        Audit audit = new Audit(specs.folder(), traces.folder(), settings, failures)
+        CheckSettings settings = CheckSettings.defaults(WorkFiles.defaultFolder(specs.folder(names)));
+        Audit audit = new Audit(specs.folder(names), traces.folder(specs.folder(names)), settings, failures)
                 .explored(explore);
         List<Audit.Standing> standings = new ArrayList<>();
         List<String> specifications = new ArrayList<>(audit.withoutMachine());
@@ -93,7 +97,7 @@ final class AuditCommand implements Callable<Integer> {
         }
         Audits audits = new Audits(audit, new ProgressLines(err::println));
         if (names.isEmpty() || !machines.isEmpty()) {
-            for (AlgorithmProvider<?, ?> algorithm : NamedAlgorithms.allOf("synod audit", machines)) {
+            for (AlgorithmProvider<?, ?> algorithm : algorithms(machines)) {
                 audits.add(algorithm, schedules, seed, steps, line -> {
                     err.println(line);
                     err.flush();
@@ -123,7 +127,7 @@ final class AuditCommand implements Callable<Integer> {
         }
         boolean good = true;
         for (Mutant mutant : chosen) {
-            Mutants.Outcome outcome = Mutants.check(mutant, new SpecFolders(List.of(specs.folder())));
+            Mutants.Outcome outcome = Mutants.check(mutant, new SpecFolders(List.of(specs.folder(names))));
             good &= outcome.killed();
             outcome.rejected().stream().findFirst()
                     .ifPresent(failure -> ReplayStory.of(failure.result(), "synod run " + algorithm + " --mutant " + mutant.name()
@@ -141,5 +145,17 @@ final class AuditCommand implements Callable<Integer> {
         Audit.table(report).forEach(out::println);
         out.flush();
         return report.standing();
+    }
+
+    /** Without names, a project that has none of the bundled specifications is audited without the bundled algorithms. */
+    private List<AlgorithmProvider<?, ?>> algorithms(List<String> machines) {
+        List<AlgorithmProvider<?, ?>> all = NamedAlgorithms.allOf("synod audit", machines);
+        SpecFolders folders = new SpecFolders(List.of(specs.folder(names)));
+        List<AlgorithmProvider<?, ?>> bundled = all.stream()
+                .filter(algorithm -> algorithm.getClass().getClassLoader() == AuditCommand.class.getClassLoader()).toList();
+        if (names.isEmpty() && specs.isDefault() && bundled.stream().allMatch(algorithm -> folders.find(algorithm.spec()).isEmpty())) {
+            return all.stream().filter(algorithm -> !bundled.contains(algorithm)).toList();
+        }
+        return all;
     }
 }

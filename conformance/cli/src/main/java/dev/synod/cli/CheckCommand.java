@@ -1,5 +1,6 @@
 package dev.synod.cli;
 
+import dev.synod.cli.options.BundledSpecs;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cli.terminal.ProgressBarListener;
@@ -7,6 +8,7 @@ import dev.synod.cli.terminal.Terminal;
 import dev.synod.explore.explorer.ExplorerModel;
 import dev.synod.replay.StepNames;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.Distribution;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
@@ -44,7 +46,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -249,13 +253,21 @@ final class CheckCommand implements Callable<Integer> {
 
     private List<Path> from() {
         if (!paths.isEmpty()) {
-            return paths;
+            return paths.stream().map(CheckCommand::pathOrAlgorithm).toList();
         }
         if (!Files.isDirectory(DEFAULT_PATH)) {
             throw new UnusableInputException("synod check", "no PATH, and no folder specs here",
                     "a manifest, a folder with manifests, or a module", "name one, or change to the project's folder");
         }
         return List.of(DEFAULT_PATH);
+    }
+
+    /** Takes a bare name that is no file for that of an algorithm, in the project or bundled. */
+    private static Path pathOrAlgorithm(Path path) {
+        return Files.exists(path) || path.getNameCount() > 1 || path.isAbsolute() ? path
+                : Stream.<Supplier<Optional<Path>>>of(() -> Optional.of(DEFAULT_PATH).filter(Files::isDirectory), BundledSpecs::folder)
+                        .flatMap(specs -> specs.get().stream())
+                        .flatMap(specs -> new SpecFolders(List.of(specs)).folder(path.toString()).stream()).findFirst().orElse(path);
     }
 
     private TlaTools tools() {

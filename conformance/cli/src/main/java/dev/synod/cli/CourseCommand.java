@@ -1,5 +1,7 @@
 package dev.synod.cli;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.synod.cli.options.LabOptions;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
@@ -46,13 +48,23 @@ final class CourseCommand implements Callable<Integer> {
         @Mixin
         private LabOptions options;
 
+        @Option(names = "--json", description = "Print the list as JSON.")
+        private boolean json;
+
         @Override
         public Integer call() {
+            ArrayNode all = JsonNodeFactory.instance.arrayNode();
             try (Labs labs = options.labs()) {
                 for (String name : labs.names()) {
                     Lab lab = labs.named(name);
-                    spec.commandLine().getOut().printf("%-20s %4d points  %s%n", name, lab.points(), lab.title());
+                    all.addObject().put("name", name).put("points", lab.points()).put("title", lab.title());
+                    if (!json) {
+                        spec.commandLine().getOut().printf("%-20s %4d points  %s%n", name, lab.points(), lab.title());
+                    }
                 }
+            }
+            if (json) {
+                spec.commandLine().getOut().println(all.toPrettyString());
             }
             spec.commandLine().getOut().flush();
             return ExitCode.AS_EXPECTED.status();
@@ -84,6 +96,7 @@ final class CourseCommand implements Callable<Integer> {
             }
             PrintWriter stdout = spec.commandLine().getOut();
             stdout.println("Made " + Words.path(folder) + ".");
+            ProjectRepository.provide(folder, stdout);
             stdout.println("Next: cd " + Words.shell(Words.path(folder)) + ", read handout.html (or handout.md), and run mvn verify, or synod watch.");
             stdout.flush();
             return ExitCode.AS_EXPECTED.status();

@@ -1,6 +1,7 @@
 package dev.synod.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.ModelOptions;
 import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
@@ -103,6 +104,9 @@ final class ExploreCommand implements Callable<Integer> {
     @Mixin
     private SpecsOption specs;
 
+    @Mixin
+    private ClassPathOption classPath;
+
     @Option(names = "--failures", paramLabel = "DIR", defaultValue = "failures",
             description = "The folder for counterexample traces. Default: ${DEFAULT-VALUE}")
     private Path failures;
@@ -121,13 +125,13 @@ final class ExploreCommand implements Callable<Integer> {
         }
         PrintWriter err = spec.commandLine().getErr();
         SmallModel explored = valence ? model.model(provider, provider.valenceModel()) : model.model(provider);
-        Explorer explorer = Explorer.of(provider, new SpecFolders(List.of(specs.folder())))
+        Explorer explorer = Explorer.of(provider, new SpecFolders(List.of(specs.folder(List.of(algorithm)))))
                 .model(explored)
                 .workers(workers)
                 .states(states)
                 .time(Duration.ofSeconds(time))
                 .tlc(!noTlc)
-                .pinned(explored.equals(provider.smallModel()) ? PinnedCount.of(provider, specs.folder()) : OptionalLong.empty())
+                .pinned(explored.equals(provider.smallModel()) ? PinnedCount.of(provider, specs.folder(List.of(algorithm))) : OptionalLong.empty())
                 .progress(new Explorer.Progress() {
                     @Override
                     public void level(int level, long specStates, long systemStates) {
@@ -162,7 +166,7 @@ final class ExploreCommand implements Callable<Integer> {
         }
         Exploration e = explorer.run();
         if (own && e.outcome() != Exploration.Outcome.UNDECIDED) {
-            new LastResults(WorkFiles.defaultFolder(specs.folder()), specs.folder()).record(e, mutant);
+            new LastResults(WorkFiles.defaultFolder(specs.folder(List.of(algorithm))), specs.folder(List.of(algorithm))).record(e, mutant);
         }
         String trace = write(e.departure(), algorithm + "-explored.ndjson");
         tell(ExplorationStory.of(e, trace), ExplorationJson.of(e, trace));
@@ -182,7 +186,7 @@ final class ExploreCommand implements Callable<Integer> {
     private int valences(Explorer explorer, boolean own) throws InterruptedException {
         Valences valences = explorer.valences();
         if (own) {
-            new LastResults(WorkFiles.defaultFolder(specs.folder()), specs.folder()).record(valences);
+            new LastResults(WorkFiles.defaultFolder(specs.folder(List.of(algorithm))), specs.folder(List.of(algorithm))).record(valences);
         }
         Map<String, String> traces = new HashMap<>();
         ValenceStory.properties(valences).forEach((name, property) -> property.run().ifPresent(run ->

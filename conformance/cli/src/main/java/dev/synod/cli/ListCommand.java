@@ -2,6 +2,7 @@ package dev.synod.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.options.TracesOption;
@@ -36,6 +37,9 @@ final class ListCommand implements Callable<Integer> {
     private SpecsOption specs;
 
     @Mixin
+    private ClassPathOption classPath;
+
+    @Mixin
     private TracesOption traces;
 
     @Option(names = "--json", description = "Print the list as JSON.")
@@ -50,7 +54,7 @@ final class ListCommand implements Callable<Integer> {
         if (cost) {
             return tellCosts();
         }
-        List<Algorithm> algorithms = Algorithm.all(specs.folder(), traces.folder());
+        List<Algorithm> algorithms = Algorithm.all(specs.folder(), traces.folder(specs.folder()));
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT)

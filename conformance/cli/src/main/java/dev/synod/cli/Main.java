@@ -1,11 +1,14 @@
 package dev.synod.cli;
 
+import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.terminal.ExceptionStory;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cli.terminal.SafeOutput;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.UsageStory;
 import dev.synod.files.OutputException;
+import dev.synod.tlc.UnusableInputException;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,12 +46,21 @@ public final class Main {
     }
 
     private static int run(CommandLine.ParseResult parsed) {
+        CommandSpec command = parsed.asCommandLineList().get(parsed.asCommandLineList().size() - 1).getCommandSpec();
         try {
             OutputGuard.check(parsed);
-        } catch (OutputException e) {
-            throw new CommandLine.ExecutionException(parsed.commandSpec().commandLine(), e.getMessage(), e);
+            for (CommandSpec mixin : command.mixins().values()) {
+                if (mixin.userObject() instanceof ClassPathOption classPath) {
+                    List<String> algorithms = command.args().stream()
+                            .filter(argument -> argument.paramLabel().equals("ALGORITHM") || argument == command.findOption("--algorithm"))
+                            .flatMap(argument -> argument.originalStringValues().stream()).toList();
+                    return classPath.around(algorithms, () -> new RunLast().execute(parsed));
+                }
+            }
+            return new RunLast().execute(parsed);
+        } catch (OutputException | UnusableInputException e) {
+            throw new CommandLine.ExecutionException(command.commandLine(), e.getMessage(), e);
         }
-        return new RunLast().execute(parsed);
     }
 
     /**

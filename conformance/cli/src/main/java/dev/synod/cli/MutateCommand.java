@@ -1,5 +1,6 @@
 package dev.synod.cli;
 
+import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.NamedAlgorithms;
 import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
@@ -106,6 +107,9 @@ final class MutateCommand implements Callable<Integer> {
 
     @Mixin
     private SpecsOption specs;
+
+    @Mixin
+    private ClassPathOption classPath;
 
     @Mixin
     private TracesOption traces;
@@ -241,7 +245,7 @@ final class MutateCommand implements Callable<Integer> {
             for (String model : chosen) {
                 detectors.add(new ModelDetector(folder, settings(limitOfOne, work), List.of(model), earlier));
             }
-            detectors.add(0, ReplayDetector.of(algorithm, specs.folder(), traces.folder(), seed, earlier));
+            detectors.add(0, ReplayDetector.of(algorithm, specs.folder(), traces.folder(specs.folder()), seed, earlier));
             explorer.ifPresent(detectors::add);
             return mutation.spec(mutants, detectors);
         } finally {

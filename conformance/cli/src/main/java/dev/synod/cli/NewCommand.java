@@ -156,6 +156,7 @@ final class NewCommand implements Callable<Integer> {
         out.println("Made " + Words.path(folder) + ": " + type + "Trace logs " + Words.of(tour.actions().size(), "action") + ", and a test shows "
                 + Words.of(tour.behaviours().stream().mapToInt(List::size).sum(), "step") + (tour.missed().isEmpty() ? "." : "; " + String.join(", ", tour.missed())
                 + " did not happen soon."));
+        ProjectRepository.provide(folder, out);
         out.println("Next: cd " + Words.shell(Words.path(folder)) + ", read README.md, and run mvn verify.");
         out.flush();
         return ExitCode.AS_EXPECTED.status();
@@ -186,6 +187,7 @@ final class NewCommand implements Callable<Integer> {
         starter.write(folder);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Made " + Words.path(folder) + ": a specification, its models, a machine, a test and a mutant.");
+        ProjectRepository.provide(folder, out);
         out.println("Next: cd " + Words.shell(Words.path(folder)) + ", read README.md, and run mvn verify.");
         out.flush();
         return ExitCode.AS_EXPECTED.status();

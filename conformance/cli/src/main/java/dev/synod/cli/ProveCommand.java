@@ -1,5 +1,6 @@
 package dev.synod.cli;
 
+import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.prove.ProofResult;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,9 +45,8 @@ final class ProveCommand implements Callable<Integer> {
             description = "A proof module, a folder with proof modules below it, or the name of an algorithm. Default: specs")
     private List<String> paths = new ArrayList<>();
 
-    @Option(names = "--specs", paramLabel = "DIR", defaultValue = "specs",
-            description = "The folder of specifications. Default: ${DEFAULT-VALUE}")
-    private Path specs;
+    @Mixin
+    private SpecsOption specs;
 
     @Option(names = "--library", paramLabel = "DIR",
             description = "A folder with modules that a proof module extends or instantiates. Repeatable.")
@@ -85,7 +86,7 @@ final class ProveCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Prover prover = new Prover().within(Duration.ofSeconds(seconds)).without(without).bounded(bounds).of(invariant)
-                .remembering(WorkFiles.defaultFolder(specs).resolve("proofs"));
+                .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
         PrintWriter out = spec.commandLine().getOut();
         ProofVerdict worst = ProofVerdict.PROVED;
         for (Path module : modules()) {
@@ -96,7 +97,7 @@ final class ProveCommand implements Callable<Integer> {
                 continue;
             } else if (ProofChecker.isFor(module, library)) {
                 worst = worse(worst, WrittenProofs.check(new ProofChecker().within(Duration.ofSeconds(seconds))
-                        .remembering(WorkFiles.defaultFolder(specs).resolve("proofs")), module, library, tlapm, out));
+                        .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs")), module, library, tlapm, out));
                 continue;
             }
             Set<String> reasons = new HashSet<>();
@@ -185,16 +186,16 @@ final class ProveCommand implements Callable<Integer> {
 
     private List<Path> modules() throws IOException {
         List<Path> found = new ArrayList<>();
-        for (String path : paths.isEmpty() ? List.of(specs.toString()) : paths) {
+        for (String path : paths.isEmpty() ? List.of(specs.named().toString()) : paths) {
             if (Files.isRegularFile(Path.of(path))) {
                 found.add(Path.of(path));
                 continue;
             }
-            List<Path> below = Files.isDirectory(Path.of(path)) ? below(Path.of(path)) : below(specs).stream()
+            List<Path> below = Files.isDirectory(Path.of(path)) ? below(Path.of(path)) : below(specs.folder(List.of(path))).stream()
                     .filter(m -> m.getParent().getFileName().toString().equals(path)
                             || m.getFileName().toString().equals(path + Prover.PROOF)).toList();
             if (below.isEmpty()) {
-                String known = String.join(", ", below(specs).stream().map(m -> m.getFileName().toString().replace(Prover.PROOF, "")).toList());
+                String known = String.join(", ", below(specs.folder(List.of(path))).stream().map(m -> m.getFileName().toString().replace(Prover.PROOF, "")).toList());
                 throw new UnusableInputException(path, "no proof there", "a module whose name ends in " + Prover.PROOF
                         + ", or a folder with such" + (known.isEmpty() ? "" : ", or one of " + known), "name one, or write it");
             }

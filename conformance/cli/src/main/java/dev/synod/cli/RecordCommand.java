@@ -1,5 +1,6 @@
 package dev.synod.cli;
 
+import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -36,6 +38,9 @@ final class RecordCommand implements Callable<Integer> {
     @Option(names = "--specs", paramLabel = "DIR",
             description = "The folder of specifications. Default: the nearest folder named specs in or above the working folder")
     private Path specs;
+
+    @Mixin
+    private ClassPathOption classPath;
 
     @Option(names = "--traces", paramLabel = "DIR",
             description = "The folder of recorded traces. Default: the folder named traces beside that of the specifications")

@@ -1,5 +1,6 @@
 package dev.synod.cli;
 
+import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.FormatOptions;
 import dev.synod.cli.options.LibraryOptions;
 import dev.synod.cli.options.SpecsOption;
@@ -60,6 +61,9 @@ final class ReportCommand implements Callable<Integer> {
     private SpecsOption specs;
 
     @Mixin
+    private ClassPathOption classPath;
+
+    @Mixin
     private TracesOption traces;
 
     @Option(names = "--work", paramLabel = "DIR", description = "The folder with the results of checks, audits and explorations. "
@@ -70,7 +74,7 @@ final class ReportCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         atLeastOne("--first", first);
         atLeastOne("--events", events);
-        Report report = Report.of(specs.folder()).recorded(traces.folder()).traces(given)
+        Report report = Report.of(specs.folder(algorithms)).recorded(traces.folder(specs.folder(algorithms))).traces(given)
                 .formats(reading.formats(), reading.configuration()).library(library.library()).java(library.java())
                 .algorithms(algorithms).events(first, events).work(work).gather(line -> {
                     spec.commandLine().getErr().println(line);

@@ -1,5 +1,6 @@
 package dev.synod.cli;
 
+import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.explore.Mutants;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -82,6 +84,9 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(names = "--until-done", description = "Stop as soon as the algorithm has reached its goal.")
     private boolean untilDone;
+
+    @Mixin
+    private ClassPathOption classPath;
 
     @Override
     public Integer call() throws IOException {

@@ -30,18 +30,35 @@ public final class BundledSpecs {
      * them.
      */
     public static Optional<Path> folder() {
+        return bundled(FOLDER);
+    }
+
+    /** Returns the folder with the recorded traces of these specifications; empty likewise. */
+    public static Optional<Path> traces() {
+        return bundled("traces");
+    }
+
+    /** Returns the jar or the directory of classes from which this program runs. */
+    public static Optional<Path> program() {
         try {
-            Path own = Path.of(BundledSpecs.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-            if (Files.isDirectory(own)) {
-                return Optional.of(own.resolve(FOLDER)).filter(Files::isDirectory);
-            }
-            try (JarFile jar = new JarFile(own.toFile())) {
-                return unpacked(jar, WorkFiles.cache());
-            }
-        } catch (URISyntaxException | IOException e) {
-            // The story of the trace says that its specification was not found.
+            return Optional.of(Path.of(BundledSpecs.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
+        } catch (URISyntaxException e) {
             return Optional.empty();
         }
+    }
+
+    private static Optional<Path> bundled(String name) {
+        return program().flatMap(own -> {
+            if (Files.isDirectory(own)) {
+                return Optional.of(own.resolve(name)).filter(Files::isDirectory);
+            }
+            try (JarFile jar = new JarFile(own.toFile())) {
+                return unpacked(jar, WorkFiles.cache(), name);
+            } catch (IOException e) {
+                // The caller reports that the specification was not found.
+                return Optional.empty();
+            }
+        });
     }
 
     /**
@@ -50,14 +67,18 @@ public final class BundledSpecs {
      * @param cache the folder for unpacked specifications of all versions
      */
     public static Optional<Path> unpacked(JarFile jar, Path cache) throws IOException {
+        return unpacked(jar, cache, FOLDER);
+    }
+
+    private static Optional<Path> unpacked(JarFile jar, Path cache, String name) throws IOException {
         List<JarEntry> entries = Collections.list(jar.entries()).stream()
-                .filter(entry -> entry.getName().startsWith(FOLDER + "/") && !entry.isDirectory()).toList();
+                .filter(entry -> entry.getName().startsWith(name + "/") && !entry.isDirectory()).toList();
         if (entries.isEmpty()) {
             return Optional.empty();
         }
         ContentHash hash = new ContentHash();
         entries.forEach(entry -> hash.add(entry.getName(), Long.toHexString(entry.getCrc())));
-        Path folder = cache.resolve(FOLDER + "-" + hash.hex().substring(0, 12));
+        Path folder = cache.resolve(name + "-" + hash.hex().substring(0, 12));
         if (Files.isDirectory(folder)) {
             return Optional.of(folder);
         }
@@ -65,7 +86,7 @@ public final class BundledSpecs {
         // It appears whole or not at all, whoever else does the same at the same time.
         Path part = Files.createTempDirectory(cache, "part");
         for (JarEntry entry : entries) {
-            Path file = part.resolve(entry.getName().substring(FOLDER.length() + 1)).normalize();
+            Path file = part.resolve(entry.getName().substring(name.length() + 1)).normalize();
             if (!file.startsWith(part)) {
                 throw new IOException(entry.getName());
             }

@@ -1,0 +1,68 @@
+package dev.synod.cli;
+
+import dev.synod.cli.options.BundledSpecs;
+import dev.synod.files.OutputFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Lets a generated project find Synod's Maven artifacts. The release archive has them beside {@code lib}, and they are copied into the
+ * project, which then builds on any machine. A checkout installs them into the local repository.
+ */
+@NullMarked
+final class ProjectRepository {
+
+    private static final String FOLDER = ".mvn/repository";
+    private static final String DECLARATION = """
+              <!-- Synod's artifacts, copied from its release archive. -->
+              <repositories>
+                <repository><id>synod</id><url>${project.baseUri}.mvn/repository</url></repository>
+              </repositories>
+              <pluginRepositories>
+                <pluginRepository><id>synod</id><url>${project.baseUri}.mvn/repository</url></pluginRepository>
+              </pluginRepositories>
+
+            """;
+
+    private ProjectRepository() {
+    }
+
+    /** Copies the artifacts into a new project; without them, says how to install them. */
+    static void provide(Path project, PrintWriter out) throws IOException {
+        Optional<Path> repository = BundledSpecs.program().map(jar -> jar.resolveSibling("../repository").normalize())
+                .filter(folder -> Files.isDirectory(folder.resolve("dev/synod")));
+        if (repository.isPresent()) {
+            copy(repository.get(), project);
+        } else if (!Files.isDirectory(Path.of(System.getProperty("user.home"), ".m2/repository/dev/synod/synod-runtime"))) {
+            out.println("The project needs Synod's Maven artifacts; mvn -DskipTests install in Synod's checkout installs them.");
+        }
+    }
+
+    static void copy(Path repository, Path project) throws IOException {
+        try (Stream<Path> files = Files.walk(repository)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = OutputFile.copy(file, project.resolve(FOLDER).resolve(repository.relativize(file)));
+                OutputFile.writeString(copy.resolveSibling(copy.getFileName() + ".sha1"), sha1(copy));
+            }
+        }
+        Path pom = project.resolve("pom.xml");
+        OutputFile.writeString(pom, Files.readString(pom).replace("  <build>", DECLARATION + "  <build>"));
+    }
+
+    /** Maven warns about a download without this checksum. */
+    private static String sha1(Path file) throws IOException {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(Files.readAllBytes(file)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every Java has SHA-1.", e);
+        }
+    }
+}
