@@ -100,8 +100,13 @@
     <!-- Warnings fail the build on JDK 17; each newer compiler knows more of them. -->
     <compiler.failOnWarning>false</compiler.failOnWarning>
 
-    <!-- Slow tests carry the tag "deep"; -Pdeep runs them too. -->
-    <tests.excludedGroups>deep</tests.excludedGroups>
+    <!-- Tests over many algorithms or seeds carry the tag "sweep", and those too slow for CI the tag "deep". See the profiles. -->
+    <tests.groups/>
+    <tests.skipCompile>false</tests.skipCompile>
+    <tests.excludedGroups>sweep,deep</tests.excludedGroups>
+    <!-- Whether to check the models that are meant to fail, and whether the audit is the short one. -->
+    <models.failing>false</models.failing>
+    <audit.quick>true</audit.quick>
     <!-- Virtual machines for the tests of a module; two where they take minutes. -->
     <tests.forks>1</tests.forks>
     <!-- Each specification has TLC's classes for itself, and is done with before the second compiler could pay for itself. -->
@@ -205,6 +210,14 @@
             </compilerArgs>
             <failOnWarning>${compiler.failOnWarning}</failOnWarning>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <skip>${tests.skipCompile}</skip>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -225,6 +238,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
+            <groups>${tests.groups}</groups>
             <excludedGroups>${tests.excludedGroups}</excludedGroups>
             <trimStackTrace>true</trimStackTrace>
             <forkCount>${tests.forks}</forkCount>
@@ -283,10 +297,30 @@
       </properties>
     </profile>
     <profile>
-      <!-- Also the slow models and the slow tests. -->
+      <!-- Tests that do not run need not be compiled. -->
+      <id>no-tests</id>
+      <activation><property><name>skipTests</name><value>true</value></property></activation>
+      <properties>
+        <tests.skipCompile>true</tests.skipCompile>
+      </properties>
+    </profile>
+    <profile>
+      <!-- What CI runs after mvn verify: the wide tests alone, the models that are meant to fail, and the whole audit. -->
+      <id>sweep</id>
+      <properties>
+        <tests.groups>sweep</tests.groups>
+        <tests.excludedGroups>deep</tests.excludedGroups>
+        <models.failing>true</models.failing>
+        <audit.quick>false</audit.quick>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Everything: all tests, the sweeps, and the slow models. -->
       <id>deep</id>
       <properties>
         <tests.excludedGroups/>
+        <models.failing>true</models.failing>
+        <audit.quick>false</audit.quick>
         <synod.deep>true</synod.deep>
         <synod.explore>true</synod.explore>
       </properties>

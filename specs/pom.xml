@@ -12,6 +12,10 @@
   <packaging>pom</packaging>
   <name>Synod :: Specifications</name>
   <description>The TLA+ specifications of distributed algorithms, with their models.</description>
+  <properties>
+    <synod.brief>true</synod.brief>
+    <synod.failing>${models.failing}</synod.failing>
+  </properties>
   <build>
     <plugins>
       <plugin>

@@ -12,6 +12,14 @@
   <packaging>pom</packaging>
   <name>Synod :: Recorded traces, and the audit of everything</name>
   <description>Recorded traces of distributed algorithms, each with its verdict.</description>
+  <properties>
+    <synod.brief>true</synod.brief>
+    <synod.quick>${audit.quick}</synod.quick>
+  </properties>
+  <dependencies>
+    <!-- Orders a parallel build: the audit reuses the results of the models. -->
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-specs</artifactId><version>${project.version}</version><type>pom</type></dependency>
+  </dependencies>
   <build>
     <plugins>
       <plugin>

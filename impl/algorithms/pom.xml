@@ -12,6 +12,8 @@
   <name>Synod :: Algorithms</name>
   <description>Distributed algorithms as state machines, from logical clocks to PBFT.</description>
   <properties>
+    <!-- The mutants and recordings among the tests are part of the command line. -->
+    <tests.skipCompile>false</tests.skipCompile>
     <tests.forks>2</tests.forks>
   </properties>
   <dependencies>
