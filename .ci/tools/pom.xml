@@ -3,7 +3,8 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The tools of .ci/lint. One profile each, because their dependencies conflict. Newer versions of both need JDK 21. -->
+  <!-- The tools of .ci/lint and .ci/compatibility. One profile each, because their dependencies conflict. Newer versions of
+       Checkstyle and Error Prone need JDK 21. -->
   <groupId>dev.synod</groupId>
   <artifactId>synod-lint-tools</artifactId>
   <version>0</version>
@@ -20,6 +21,12 @@
       <dependencies>
         <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version></dependency>
         <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.14.4</version></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>japicmp</id>
+      <dependencies>
+        <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.26.5</version></dependency>
       </dependencies>
     </profile>
   </profiles>
