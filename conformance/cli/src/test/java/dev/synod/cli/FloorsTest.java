@@ -3,6 +3,7 @@ package dev.synod.cli;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -42,15 +43,20 @@ class FloorsTest {
             // What a value is: sets are equal if their elements are, and so are functions, which are sets of pairs.
             files("evaluate", "Equality", "FunctionValue", "SetValue", "Sort", "Value"));
 
+    /** A type that only keeps a former name. It refers to the present type, which may extend it. */
+    private static final DescribedPredicate<JavaClass> FORWARDER = DescribedPredicate.describe("a deprecated forwarder",
+            FloorsTest::isForwarder);
+
     @ArchTest
-    static final ArchRule NO_CIRCLE_OF_PACKAGES = slices().matching("dev.synod.(**)").should().beFreeOfCycles();
+    static final ArchRule NO_CIRCLE_OF_PACKAGES = slices().matching("dev.synod.(**)").should().beFreeOfCycles()
+            .ignoreDependency(FORWARDER, DescribedPredicate.alwaysTrue()).ignoreDependency(DescribedPredicate.alwaysTrue(), FORWARDER);
 
     @ArchTest
     static void noCircleOfFiles(JavaClasses classes) {
         Map<String, Set<String>> used = new TreeMap<>();
         for (JavaClass type : classes) {
             // An annotation names the class that obeys it, which has to read the annotation.
-            if (!type.isAnnotation() && !isGenerated(type, classes)) {
+            if (!type.isAnnotation() && !isForwarder(type) && !isGenerated(type, classes)) {
                 for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                     JavaClass other = dependency.getTargetClass().getBaseComponentType();
                     if (classes.contain(other.getName()) && !isGenerated(other, classes)) {
@@ -71,6 +77,10 @@ class FloorsTest {
             }
         });
         assertThat(circles).as("circles of files").isEqualTo(ONE_THOUGHT);
+    }
+
+    private static boolean isForwarder(JavaClass type) {
+        return type.getEnclosingClass().map(FloorsTest::isForwarder).orElseGet(() -> type.isAnnotatedWith(Deprecated.class));
     }
 
     private static Set<String> reached(String from, Map<String, Set<String>> used) {

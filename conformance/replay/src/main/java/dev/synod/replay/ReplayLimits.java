@@ -101,4 +101,10 @@ public record ReplayLimits(int candidates, int choices, int hiddenSteps, int hid
         }
         return "(the limit --" + option + " " + value + "; synod." + camel + " in Maven, " + camel + " in JUnit)";
     }
+
+    /** @deprecated use the constructor with all components */
+    @Deprecated
+    public ReplayLimits(int candidates, int choices, int hiddenSteps, int symmetryFrom) {
+        this(candidates, choices, hiddenSteps, HIDDEN_REACH, MERGE_STEPS, symmetryFrom, REDUCE_FROM);
+    }
 }

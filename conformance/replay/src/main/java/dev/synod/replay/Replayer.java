@@ -472,4 +472,22 @@ public final class Replayer implements Closeable {
         loaded.clear();
         opinions.clear();
     }
+
+    /** @deprecated use {@link ReplayResult#unusable} */
+    @Deprecated
+    public static ReplayResult unusable(String trace, TraceHeader header, String error) {
+        return ReplayResult.unusable(trace, header, error);
+    }
+
+    /** @deprecated use the type of the same name in {@code dev.synod.replay.source} */
+    @Deprecated
+    public Replayer withProperties(dev.synod.replay.PropertyChoice properties) {
+        return withProperties((PropertyChoice) properties);
+    }
+
+    /** @deprecated use the type of the same name in {@code dev.synod.replay.result} */
+    @Deprecated
+    public Replayer withKnown(dev.synod.replay.KnownDivergences divergences) {
+        return withKnown((KnownDivergences) divergences);
+    }
 }

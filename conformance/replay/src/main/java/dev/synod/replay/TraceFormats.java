@@ -1,5 +1,6 @@
 package dev.synod.replay;
 
+import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -170,5 +171,17 @@ public final class TraceFormats {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** @deprecated use the type of the same name in {@code dev.synod.trace.reader} */
+    @Deprecated
+    public static TraceFormats of(dev.synod.trace.Mapping mapping, Map<String, Value> constants) {
+        return of((Mapping) mapping, constants);
+    }
+
+    /** @deprecated use {@link SpecConfiguration#read} */
+    @Deprecated
+    public static Map<String, Value> constants(Path config) {
+        return SpecConfiguration.read(config).constants();
     }
 }

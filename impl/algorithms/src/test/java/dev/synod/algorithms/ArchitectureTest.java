@@ -1,5 +1,7 @@
 package dev.synod.algorithms;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.properties.CanBeAnnotated.Predicates.annotatedWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -19,11 +21,13 @@ class ArchitectureTest {
             .that().resideInAPackage("dev.synod.algorithms..")
             .should().onlyDependOnClassesThat()
             .resideInAnyPackage("java..", "javax.annotation.processing", "dev.synod.runtime", "dev.synod.runtime.system",
-                    "dev.synod.runtime.values", "dev.synod.algorithms..", "io.soabase.recordbuilder.core", "com.google.auto.service", "org.apiguardian.api");
+                    "dev.synod.runtime.values", "dev.synod.algorithms..", "io.soabase.recordbuilder.core", "com.google.auto.service", "org.apiguardian.api",
+                    "org.jspecify.annotations");
 
     @ArchTest
     static final ArchRule NO_FAMILY_KNOWS_ANOTHER =
-            slices().matching("dev.synod.algorithms.(*)..").should().notDependOnEachOther();
+            slices().matching("dev.synod.algorithms.(*)..").should().notDependOnEachOther()
+                    .ignoreDependency(annotatedWith(Deprecated.class), alwaysTrue());
 
     @ArchTest
     static final ArchRule NO_ALGORITHM_KNOWS_ANOTHER =

@@ -65,7 +65,7 @@ import java.util.stream.Stream;
  * trace is replayed, its mutants must be rejected, its recorded traces must get their verdicts, and, if asked, the
  * explorer visits every state of its small model.
  */
-public final class Audit {
+public class Audit {
     /** The number of schedules from which on every action must have been taken. */
     private static final int ENOUGH_FOR_EVERY_ACTION = 200;
     /**

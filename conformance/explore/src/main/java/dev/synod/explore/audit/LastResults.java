@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Keeps the last results of audits, mutations, explorations, valences and measurements, good or bad, for tools that show results
  * and run nothing. They are kept in the folder for recorded results.
  */
-public final class LastResults {
+public class LastResults {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String ENDING = ".json";
 

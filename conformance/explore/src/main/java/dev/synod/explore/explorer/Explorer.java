@@ -191,11 +191,15 @@ public final class Explorer {
      * @param explored what it is a part of
      */
     public Duration tlcStart(Exploration explored) throws InterruptedException {
+        return tlcStart(explored.specStates() <= FEW_STATES);
+    }
+
+    private Duration tlcStart(boolean few) throws InterruptedException {
         String variable = load(sweep -> sweep.stepper.variables().get(0));
         // TLC takes no constraint that is constant.
         return Explorer.of(algorithm, specs).model(model.constrainedTo(variable + " # " + variable))
                 .load(sweep -> TlcCount.of(sweep.stepper.model(), sweep.module, workers, mostTime,
-                        explored.specStates() <= FEW_STATES).duration());
+                        few).duration());
     }
 
     /**
@@ -297,6 +301,12 @@ public final class Explorer {
         /** Returns the exit status that the command line gives. */
         public int exitCode() {
             return difference.isPresent() || departure.isPresent() && !beyond ? 1 : departure.isPresent() || taken < asked ? 3 : 0;
+        }
+
+        /** @deprecated use the constructor with all components */
+        @Deprecated
+        public RandomWalks(int asked, int taken, long transitions, long seed, Optional<Departure> departure, boolean beyond) {
+            this(asked, taken, transitions, seed, departure, beyond, Optional.empty(), Optional.empty());
         }
     }
 
@@ -1314,5 +1324,11 @@ public final class Explorer {
             return new RandomWalks(walks, walk + 1, held, seed + walk, Optional.empty(), false,
                     Optional.of(difference(steps, unlike)));
         }
+    }
+
+    /** @deprecated use {@link #tlcStart(Exploration)} */
+    @Deprecated
+    public Duration tlcStart() throws InterruptedException {
+        return tlcStart(false);
     }
 }

@@ -15,10 +15,11 @@ import java.util.Map;
  * @param module the specification's module
  * @param places all places, the actions in the order of the next-state relation, each followed by what is in it
  */
-public record Coverage(String module, List<Place> places) {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public record Coverage(String module, List<Place> places) implements dev.synod.replay.Coverage {
 
     /** What a place is. */
-    public enum Kind {
+    public enum Kind implements dev.synod.replay.Coverage.Kind {
         /** A disjunct of the next-state relation. */
         ACTION("action"),
         /** An alternative of a disjunction. */
@@ -53,7 +54,8 @@ public record Coverage(String module, List<Place> places) {
      * @param location where the alternative or arm stands
      * @param taken    how many steps took it
      */
-    public record Place(String action, Kind kind, String text, SourceLocation location, long taken) {
+    public record Place(String action, Kind kind, String text, SourceLocation location, long taken)
+            implements dev.synod.replay.Coverage.Place {
         @Override
         public String toString() {
             return kind == Kind.ACTION ? action : action + ": " + kind + " " + text;

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * @param file    where they were read, or null
  * @param entries the entries, in the order of the file
  */
-public record KnownDivergences(Path file, List<Entry> entries) {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public record KnownDivergences(Path file, List<Entry> entries) implements dev.synod.replay.KnownDivergences {
     /** None. */
     public static final KnownDivergences NONE = new KnownDivergences(null, List.of());
 
@@ -58,7 +59,8 @@ public record KnownDivergences(Path file, List<Entry> entries) {
      * @param line     the line on which the entry begins
      */
     public record Entry(
-            String spec, String action, String conjunct, Map<String, TlaValue> args, String reason, long line) {
+            String spec, String action, String conjunct, Map<String, TlaValue> args, String reason, long line)
+            implements dev.synod.replay.KnownDivergences.Entry {
         private boolean fits(TraceHeader header, Attempt attempt, String refuted) {
             return header.spec().equals(spec) && attempt.action().equals(action) && refuted.equals(conjunct)
                     && args.entrySet().stream().allMatch(e -> attempt.bindings().containsKey(e.getKey())
@@ -72,7 +74,7 @@ public record KnownDivergences(Path file, List<Entry> entries) {
     }
 
     /** A known divergence that a trace has. */
-    public record Met(Entry entry, Divergence divergence) {}
+    public record Met(Entry entry, Divergence divergence) implements dev.synod.replay.KnownDivergences.Met {}
 
     /** Returns the entries that allow a divergence of a trace, one for each conjunct that is false; none if one of these is not allowed. */
     public List<Entry> find(TraceHeader header, Divergence divergence) {

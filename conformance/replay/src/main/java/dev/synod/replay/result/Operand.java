@@ -6,7 +6,8 @@ package dev.synod.replay.result;
  * @param expression the expression as the specification has it
  * @param value      its value in TLA+ notation, or why it has none
  */
-public record Operand(String expression, String value) {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public record Operand(String expression, String value) implements dev.synod.replay.Operand {
     @Override
     public String toString() {
         return expression + " = " + value;

@@ -213,4 +213,10 @@ public final class ReplayJson {
         texts.forEach(node::put);
         return node;
     }
+
+    /** @deprecated use {@link #of(List, Predicate)} */
+    @Deprecated
+    public static String of(List<ReplayResult> results) {
+        return of(results, result -> false);
+    }
 }

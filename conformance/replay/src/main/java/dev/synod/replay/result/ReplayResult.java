@@ -29,6 +29,7 @@ import java.util.Map;
  * @param open     what the events left open
  * @param skipped  the lines that a mapping took for no events
  */
+@SuppressWarnings("deprecation") // The supertype is its former name.
 public record ReplayResult(
         String trace,
         TraceHeader header,
@@ -42,7 +43,7 @@ public record ReplayResult(
         Second second,
         StepCounts steps,
         Unlogged open,
-        SkippedLines skipped) {
+        SkippedLines skipped) implements dev.synod.replay.ReplayResult {
 
     /** Why a trace without events is not ok. */
     static final String NO_EVENTS = "the trace has no events, so nothing was checked";

@@ -10,7 +10,8 @@ import java.nio.file.Path;
  * @param line   the line, from 1
  * @param column the column, from 1
  */
-public record SourceLocation(String module, Path file, int line, int column) {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public record SourceLocation(String module, Path file, int line, int column) implements dev.synod.replay.SourceLocation {
     @Override
     public String toString() {
         return (file == null ? module : file.toString()) + ":" + line + ":" + column;

@@ -8,4 +8,6 @@ package dev.synod.replay.result;
  * @param expected the value that the action gives it
  * @param logged   the value that the trace gives it
  */
-public record VariableDifference(String variable, String before, String expected, String logged) {}
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public record VariableDifference(String variable, String before, String expected, String logged)
+        implements dev.synod.replay.VariableDifference {}

@@ -23,6 +23,7 @@ import java.util.Map;
  * @param reads        the variables of which the property speaks
  * @param explanations how many states may be the last one of the trace
  */
+@SuppressWarnings("deprecation") // The supertype is its former name.
 public record Violation(
         String property,
         String kind,
@@ -37,4 +38,4 @@ public record Violation(
         Map<String, String> before,
         Map<String, String> after,
         List<String> reads,
-        int explanations) {}
+        int explanations) implements dev.synod.replay.Violation {}

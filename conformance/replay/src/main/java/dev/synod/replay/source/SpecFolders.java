@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Finds the module that a trace's header names, below one of the folders of specifications: {@code lock/Lock} is
  * {@code specs/lock/Lock.tla} or, where algorithms are kept by families, {@code specs/mutex/lock/Lock.tla}.
  */
-public final class SpecFolders {
+public class SpecFolders {
     private static final int ABOVE = 8;
     private static final int LONGEST = 200;
     private static final String EXTENSION = ".tla";

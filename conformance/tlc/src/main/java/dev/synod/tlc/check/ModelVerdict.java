@@ -1,7 +1,8 @@
 package dev.synod.tlc.check;
 
 /** What the comparison of a model with its expectation came to. */
-public enum ModelVerdict {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public enum ModelVerdict implements dev.synod.tlc.check.Verdict {
     /** The result and every pinned figure are as expected. */
     AS_EXPECTED("ok"),
     /** The result, the violated property or a pinned figure is another one. */

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
  * The tools that work on modules rather than on models: the parser SANY, the PlusCal translator, the typesetter TLATeX,
  * and the proof manager where it is installed. Each runs in a process of its own.
  */
-public final class ModuleTools {
+public class ModuleTools {
 
     private static final Pattern ALGORITHM = Pattern.compile("--(?:fair\\s+)?algorithm\\b");
     private static final Pattern PROVED = Pattern.compile("All (\\d+) obligations? proved");

@@ -24,7 +24,7 @@ import java.util.Objects;
  * <p>TLC's working files go to a temporary folder that is gone when the run ends; nothing is written beside the
  * modules. Instances are immutable and may be shared between threads.
  */
-public final class Tlc {
+public class Tlc {
 
     private final TlaTools tools;
 

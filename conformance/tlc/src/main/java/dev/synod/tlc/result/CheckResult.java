@@ -7,7 +7,8 @@ import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 
 /** The result of checking one model: exactly one of the records below, with the facts of the run. */
-public sealed interface CheckResult {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public sealed interface CheckResult extends dev.synod.tlc.CheckResult {
 
     /**
      * Returns the facts that every result has.
@@ -44,7 +45,7 @@ public sealed interface CheckResult {
      *
      * @param details the facts of the run
      */
-    record Success(RunDetails details) implements CheckResult {
+    record Success(RunDetails details) implements CheckResult, dev.synod.tlc.CheckResult.Success {
     }
 
     /**
@@ -52,7 +53,7 @@ public sealed interface CheckResult {
      *
      * @param details the facts of the run
      */
-    record NoViolationFound(RunDetails details) implements CheckResult {
+    record NoViolationFound(RunDetails details) implements CheckResult, dev.synod.tlc.CheckResult.NoViolationFound {
     }
 
     /**
@@ -62,7 +63,7 @@ public sealed interface CheckResult {
      * @param reason  what is missing, and who has it
      * @param details the facts of the run
      */
-    record Unsupported(String reason, RunDetails details) implements CheckResult {
+    record Unsupported(String reason, RunDetails details) implements CheckResult, dev.synod.tlc.CheckResult.Unsupported {
     }
 
     /**
@@ -73,8 +74,8 @@ public sealed interface CheckResult {
      * @param behaviour the states in order; the last is the one in which the property is false, or the last step is
      * @param details   the facts of the run
      */
-    record SafetyViolation(PropertyKind kind, String property, List<State> behaviour, RunDetails details)
-            implements CheckResult {
+    record SafetyViolation(CheckResult.PropertyKind kind, String property, List<State> behaviour, RunDetails details)
+            implements CheckResult, dev.synod.tlc.CheckResult.SafetyViolation {
         /** Copies the behaviour. */
         public SafetyViolation {
             behaviour = List.copyOf(behaviour);
@@ -82,7 +83,7 @@ public sealed interface CheckResult {
     }
 
     /** The sorts of property that a finite behaviour can violate. */
-    enum PropertyKind {
+    enum PropertyKind implements dev.synod.tlc.CheckResult.PropertyKind {
         /** A state predicate listed under INVARIANT. */
         INVARIANT,
         /** A state predicate listed under PROPERTY, which speaks of initial states only. */
@@ -103,7 +104,8 @@ public sealed interface CheckResult {
      * @param lasso      the behaviour
      * @param details    the facts of the run
      */
-    record LivenessViolation(List<String> candidates, Lasso lasso, RunDetails details) implements CheckResult {
+    record LivenessViolation(List<String> candidates, Lasso lasso, RunDetails details) implements CheckResult,
+            dev.synod.tlc.CheckResult.LivenessViolation {
         /** Copies the names. */
         public LivenessViolation {
             candidates = List.copyOf(candidates);
@@ -116,7 +118,7 @@ public sealed interface CheckResult {
      * @param behaviour the states in order; the last has no successor
      * @param details   the facts of the run
      */
-    record Deadlock(List<State> behaviour, RunDetails details) implements CheckResult {
+    record Deadlock(List<State> behaviour, RunDetails details) implements CheckResult, dev.synod.tlc.CheckResult.Deadlock {
         /** Copies the behaviour. */
         public Deadlock {
             behaviour = List.copyOf(behaviour);
@@ -130,7 +132,8 @@ public sealed interface CheckResult {
      * @param message  TLC's words
      * @param details  the facts of the run
      */
-    record AssumptionFailed(Optional<Location> location, String message, RunDetails details) implements CheckResult {
+    record AssumptionFailed(Optional<Location> location, String message, RunDetails details) implements CheckResult,
+            dev.synod.tlc.CheckResult.AssumptionFailed {
     }
 
     /**
@@ -142,8 +145,8 @@ public sealed interface CheckResult {
      * @param behaviour the states that led to it; empty unless the error came up in the search
      * @param details   the facts of the run
      */
-    record SpecError(Stage stage, Optional<Location> location, String message, List<State> behaviour,
-            RunDetails details) implements CheckResult {
+    record SpecError(CheckResult.Stage stage, Optional<Location> location, String message, List<State> behaviour,
+            RunDetails details) implements CheckResult, dev.synod.tlc.CheckResult.SpecError {
         /** Copies the behaviour. */
         public SpecError {
             behaviour = List.copyOf(behaviour);
@@ -151,7 +154,7 @@ public sealed interface CheckResult {
     }
 
     /** The stage at which an error in a specification is found. */
-    enum Stage {
+    enum Stage implements dev.synod.tlc.CheckResult.Stage {
         /** The parser does not understand the text, or does not find a module. */
         PARSING,
         /** A name or a level is wrong. */
@@ -168,7 +171,8 @@ public sealed interface CheckResult {
      * @param message TLC's words
      * @param details the facts of the run
      */
-    record ConfigError(Path config, OptionalInt line, String message, RunDetails details) implements CheckResult {
+    record ConfigError(Path config, OptionalInt line, String message, RunDetails details) implements CheckResult,
+            dev.synod.tlc.CheckResult.ConfigError {
     }
 
     /**
@@ -178,11 +182,12 @@ public sealed interface CheckResult {
      * @param message how much of it there was
      * @param details the facts of the run
      */
-    record LimitReached(Limit limit, String message, RunDetails details) implements CheckResult {
+    record LimitReached(CheckResult.Limit limit, String message, RunDetails details) implements CheckResult,
+            dev.synod.tlc.CheckResult.LimitReached {
     }
 
     /** The limits that a run can reach. */
-    enum Limit {
+    enum Limit implements dev.synod.tlc.CheckResult.Limit {
         /** The time limit of the run. */
         TIME,
         /** The heap. */
@@ -198,7 +203,8 @@ public sealed interface CheckResult {
      * @param tail    the last lines that the tool printed
      * @param details the facts of the run
      */
-    record ToolCrash(String reason, List<String> tail, RunDetails details) implements CheckResult {
+    record ToolCrash(String reason, List<String> tail, RunDetails details) implements CheckResult,
+            dev.synod.tlc.CheckResult.ToolCrash {
         /** Copies the lines. */
         public ToolCrash {
             tail = List.copyOf(tail);

@@ -11,7 +11,8 @@ import java.util.OptionalInt;
  *                  ever
  * @param loopAction the action that closes the loop, empty for stuttering or where TLC does not name it
  */
-public record Lasso(List<State> states, OptionalInt loopStart, String loopAction) {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public record Lasso(List<State> states, OptionalInt loopStart, String loopAction) implements dev.synod.tlc.Lasso {
 
     /** Copies the states. */
     public Lasso {

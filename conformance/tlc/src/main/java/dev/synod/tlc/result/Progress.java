@@ -8,5 +8,6 @@ package dev.synod.tlc.result;
  * @param distinct  distinct states found so far
  * @param queued    states waiting to be explored
  */
-public record Progress(int depth, long generated, long distinct, long queued) {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public record Progress(int depth, long generated, long distinct, long queued) implements dev.synod.tlc.Progress {
 }

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
  * {@code 1..n} as a tuple; in TLA+ they are equal, and here they are {@link Rec} and {@link Tuple}. A set of
  * consecutive integers may be printed as an {@link Interval} or element by element.
  */
-public sealed interface TlaValue {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public sealed interface TlaValue extends dev.synod.tlc.TlaValue {
 
     /**
      * Reads a value in the syntax that TLC prints.
@@ -42,7 +43,7 @@ public sealed interface TlaValue {
      *
      * @param value the number
      */
-    record Int(long value) implements TlaValue {
+    record Int(long value) implements TlaValue, dev.synod.tlc.TlaValue.Int {
         @Override
         public String toString() {
             return Long.toString(value);
@@ -54,7 +55,7 @@ public sealed interface TlaValue {
      *
      * @param value which one
      */
-    record Bool(boolean value) implements TlaValue {
+    record Bool(boolean value) implements TlaValue, dev.synod.tlc.TlaValue.Bool {
         @Override
         public String toString() {
             return value ? "TRUE" : "FALSE";
@@ -66,7 +67,7 @@ public sealed interface TlaValue {
      *
      * @param value its characters, without quotes and escapes
      */
-    record Str(String value) implements TlaValue {
+    record Str(String value) implements TlaValue, dev.synod.tlc.TlaValue.Str {
         @Override
         public String toString() {
             return quoted(value);
@@ -78,7 +79,7 @@ public sealed interface TlaValue {
      *
      * @param name its name
      */
-    record Model(String name) implements TlaValue {
+    record Model(String name) implements TlaValue, dev.synod.tlc.TlaValue.Model {
         @Override
         public String toString() {
             return name;
@@ -90,7 +91,7 @@ public sealed interface TlaValue {
      *
      * @param elements the elements in the order in which TLC prints them
      */
-    record SetOf(List<TlaValue> elements) implements TlaValue {
+    record SetOf(List<TlaValue> elements) implements TlaValue, dev.synod.tlc.TlaValue.SetOf {
         /** Copies the elements. */
         public SetOf {
             elements = List.copyOf(elements);
@@ -108,7 +109,7 @@ public sealed interface TlaValue {
      * @param low  the least
      * @param high the greatest
      */
-    record Interval(long low, long high) implements TlaValue {
+    record Interval(long low, long high) implements TlaValue, dev.synod.tlc.TlaValue.Interval {
         @Override
         public String toString() {
             return low + ".." + high;
@@ -120,7 +121,7 @@ public sealed interface TlaValue {
      *
      * @param elements the elements in order
      */
-    record Tuple(List<TlaValue> elements) implements TlaValue {
+    record Tuple(List<TlaValue> elements) implements TlaValue, dev.synod.tlc.TlaValue.Tuple {
         /** Copies the elements. */
         public Tuple {
             elements = List.copyOf(elements);
@@ -137,7 +138,7 @@ public sealed interface TlaValue {
      *
      * @param fields the fields in the order in which TLC prints them
      */
-    record Rec(Map<String, TlaValue> fields) implements TlaValue {
+    record Rec(Map<String, TlaValue> fields) implements TlaValue, dev.synod.tlc.TlaValue.Rec {
         /** Keeps the fields in their order, unmodifiable. */
         public Rec {
             fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
@@ -155,7 +156,7 @@ public sealed interface TlaValue {
      *
      * @param entries argument and value, in the order in which TLC prints them
      */
-    record Function(Map<TlaValue, TlaValue> entries) implements TlaValue {
+    record Function(Map<TlaValue, TlaValue> entries) implements TlaValue, dev.synod.tlc.TlaValue.Function {
         /** Keeps the pairs in their order, unmodifiable. */
         public Function {
             entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
@@ -173,7 +174,7 @@ public sealed interface TlaValue {
      *
      * @param text what TLC printed
      */
-    record Unread(String text) implements TlaValue {
+    record Unread(String text) implements TlaValue, dev.synod.tlc.TlaValue.Unread {
         @Override
         public String toString() {
             return text;

@@ -25,7 +25,7 @@ import java.util.Set;
  * <p>Each log is read as far as it is asked for, and kept from the last {@link #release} on. Each is the log of one
  * process, and every event has a clock. Not safe for use by several threads at once.
  */
-public final class CausalMerge implements Closeable {
+public class CausalMerge implements Closeable {
     private final List<Log> logs = new ArrayList<>();
     private final Map<String, Integer> byNode = new HashMap<>();
     private final TraceHeader header;

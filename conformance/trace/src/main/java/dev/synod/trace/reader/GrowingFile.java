@@ -15,7 +15,7 @@ import java.time.Duration;
  *
  * <p>Whoever reads lines of it gets whole ones, since a line that is half written has no end yet.
  */
-public final class GrowingFile extends InputStream {
+public class GrowingFile extends InputStream {
     private static final long POLL_MILLIS = 20;
 
     private final Path file;

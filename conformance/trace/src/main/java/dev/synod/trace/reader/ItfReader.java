@@ -25,7 +25,8 @@ import java.util.Set;
  * are equal: then the behaviour stutters from there on. A file that is an array of one behaviour is that behaviour. Where a
  * line is asked for, it is the number of the state, from 1.
  */
-public final class ItfReader implements TraceSource {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public final class ItfReader implements dev.synod.trace.ItfReader {
     private static final String MODEL_VALUES = "modelValues";
 
     private final String name;
@@ -209,7 +210,7 @@ public final class ItfReader implements TraceSource {
 
     @Override
     public String headerError(String error) {
-        return given == null ? TraceSource.super.headerError(error) : given.headerError(error);
+        return given == null ? dev.synod.trace.ItfReader.super.headerError(error) : given.headerError(error);
     }
 
     @Override

@@ -44,7 +44,8 @@ import java.util.stream.Stream;
  * <p>A mapping accounts for everything in a line: what it neither reads nor lists under {@code ignore} is an error, since
  * a misspelt place would hide what the program did.
  */
-public final class Mapping {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public final class Mapping implements dev.synod.trace.Mapping {
     /** The format's name and version, the value of {@code format}. */
     public static final String FORMAT = "synod-mapping/1";
     /** Stands for all actions that are not named. */

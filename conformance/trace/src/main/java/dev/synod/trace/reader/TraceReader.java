@@ -38,7 +38,8 @@ import java.util.stream.Collectors;
  *
  * <p>Not safe for use by several threads at once.
  */
-public final class TraceReader implements TraceSource {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public final class TraceReader implements TraceSource, dev.synod.trace.TraceReader {
     /** The longest line that is read, in bytes. */
     public static final int MAX_LINE = 64 << 20;
 

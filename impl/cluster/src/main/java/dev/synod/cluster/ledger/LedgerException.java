@@ -1,7 +1,8 @@
 package dev.synod.cluster.ledger;
 
 /** A ledger that cannot be used: whose it is, what was found, what was expected, what to do. It is left as it was. */
-public class LedgerException extends RuntimeException {
+@SuppressWarnings("deprecation") // The supertype is its former name.
+public class LedgerException extends dev.synod.cluster.LedgerException {
 
     private static final long serialVersionUID = 1L;
 

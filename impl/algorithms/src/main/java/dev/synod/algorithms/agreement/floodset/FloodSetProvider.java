@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 /** FloodSet, for the runtimes to find. */
 @AutoService(AlgorithmProvider.class)
 @SuppressWarnings("rawtypes")
-public final class FloodSetProvider implements AlgorithmProvider<Participant, Message> {
+public class FloodSetProvider implements AlgorithmProvider<Participant, Message> {
 
     @Override
     public String spec() {

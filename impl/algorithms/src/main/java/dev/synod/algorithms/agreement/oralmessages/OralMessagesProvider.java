@@ -20,7 +20,7 @@ import java.util.Optional;
 /** The Byzantine generals with oral messages, for the runtimes to find. */
 @AutoService(AlgorithmProvider.class)
 @SuppressWarnings("rawtypes")
-public final class OralMessagesProvider implements AlgorithmProvider<General, Message> {
+public class OralMessagesProvider implements AlgorithmProvider<General, Message> {
 
     private static final int MOST_TRAITORS = 3;
 

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 /** Chang and Roberts's election, for the runtimes to find. */
 @AutoService(AlgorithmProvider.class)
 @SuppressWarnings("rawtypes")
-public final class ChangRobertsProvider extends ElectionProvider<Member, Message> {
+public class ChangRobertsProvider extends ElectionProvider<Member, Message> {
 
     /** Creates the provider, for a ring. */
     public ChangRobertsProvider() {

@@ -17,7 +17,7 @@ import java.util.Map;
 /** Ricart and Agrawala's mutual exclusion, for the runtimes to find. */
 @AutoService(AlgorithmProvider.class)
 @SuppressWarnings("rawtypes")
-public final class RicartAgrawalaProvider extends MutexProvider<Contender, Message> {
+public class RicartAgrawalaProvider extends MutexProvider<Contender, Message> {
 
     /** Creates the provider, as the runtimes do. */
     public RicartAgrawalaProvider() {

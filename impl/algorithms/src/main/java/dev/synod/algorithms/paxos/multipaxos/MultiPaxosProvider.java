@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /** Multi-Paxos, for the runtimes to find. */
 @AutoService(AlgorithmProvider.class)
 @SuppressWarnings("rawtypes")
-public final class MultiPaxosProvider implements AlgorithmProvider<Replica, Message> {
+public class MultiPaxosProvider implements AlgorithmProvider<Replica, Message> {
 
     private static final int MOST_CLIENTS = 1000;
 

@@ -21,7 +21,7 @@ import java.util.Set;
 /** Basic Paxos, for the runtimes to find. */
 @AutoService(AlgorithmProvider.class)
 @SuppressWarnings("rawtypes")
-public final class PaxosProvider implements AlgorithmProvider<Member, Message> {
+public class PaxosProvider implements AlgorithmProvider<Member, Message> {
 
     @Override
     public String spec() {

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 /** The synod, for the runtimes to find. */
 @AutoService(AlgorithmProvider.class)
 @SuppressWarnings("rawtypes")
-public final class SynodProvider implements AlgorithmProvider<Priest, Message> {
+public class SynodProvider implements AlgorithmProvider<Priest, Message> {
 
     private static final List<String> GOODS = List.of("olive", "wine", "honey", "wool", "cheese", "marble", "linen");
 

@@ -21,7 +21,7 @@ import java.util.Set;
 /** Chandy and Lamport's snapshot, for the runtimes to find. */
 @AutoService(AlgorithmProvider.class)
 @SuppressWarnings("rawtypes")
-public final class ChandyLamportProvider implements AlgorithmProvider<Account, Message> {
+public class ChandyLamportProvider implements AlgorithmProvider<Account, Message> {
 
     @Override
     public String spec() {
