@@ -58,7 +58,8 @@ class InstalledTest {
         assertThat(CommandRun.of(List.of("run", "lock", "--out", trace)).ending(2)).contains("Unknown algorithm");
         assertThat(CommandRun.of(List.of("run", "lock", "--classpath", project.resolve("src/main/resources"), "--out", trace)).ending(2))
                 .contains("cannot be loaded", "LockProvider");
-        assertThat(CommandRun.of("run", "lock", "--classpath", "nowhere", "--out", "-").ending(2)).contains("nowhere, which does not exist");
+        assertThat(CommandRun.of("run", "lock", "--classpath", "nowhere", "--out", "-").ending(2))
+                .contains("nowhere, which does not exist");
     }
 
     @Test
