@@ -32,4 +32,24 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- The first build leaves the models to the audit, which checks one of each algorithm. -->
+      <id>no-tests</id>
+      <activation><property><name>skipTests</name><value>true</value></property></activation>
+      <properties>
+        <synod.check.skip>${audit.quick}</synod.check.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A model that is named is checked in any build. -->
+      <id>named-model</id>
+      <activation><property><name>synod.model</name></property></activation>
+      <properties>
+        <synod.check.skip>false</synod.check.skip>
+        <synod.failing>true</synod.failing>
+        <synod.brief>false</synod.brief>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -54,4 +54,15 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- The first build: one model of each algorithm, its mutants and recorded traces, and a few schedules. -->
+      <id>no-tests</id>
+      <activation><property><name>skipTests</name><value>true</value></property></activation>
+      <properties>
+        <synod.oneModel>${audit.quick}</synod.oneModel>
+        <synod.schedules>50</synod.schedules>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -72,6 +72,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "{0}")
 @MethodSource("all")
 @Execution(CONCURRENT)
+@Tag("sweep")
 class EveryAlgorithmTest {
     private static final SpecFolders SPECS = SpecFolders.near(Path.of(""));
     private static final Path TRACES = Path.of("../../traces");

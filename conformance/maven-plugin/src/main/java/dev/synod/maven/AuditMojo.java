@@ -61,6 +61,10 @@ public final class AuditMojo extends AbstractMojo {
     @Parameter(property = "synod.quick")
     private Boolean quick;
 
+    /** Whether TLC checks one small model of each specification instead of all. */
+    @Parameter(property = "synod.oneModel", defaultValue = "false")
+    private boolean oneModel;
+
     /** The seed of the first schedule; later schedules count up from it. */
     @Parameter(property = "synod.seed", defaultValue = "1")
     private long seed;
@@ -123,7 +127,7 @@ public final class AuditMojo extends AbstractMojo {
         Consumer<String> progress = brief ? getLog()::debug : getLog()::info;
         try {
             Audit audit = new Audit(specs.toPath(), traces.toPath(), settings, failures.toPath())
-                    .explored(explore).brief(shorter);
+                    .explored(explore).brief(shorter).oneModel(oneModel);
             Audits audits = new Audits(audit, new ProgressLines(progress));
             for (AlgorithmProvider<?, ?> algorithm : algorithms) {
                 audits.add(algorithm, count, seed, length, progress);

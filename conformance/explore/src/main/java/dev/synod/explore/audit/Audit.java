@@ -85,6 +85,7 @@ public class Audit {
     private final Lock machine = new ReentrantLock();
     private boolean explored;
     private boolean brief;
+    private boolean oneModel;
     private List<Mutant> mutants;
     /** Resources that several examinations share one after the other; null if each has its own. */
     private Shared shared;
@@ -190,6 +191,12 @@ public class Audit {
      */
     public Audit brief(boolean asked) {
         this.brief = asked;
+        return this;
+    }
+
+    /** Sets whether TLC checks one small model of each specification instead of all. */
+    public Audit oneModel(boolean asked) {
+        this.oneModel = asked;
         return this;
     }
 
@@ -340,9 +347,14 @@ public class Audit {
     }
 
     /** Returns the models of a folder. A configuration that nobody names keeps the rest from being examined no more than another mistake. */
-    private static List<Model> found(Path folder, List<Row> rows, List<String> stories) {
+    private List<Model> found(Path folder, List<Row> rows, List<String> stories) {
         try {
-            return new ArrayList<>(ModelFinder.models(folder));
+            List<Model> all = ModelFinder.models(folder);
+            List<Model> chosen = oneModel ? ModelSample.of(all) : all;
+            if (chosen.size() < all.size()) {
+                rows.add(new Row(Words.of(all.size() - chosen.size(), "other model"), "not run: one model was asked for", Standing.NOT_RUN));
+            }
+            return new ArrayList<>(chosen);
         } catch (UnusableInputException e) {
             rows.add(new Row("models", "FAILED: they cannot be used", Standing.WRONG));
             stories.add(e.getMessage());
