@@ -57,7 +57,8 @@ class ImportsTest {
 
     private static void add(String source, Map<String, Set<String>> imports) {
         Matcher own = PACKAGE.matcher(source);
-        if (own.find()) {
+        // A deprecated top-level type only keeps a former name, and imports from where the type is now.
+        if (own.find() && !source.contains("\n@Deprecated\n")) {
             Set<String> others = imports.computeIfAbsent(own.group(1), k -> new TreeSet<>());
             IMPORT.matcher(source).results().map(found -> found.group(1)).filter(other -> !other.equals(own.group(1)))
                     .forEach(others::add);
