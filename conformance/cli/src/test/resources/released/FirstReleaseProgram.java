@@ -77,7 +77,7 @@ public class FirstReleaseProgram {
 
         Tlc tlc = new Tlc(TlaTools.bundled());
         CheckResult checked = tlc.run(ModelRun.of(module, config).build(),
-                Files.createDirectories(folder.resolve("work")), ProgressListener.NONE);
+                folder.resolve("tlc.log"), ProgressListener.NONE);
         if (checked instanceof CheckResult.SafetyViolation violation && violation.kind() == CheckResult.PropertyKind.INVARIANT) {
             State last = violation.behaviour().get(violation.behaviour().size() - 1);
             TlaValue n = last.variables().get("n");

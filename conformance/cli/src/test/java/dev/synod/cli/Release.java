@@ -1,0 +1,72 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/** A released commit, whose files tests read from the history. Without the history they are skipped, and .ci/compatibility fails. */
+enum Release {
+    FIRST("efa3bef2"), SECOND("ea131b17");
+
+    static final Path PROJECT = Path.of("..", "..").toAbsolutePath().normalize();
+    /** What the releases printed or accepted, and programs written against them. */
+    static final Path RESOURCES = Path.of("src", "test", "resources", "released");
+
+    private final String commit;
+
+    Release(String commit) {
+        this.commit = commit;
+    }
+
+    /** Writes some directories of the release below a directory, and returns that. */
+    Path extract(Path target, String... paths) throws IOException, InterruptedException {
+        assumeTrue(isInHistory(), "commit " + commit + " is not in this clone");
+        List<String> command = new ArrayList<>(List.of("git", "archive", "--format=zip", "-0", commit));
+        command.addAll(List.of(paths));
+        Process git = new ProcessBuilder(command).directory(PROJECT.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        try (ZipInputStream zip = new ZipInputStream(git.getInputStream())) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                if (!entry.isDirectory()) {
+                    Files.createDirectories(target.resolve(entry.getName()).getParent());
+                    Files.copy(zip, target.resolve(entry.getName()));
+                }
+            }
+            git.getInputStream().readAllBytes();
+        }
+        assertThat(git.waitFor()).as(String.join(" ", command)).isZero();
+        return target;
+    }
+
+    private boolean isInHistory() throws InterruptedException {
+        try {
+            return new ProcessBuilder("git", "cat-file", "-e", commit).directory(PROJECT.toFile()).start().waitFor() == 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns the files below a directory whose names end in a given way. */
+    static List<Path> files(Path folder, String ending) throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            return all.filter(file -> file.toString().endsWith(ending)).sorted().toList();
+        }
+    }
+
+    /** Returns the lines of a list in {@link #RESOURCES}, without its comments. */
+    static List<String> list(String name) throws IOException {
+        return Files.readAllLines(RESOURCES.resolve(name)).stream().filter(line -> !line.startsWith("#")).toList();
+    }
+
+    @Override
+    public String toString() {
+        return commit;
+    }
+}
