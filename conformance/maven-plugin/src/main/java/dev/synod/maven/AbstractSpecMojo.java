@@ -190,12 +190,11 @@ abstract class AbstractSpecMojo extends AbstractMojo {
         return session.getUserProperties().getProperty(property);
     }
 
-    /** Refuses properties that have no effect on this goal if it was called by hand. In a phase they may be meant for others. */
+    /** Warns of properties that have no effect on this goal if it was called by hand. In a phase they may be meant for others. */
     final void refuse(String why, String... properties) {
         for (String name : properties) {
             if (isByHand() && givenByHand(name) != null) {
-                throw new UnusableInputException(name, givenByHand(name), "not to be set for " + goal() + ": " + why,
-                        "leave it out");
+                getLog().warn(name + " has no effect on " + goal() + " and is ignored: " + why + ".");
             }
         }
     }
