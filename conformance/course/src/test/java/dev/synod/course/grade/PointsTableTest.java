@@ -61,6 +61,19 @@ class PointsTableTest {
         assertThat(Files.readString(file)).isEqualTo(text);
     }
 
+    /** The rows are as release ea131b17 wrote them. */
+    @Test
+    void aTableOfTheReleaseKeepsItsRows() throws IOException {
+        String rows = "\"'=x\",0,0,0,0,\"does not compile\"\n\"bob\",9,4,2,3,\"\"\n";
+        Files.writeString(file, HEADER + rows);
+
+        PointsTable table = PointsTable.open(file, lab);
+        assertThat(table.missing(List.of("=x", "ada", "bob"))).containsExactly("ada");
+        table.record(grade("ada", true));
+
+        assertThat(Files.readAllLines(file)).hasSize(4).containsAll((HEADER + rows).lines().toList());
+    }
+
     @Test
     void anotherLabWithTheSameCriteriaIsRefused() throws IOException {
         PointsTable.open(file, lab).record(grade("ada", true));

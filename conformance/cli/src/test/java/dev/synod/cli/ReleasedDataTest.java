@@ -1,0 +1,104 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.course.lab.Lab;
+import dev.synod.kv.KvClient;
+import dev.synod.kv.KvServer;
+import dev.synod.replay.result.KnownDivergences;
+import dev.synod.tlc.manifest.ManifestReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files in the stored formats of the releases still open. {@link ReleasedTracesTest} has the traces. */
+class ReleasedDataTest {
+    private static final Path STORES = Release.PROJECT.resolve("impl/cluster/src/test/resources/released");
+    private static final Path TWO_PHASE = Release.PROJECT.resolve("conformance/replay/src/test/resources/specs/TwoPhase.tla");
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @EnumSource
+    void manifestsAndSpecificationMutantsAreRead(Release release) throws Exception {
+        List<Path> manifests = Release.files(release.extract(folder, "specs"), "manifest.json");
+
+        assertThat(manifests).hasSizeGreaterThan(9).allSatisfy(file -> assertThat(ManifestReader.read(file).models()).isNotEmpty());
+    }
+
+    @Test
+    void labsAreRead() throws Exception {
+        List<Path> labs = Release.files(Release.SECOND.extract(folder, "conformance/course/labs"), "lab.json");
+
+        assertThat(labs).hasSizeGreaterThan(7).allSatisfy(file -> assertThat(Lab.read(file.getParent()).specifications()).isNotNull());
+    }
+
+    @Test
+    void aMappedLogKeepsItsVerdict() throws Exception {
+        Path mapped = Release.FIRST.extract(folder, "traces/mapped").resolve("traces/mapped");
+
+        assertThat(CommandRun.of(List.of("replay", mapped.resolve("updates.log"), "--mapping", mapped.resolve("updates.mapping.json"),
+                "--cfg", mapped.resolve("TwoPhase.cfg"), "--spec", TWO_PHASE, "--incomplete")).ending(0)).contains(": ok");
+    }
+
+    @Test
+    void knownDivergencesAreRead() throws IOException {
+        Path file = Files.writeString(folder.resolve("known.json"), """
+                {"format":"synod-known/1","known":[{"spec":"c/C","action":"Up","false":"n < 2","args":{"p":"\\"p1\\""},"reason":"why"}]}
+                """);
+
+        assertThat(KnownDivergences.read(file).entries()).singleElement().satisfies(entry -> assertThat(entry.args()).containsKey("p"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aStorePassesItsAuditBeforeAndAfterItRunsAgain(int format) throws Exception {
+        Path store = store(format);
+        assertThat(audit(store).ending(0)).contains(": ok");
+
+        try (KvServer server = KvServer.start(3, store, 0, UnaryOperator.identity());
+                KvClient client = new KvClient(server.places(), Duration.ofMinutes(1))) {
+            assertThat(client.put("a", "4")).contains("3");
+        }
+
+        assertThat(audit(store).ending(0)).contains(": ok");
+    }
+
+    @Test
+    void theAuditRejectsAnEarlierPromiseThatHidesVotes() throws Exception {
+        Path store = store(1);
+        try (Connection ledger = DriverManager.getConnection("jdbc:sqlite:" + store.resolve("p3/ledger.db"));
+                Statement statement = ledger.createStatement()) {
+            assertThat(statement.executeUpdate("update events set args = json_set(args, '$.m.votes', json('{\"#set\":[]}'))"
+                    + " where action = 'ReceivePromise'")).isOne();
+        }
+
+        assertThat(audit(store).ending(1)).contains("ReceivePromise");
+    }
+
+    private Path store(int format) throws IOException {
+        Path released = STORES.resolve("ledger-" + format);
+        for (Path file : Release.files(released, "").stream().filter(Files::isRegularFile).toList()) {
+            Path copy = folder.resolve("store").resolve(released.relativize(file));
+            Files.copy(file, Files.createDirectories(copy.getParent()).resolve(copy.getFileName()));
+        }
+        return folder.resolve("store");
+    }
+
+    private CommandRun audit(Path store) {
+        return CommandRun.of(List.of("kv", "audit", "--dir", store, "--out", folder.resolve("traces"), "--specs",
+                Release.PROJECT.resolve("specs")));
+    }
+}

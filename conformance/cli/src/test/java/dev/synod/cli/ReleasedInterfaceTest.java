@@ -1,0 +1,148 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The commands, options and JSON keys of the releases stay. */
+class ReleasedInterfaceTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern WRITTEN_KEY = Pattern.compile("\\.(?:put|putArray|putObject|putNull|putPOJO|set)\\(\\s*(\"\\w+\")");
+    /** The sources of the second release that write JSON which is too slow to produce in a test. */
+    private static final Set<String> WRITERS = Set.of("ValenceJson.java", "ExplorationJson.java", "MutationJson.java",
+            "ExploreFigures.java", "ReplayFigures.java", "MessageFigures.java", "GradeFiles.java", "SarifReport.java", "JsonReport.java",
+            "ReplayJson.java");
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void everyReleasedCommandAndOptionIsAccepted() throws IOException {
+        assertThat(missingOptions(Main.commandLine())).isEmpty();
+    }
+
+    @Test
+    void aRemovedOptionOrOneThatNowNeedsAValueIsNoticed() throws IOException {
+        CommandLine line = Main.commandLine();
+        CommandSpec check = line.getSubcommands().get("check").getCommandSpec();
+        check.remove(check.findOption("--pin"));
+        check.remove(check.findOption("--deep"));
+        check.addOption(OptionSpec.builder("--deep").type(int.class).build());
+
+        assertThat(missingOptions(line)).containsExactly("synod check --deep", "synod check --pin");
+    }
+
+    private static List<String> missingOptions(CommandLine line) throws IOException {
+        Set<String> accepted = new TreeSet<>();
+        addOptions("synod", line, accepted);
+        return Release.list("options.txt").stream().filter(released -> !accepted.contains(released)).toList();
+    }
+
+    private static void addOptions(String command, CommandLine line, Set<String> accepted) {
+        accepted.add(command);
+        for (OptionSpec option : line.getCommandSpec().options()) {
+            for (String name : option.names()) {
+                if (option.arity().min() == 0) {
+                    accepted.add(command + " " + name);
+                }
+                if (option.arity().max() > 0) {
+                    accepted.add(command + " " + name + " VALUE");
+                }
+                for (Object value : option.type().isEnum() ? option.type().getEnumConstants() : new Object[0]) {
+                    accepted.add(command + " " + name + " =" + value.toString().toLowerCase(Locale.ROOT));
+                }
+            }
+        }
+        line.getCommandSpec().positionalParameters().forEach(parameter -> accepted.add(command + " <" + parameter.index() + ">"));
+        line.getSubcommands().forEach((name, subcommand) -> addOptions(command + " " + name, subcommand, accepted));
+    }
+
+    /** In {@code json-keys.txt} a line with "$" is a command, and the lines after it are the paths and types of what it printed. */
+    @Test
+    void commandsPrintEveryReleasedKeyInItsPlaceAndWithItsType() throws IOException {
+        for (Path input : Release.files(Release.RESOURCES.resolve("inputs"), ".in")) {
+            Files.copy(input, folder.resolve(input.getFileName().toString().replace(".in", "")));
+        }
+        List<String> missing = new ArrayList<>();
+        String command = "";
+        Set<String> printed = Set.of();
+        for (String line : Release.list("json-keys.txt")) {
+            if (line.startsWith("$ ")) {
+                command = line;
+                printed = keys(CommandRun.of(List.of(line.substring(2).split(" ")).stream().map(word ->
+                        word.replace("INPUTS", folder.toString()).replace("PROJECT", Release.PROJECT.toString())).toList()).out());
+            } else if (!printed.contains(line)) {
+                missing.add(command + ": " + line);
+            }
+        }
+
+        assertThat(command).isNotEmpty();
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void aKeyThatMovesOrChangesItsTypeIsNoticed() throws IOException {
+        assertThat(keys("{\"a\": [{\"b\": 1}], \"c\": null}")).containsExactly("/a", "/a array", "/a/* object", "/a/*/b", "/a/*/b number",
+                "/c");
+        assertThat(keys("{\"a\": [{\"b\": \"1\"}], \"b\": 1}")).doesNotContain("/a/*/b number");
+    }
+
+    private static Set<String> keys(String json) throws IOException {
+        Set<String> keys = new TreeSet<>();
+        addKeys("", JSON.readTree(json), keys);
+        return keys;
+    }
+
+    private static void addKeys(String path, JsonNode node, Set<String> keys) {
+        if (!path.isEmpty() && !node.isNull()) {
+            keys.add(path + " " + node.getNodeType().toString().toLowerCase(Locale.ROOT));
+        }
+        if (node.isArray()) {
+            node.forEach(element -> addKeys(path + "/*", element, keys));
+        }
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            keys.add(path + "/" + field.getKey());
+            addKeys(path + "/" + field.getKey(), field.getValue(), keys);
+        }
+    }
+
+    @Test
+    void everyKeyThatAReleasedWriterHasIsStillWrittenByItsModule() throws Exception {
+        Map<Path, Set<String>> present = new TreeMap<>();
+        List<Path> writers = Release.files(Release.SECOND.extract(folder, ":(glob)conformance/*/src/main/java/**"), ".java").stream()
+                .filter(file -> WRITERS.contains(file.getFileName().toString())).toList();
+        assertThat(writers).hasSameSizeAs(WRITERS);
+        for (Path writer : writers) {
+            Path module = Release.PROJECT.resolve(folder.relativize(writer).subpath(0, 5).toString());
+            if (!present.containsKey(module)) {
+                present.put(module, writtenKeys(Release.files(module, ".java")));
+            }
+            assertThat(writtenKeys(List.of(writer))).as(writer.getFileName().toString()).isNotEmpty().isSubsetOf(present.get(module));
+        }
+    }
+
+    private static Set<String> writtenKeys(List<Path> sources) throws IOException {
+        Set<String> keys = new TreeSet<>();
+        for (Path source : sources) {
+            WRITTEN_KEY.matcher(Files.readString(source)).results().forEach(key -> keys.add(key.group(1)));
+        }
+        return keys;
+    }
+}
