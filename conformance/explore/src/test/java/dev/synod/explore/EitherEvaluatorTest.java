@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * model that the explorer visits. Behaviours that TLC is asked about are compared so in {@code OracleTest}.
  */
 @Isolated("it chooses the evaluator by a system property")
+@Tag("sweep")
 class EitherEvaluatorTest {
     private static final String CHOICE = "synod.steps";
     private static final SpecFolders SPECS = SpecFolders.near(Path.of(""));

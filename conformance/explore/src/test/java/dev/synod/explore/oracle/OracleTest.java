@@ -58,6 +58,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>Half of the traces are mutated. A trace that is refused before it is replayed is only asked not to be ok.
  */
+@Tag("sweep")
 public class OracleTest {
     /** How many simulated traces of each algorithm every build compares. */
     private static final int FEW = 20;

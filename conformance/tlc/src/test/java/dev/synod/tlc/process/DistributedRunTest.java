@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs TLC's distributed mode with two workers on this machine. */
+@Tag("sweep")
 class DistributedRunTest {
 
     private static final Optional<Distribution> TWO = Optional.of(new Distribution(2, Distribution.LOOPBACK));
