@@ -62,6 +62,8 @@
     <file><source>../../impl/trace/target/synod-trace-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-trace/${project.version}</outputDirectory></file>
     <file><source>../../impl/runtime/pom.xml</source><outputDirectory>repository/dev/synod/synod-runtime/${project.version}</outputDirectory><destName>synod-runtime-${project.version}.pom</destName></file>
     <file><source>../../impl/runtime/target/synod-runtime-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-runtime/${project.version}</outputDirectory></file>
+    <file><source>../../impl/recordings/pom.xml</source><outputDirectory>repository/dev/synod/synod-recordings/${project.version}</outputDirectory><destName>synod-recordings-${project.version}.pom</destName></file>
+    <file><source>../../impl/recordings/target/synod-recordings-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-recordings/${project.version}</outputDirectory></file>
     <file><source>../../conformance/trace/pom.xml</source><outputDirectory>repository/dev/synod/synod-trace-reader/${project.version}</outputDirectory><destName>synod-trace-reader-${project.version}.pom</destName></file>
     <file><source>../../conformance/trace/target/synod-trace-reader-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-trace-reader/${project.version}</outputDirectory></file>
     <file><source>../../conformance/tlc/pom.xml</source><outputDirectory>repository/dev/synod/synod-tlc/${project.version}</outputDirectory><destName>synod-tlc-${project.version}.pom</destName></file>

@@ -121,7 +121,7 @@ final class ExploreCommand implements Callable<Integer> {
             provider = mutant == null ? Algorithms.named(algorithm) : Mutants.named(algorithm, mutant).algorithm();
         } catch (IllegalArgumentException e) {
             throw new UnusableInputException("synod explore " + algorithm, e.getMessage(), "a name that is known",
-                    "see synod list");
+                    "see synod list; compile an algorithm of your own first, or name its --classpath");
         }
         PrintWriter err = spec.commandLine().getErr();
         SmallModel explored = valence ? model.model(provider, provider.valenceModel()) : model.model(provider);

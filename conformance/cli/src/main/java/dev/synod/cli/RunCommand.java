@@ -110,7 +110,8 @@ final class RunCommand implements Callable<Integer> {
             simulation.header();
         } catch (IllegalArgumentException e) {
             throw new UnusableInputException("synod run " + algorithm, e.getMessage(),
-                    "an algorithm, nodes, faults and options that it can run with", "see synod run --help and synod list");
+                    "an algorithm, nodes, faults and options that it can run with",
+                    "see synod run --help and synod list; compile an algorithm of your own first, or name its --classpath");
         }
         long start = System.nanoTime();
         SimulationResult<?> result = record(simulation);
