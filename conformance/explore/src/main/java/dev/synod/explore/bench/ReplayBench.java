@@ -127,15 +127,22 @@ public final class ReplayBench {
         Surroundings surroundings = Surroundings.here();
         List<FormFigures> forms = new ArrayList<>();
         List<TlcFigures> againstTlc = new ArrayList<>();
+        long longest = Math.max(sizes.tlc(), growth.stream().mapToLong(Long::longValue).max().orElse(0));
+        long reached = simulation(algorithm, seed, longest).run().events();
+        if (reached < longest) {
+            progress.accept(String.format(Locale.ROOT, "the run ends after %,d events; longer traces are not measured", reached));
+        }
         try (Replayer replayer = Replayer.ofModule(module)) {
             for (TraceForm form : TraceForm.values()) {
                 progress.accept("a warm replay, " + form.words());
                 int events = form == TraceForm.VARIABLES ? sizes.variables() : sizes.form();
                 forms.add(form(replayer, form, form.of(record(seed, events))));
             }
-            if (tlc) {
+            if (tlc && reached >= sizes.tlc()) {
                 progress.accept("one trace, the engine and TLC");
                 againstTlc.add(againstTlc(replayer, List.of(record(seed, sizes.tlc())), 1));
+            }
+            if (tlc) {
                 progress.accept("many short traces, the engine and TLC");
                 List<byte[]> traces = new ArrayList<>();
                 for (int i = 0; i < sizes.traces(); i++) {
@@ -147,7 +154,7 @@ public final class ReplayBench {
         progress.accept("the simulator, with and without a trace");
         LoggingFigures logging = logging();
         List<GrowthFigures> grown = new ArrayList<>();
-        for (long events : growth) {
+        for (long events : growth.stream().filter(length -> length <= reached).toList()) {
             progress.accept(String.format(Locale.ROOT, "a cold replay of %,d events", events));
             grown.add(grown(events));
         }

@@ -27,6 +27,8 @@ public record ReplayFigures(
         LoggingFigures logging,
         List<TlcFigures> againstTlc) {
 
+    private static final int FEW_EVENTS = 200;
+
     /** Copies the lists. */
     public ReplayFigures {
         forms = List.copyOf(forms);
@@ -99,6 +101,9 @@ public record ReplayFigures(
             line(lines, "  %-26s %,12d %12.4f %,12.0f   %s%s", f.form().words(), f.events(), f.seconds(),
                     f.events() / f.seconds(), f.verdict(), f.remark().isEmpty() ? "" : ": " + f.remark());
         }
+        if (logging.events() < FEW_EVENTS) {
+            line(lines, "  warning: the run ends after %,d events, so these rates mostly measure the start of a run", logging.events());
+        }
         if (!growth.isEmpty()) {
             lines.add("");
             line(lines, "%-28s %12s %12s %12s   %s", "replay of longer traces, cold", "events", "seconds", "events/s",
@@ -114,9 +119,10 @@ public record ReplayFigures(
         line(lines, "%-28s %12s %12s %12s", "simulator, warm", "events", "seconds", "events/s");
         line(lines, "  %-26s %,12d %12.4f %,12.0f", "nobody listens", logging.events(), logging.silent(),
                 logging.events() / logging.silent());
-        line(lines, "  %-26s %,12d %12.4f %,12.0f   %.2f times, %,d bytes an event", "its trace is written",
+        line(lines, "  %-26s %,12d %12.4f %,12.0f   %s%,d bytes an event", "its trace is written",
                 logging.events(), logging.writing(), logging.events() / logging.writing(),
-                logging.writing() / logging.silent(), logging.bytes() / logging.events());
+                logging.events() < FEW_EVENTS ? "" : String.format(Locale.ROOT, "%.2f times, ", logging.writing() / logging.silent()),
+                logging.bytes() / logging.events());
         if (!againstTlc.isEmpty()) {
             lines.add("");
             line(lines, "%-28s %12s %12s %12s   %s", "engine and stock TLC", "events", "engine, s", "TLC, s",

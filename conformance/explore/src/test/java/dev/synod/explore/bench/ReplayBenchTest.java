@@ -48,6 +48,17 @@ class ReplayBenchTest {
     }
 
     @Test
+    void aRunThatEndsEarlyIsNotAnnouncedAsALongOne() throws Exception {
+        List<String> progress = new ArrayList<>();
+        ReplayFigures figures = ReplayBench.of(Algorithms.named("afek-gafni"), new SpecFolders(List.of(Path.of("..", "..", "specs"))))
+                .warmUp(Duration.ZERO).growth(List.of(1_000_000L)).tlc(false).run(progress::add);
+
+        assertThat(progress).noneMatch(line -> line.contains("1,000,000")).first().asString().startsWith("the run ends after");
+        assertThat(figures.growth()).isEmpty();
+        assertThat(String.join("\n", figures.table())).contains("warning: the run ends after").doesNotContain(" times");
+    }
+
+    @Test
     @Tag("deep")
     void tlcIsMeasuredBesideTheEngine() throws Exception {
         ReplayFigures figures = small().growth(List.of()).run(line -> { });
