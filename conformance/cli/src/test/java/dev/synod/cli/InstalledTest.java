@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.explore.audit.Mistakes;
+import dev.synod.tlc.manifest.ManifestReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +56,7 @@ class InstalledTest {
         CommandRun.of(List.of("run", "lock", "--classpath", classes, "--seed", 1, "--out", trace)).ending(0);
         CommandRun.of(List.of("replay", trace, "--specs", specs)).ending(0);
         CommandRun.of(List.of("explore", "lock", "--classpath", classes, "--specs", specs, "--no-tlc")).ending(0);
+        assertThat(Mistakes.passedOver(ManifestReader.read(specs.resolve("lock/manifest.json")))).isEmpty();
 
         assertThat(CommandRun.of(List.of("run", "lock", "--out", trace)).ending(2)).contains("Unknown algorithm");
         assertThat(CommandRun.of(List.of("run", "lock", "--classpath", project.resolve("src/main/resources"), "--out", trace)).ending(2))
