@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -18,6 +19,7 @@ import tlc2.tool.ITool;
 import tlc2.tool.ModelChecker;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
+import tlc2.tool.coverage.CostModel;
 
 /**
  * Searches the states that TLC has explored for one behavior that satisfies the specification's temporal conjuncts.
@@ -72,6 +74,22 @@ final class FairBehaviors {
         if (tool.getTemporals().length == 0) {
             return true;
         }
+        // The steps of this search must not be counted in the model's coverage.
+        Map<Action, CostModel> costs = new IdentityHashMap<>();
+        Arrays.stream(tool.getActions()).forEach(action -> costs.put(action, action.cm));
+        for (int at = 0; at < tool.getInitStateSpec().size(); at++) {
+            Action init = tool.getInitStateSpec().elementAt(at);
+            costs.put(init, init.cm);
+        }
+        costs.keySet().forEach(action -> action.cm = CostModel.DO_NOT_RECORD);
+        try {
+            return anyIsFair(tool);
+        } finally {
+            costs.forEach((action, model) -> action.cm = model);
+        }
+    }
+
+    private static boolean anyIsFair(ITool tool) throws IOException {
         ITool withoutProperties = (ITool) Proxy.newProxyInstance(ITool.class.getClassLoader(), new Class<?>[] {ITool.class},
                 (proxy, method, arguments) -> method.getName().equals("getImpliedTemporals") ? new Action[0]
                         : method.invoke(tool, arguments));
