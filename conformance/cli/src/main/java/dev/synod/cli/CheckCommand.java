@@ -166,10 +166,14 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         List<Path> from = from();
         List<Model> all = new ArrayList<>(
-                from.stream().flatMap(path -> ModelFinder.models(path).stream()).distinct().toList());
+                from.stream().flatMap(path -> ModelFinder.modelsAndStrays(path).stream()).distinct().toList());
         all.addAll(statedByMachines(all, WorkFiles.defaultFolder(from.get(0))));
         List<Model> found = ModelFinder.filter(all, models);
         if (export != null) {
+            found.stream().filter(model -> model.refusal().isPresent()).findFirst().ifPresent(model -> {
+                throw new UnusableInputException("--export", model.refusal().get(), "models that can be checked",
+                        "correct it, or choose the others with --model");
+            });
             return export(found);
         }
         CheckListener listener = listener();

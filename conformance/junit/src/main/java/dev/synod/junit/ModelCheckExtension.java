@@ -69,7 +69,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
     private static List<OneModel> models(ModelCheck check, ExtensionContext context) {
         boolean deep = check.deep() || context.getConfigurationParameter("synod.deep", Boolean::valueOf).orElse(false);
         List<Model> models = Arrays.stream(check.value())
-                .flatMap(path -> ModelFinder.models(Paths.nearest(path)).stream())
+                .flatMap(path -> ModelFinder.modelsAndStrays(Paths.nearest(path)).stream())
                 .distinct()
                 .toList();
         return ModelFinder.filter(models, List.of(check.models())).stream()

@@ -142,7 +142,7 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
             models.forEach(configured -> found.add(configured.model(this::fromProject)));
         }
         if (found.isEmpty() || specsAreSet()) {
-            found.addAll(ModelFinder.models(specs()));
+            found.addAll(ModelFinder.modelsAndStrays(specs()));
         }
         return ModelFinder.filter(found, names(model));
     }

@@ -47,7 +47,7 @@ class ConfigurationTest {
         "CONSTANT N = {1, | M.cfg:1 | N = { 1",
         "INIT Init Next | M.cfg:1 | one name",
         "INIT A NEXT B SPECIFICATION C | M.cfg:1 | INIT and NEXT",
-        "INVARIANT | M.cfg:1 | without a name",
+        "SPECIFICATION | M.cfg:1 | without a name",
         "CONSTANT N <- | M.cfg:1 | name of a definition",
         "CONSTANT N = 1 N = 2 | M.cfg:1 | second value",
         "CONSTANT F(1) = 2 | M.cfg:1 | for TLC only",

@@ -6,6 +6,10 @@ import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.config.ConfigParser;
+import dev.synod.tlc.config.Problem;
+import dev.synod.tlc.config.SourceText;
+import dev.synod.tlc.config.Statements;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +84,7 @@ public record TlcSimulation(TlaTools tools, Duration limit) {
         OutputFile.writeString(extended, "---- MODULE " + EVALUATED + "Model ----\nEXTENDS "
                 + module.getFileName().toString().replaceFirst("\\.tla$", "") + "\n" + EVALUATED + " ==\n  /\\ TRUE\n"
                 + variables.stream().map(v -> "  /\\ " + v + " = " + v + "\n").collect(Collectors.joining()) + "====\n");
-        OutputFile.writeString(extendedConfig, Files.readString(config) + "\nINVARIANT " + EVALUATED + "\n");
+        OutputFile.writeString(extendedConfig, plain(config) + "INVARIANT " + EVALUATED + "\n");
         Path output = work.resolve("output");
         Path temporary = Files.createDirectory(work.resolve("tmp"));
         List<Path> library = new ArrayList<>(SharedModules.library(module, List.of()));
@@ -140,5 +144,16 @@ public record TlcSimulation(TlaTools tools, Duration limit) {
         lines.subList(Math.max(0, lines.size() - TAIL), lines.size())
                 .forEach(l -> text.append(System.lineSeparator()).append("    ").append(l));
         return text.toString();
+    }
+
+    /** Returns a configuration as TLC can read all of it, after checking it for errors. */
+    private static String plain(Path config) throws IOException {
+        Statements statements = ConfigParser.parse(SourceText.read(config));
+        if (statements.problem().isPresent()) {
+            Problem problem = statements.problem().get();
+            throw new UnusableInputException(config + ":" + problem.at().position(), problem.found(), problem.expected(),
+                    "correct the configuration");
+        }
+        return statements.text();
     }
 }

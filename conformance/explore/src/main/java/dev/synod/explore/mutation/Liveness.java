@@ -138,7 +138,7 @@ public final class Liveness {
                         earlier.keep(questions.get(report.model()), finding);
                         progress.accept(report.model().shortName() + " of a mutant: " + report.verdict().label());
                     }
-                }).check(chosen);
+                }).ofMutants().check(chosen);
             }
         }
         return models.stream().map(found::get).toList();

@@ -155,7 +155,7 @@ public final class ModelDetector implements Detector {
         private volatile boolean endedEarly;
 
         Search(CheckSettings settings) {
-            checker = new Checker(settings, this);
+            checker = new Checker(settings, this).ofMutants();
         }
 
         ModelReport of(Model model) throws InterruptedException {

@@ -9,10 +9,12 @@ import dev.synod.tlc.Search;
 import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.config.ConfigParser;
 import dev.synod.tlc.graph.StateGraph;
 import dev.synod.tlc.graph.SvgDrawing;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelConfig;
 import dev.synod.tlc.manifest.SearchMode;
 import dev.synod.tlc.manifest.Workers;
 import dev.synod.tlc.process.ClassDataArchive;
@@ -24,7 +26,9 @@ import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,6 +77,7 @@ public final class Checker {
     private volatile Optional<SharedMachines> machines = Optional.empty();
     private volatile ExecutorService threads;
     private volatile boolean stopped;
+    private boolean mutants;
 
     /**
      * Makes a checker.
@@ -97,6 +102,16 @@ public final class Checker {
      */
     public Checker in(SharedMachines these) {
         lent = Optional.of(these);
+        return this;
+    }
+
+    /**
+     * Checks modules that were edited on purpose: their PlusCal translations and Toolbox copies are not compared with the sources.
+     *
+     * @return this checker
+     */
+    public Checker ofMutants() {
+        mutants = true;
         return this;
     }
 
@@ -197,6 +212,11 @@ public final class Checker {
             report = check(model);
         } catch (UnusableInputException e) {
             report = ModelReport.unusable(model, e.getMessage());
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            if (!model.config().source().toString().equals(e.getFile())) {
+                throw e;
+            }
+            report = ModelReport.unusable(model, "cannot read " + model.config().place() + ": " + Words.why(e));
         } catch (UnsupportedByToolException e) {
             report = ModelReport.unsupported(model, e.getMessage());
         } catch (InterruptedException e) {
@@ -220,12 +240,28 @@ public final class Checker {
     }
 
     private ModelReport check(Model model) throws IOException, InterruptedException {
+        if (model.refusal().isPresent()) {
+            return ModelReport.unusable(model, model.refusal().get());
+        }
         if (model.mode() instanceof SearchMode.Symbolic) {
             return ModelReport.skipped(model, "symbolic: for Apalache, which is not run here");
         }
         if (model.deep() && !settings.deep()) {
             return ModelReport.skipped(model, "deep");
         }
+        Optional<String> outdated = mutants ? Optional.empty() : ToolboxCopies.outdated(model);
+        if (outdated.isEmpty()) {
+            return recallOrRun(model);
+        }
+        // A manifest that lists the copy records a result of that very copy.
+        if (model.manifest().isPresent()) {
+            return recallOrRun(model).with(outdated.get());
+        }
+        return ToolboxCopies.isSnapshot(model) ? ModelReport.skipped(model, "a Toolbox snapshot of an earlier version")
+                : ModelReport.stopped(model, outdated.get(), Optional.empty());
+    }
+
+    private ModelReport recallOrRun(Model model) throws IOException, InterruptedException {
         int workers = workers(model);
         ModelRun run = modelRun(model, workers);
         InputDigest inputs = InputDigest.of(model, run, settings.tools());
@@ -245,10 +281,17 @@ public final class Checker {
         if (isLeftOut(model)) {
             return ModelReport.leftOut(model, settings.options().failingLeftOut().orElseThrow());
         }
+        Optional<String> stale = mutants ? Optional.empty() : PlusCalTranslation.stale(model, settings.library(), settings.tools());
+        if (stale.isPresent()) {
+            return ModelReport.stopped(model, stale.get(), Optional.empty());
+        }
         if (run.graph().isPresent()) {
             Files.createDirectories(run.graph().get().getParent());
         }
         Attempts attempts = runWithinBudget(model, run, log);
+        if (!stopped && run.search() instanceof Search.Exhaustive && Doubts.needsRunWithoutSymmetry(model, attempts.result())) {
+            attempts = withoutSymmetry(model, run, attempts.result(), log);
+        }
         CheckResult result = attempts.result();
         if (stopped && result instanceof CheckResult.ToolCrash) {
             return stoppedReport(model);
@@ -264,6 +307,19 @@ public final class Checker {
             LastRun.record(lastRunFile(model), report, inputs);
         }
         return run.graph().isPresent() ? report.with(draw(run.graph().get())) : report;
+    }
+
+    /** Repeats a search without SYMMETRY, under which TLC's liveness check is unsound. Its state space may be far larger. */
+    private Attempts withoutSymmetry(Model model, ModelRun symmetric, CheckResult first, Path log)
+            throws IOException, InterruptedException {
+        ModelConfig config = new ModelConfig(model.shortName(), model.config().source(), model.config().line(),
+                Optional.of(ConfigParser.parse(model.config().text()).without("SYMMETRY").text()));
+        Duration limit = settings.timeLimit().orElse(first.details().statistics().duration().multipliedBy(20).plusMinutes(1));
+        ModelRun run = runOf(model, config, symmetric.workers()).timeLimit(limit).build();
+        Attempts second = runWithinBudget(model, symmetric.folder().map(run::in).orElse(run), log);
+        return new Attempts(second.result(), Optional.of("searched without SYMMETRY, because TLC's liveness check is unsound with it"
+                + (second.result() instanceof CheckResult.LimitReached ? "; set a longer time limit, or move the liveness properties to a"
+                        + " smaller model without SYMMETRY" : "") + second.note().map(note -> "; " + note).orElse("")));
     }
 
     /** Draws the state graph that TLC wrote, and says where it is. */
@@ -379,9 +435,13 @@ public final class Checker {
     }
 
     private ModelRun modelRun(Model model, int workers) throws IOException {
+        return runOf(model, model.config(), workers).build();
+    }
+
+    private ModelRun.Builder runOf(Model model, ModelConfig config, int workers) throws IOException {
         RunOptions options = settings.options();
         boolean brief = workers == 1 && isBrief(model) && options.distribution().isEmpty();
-        ModelRun.Builder run = ModelRun.of(model.module(), model.config().file(settings.work()))
+        ModelRun.Builder run = ModelRun.of(model.module(), config.file(settings.work()))
                 .workers(workers)
                 .library(settings.library())
                 .heapMegabytes(settings.heapMegabytes().orElseGet(this::heap))
@@ -401,7 +461,7 @@ public final class Checker {
             run.checkpoints(new Checkpoints(settings.work().resolve("checkpoints").resolve(WorkFiles.nameOf(model)),
                     inputs, options.checkpointMinutes().getAsInt(), options.resume()));
         }
-        return run.build();
+        return run;
     }
 
     private static Search search(SearchMode mode) {

@@ -9,6 +9,7 @@ import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.SearchMode;
 import dev.synod.tlc.manifest.Workers;
+import dev.synod.tlc.output.ParserOutput;
 import dev.synod.tlc.result.CheckResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,7 @@ final class Comparison {
     }
 
     private Finding compare() {
+        outcome.warnings().stream().filter(warning -> warning.startsWith(ParserOutput.WARNING)).forEach(notes::add);
         switch (outcome.kind()) {
             case PARSE_ERROR, CONFIG_ERROR -> {
                 return new Finding(ModelVerdict.UNUSABLE, List.of(outcome.kind().label()), notes);

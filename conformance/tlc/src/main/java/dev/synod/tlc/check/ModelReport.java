@@ -1,7 +1,6 @@
 package dev.synod.tlc.check;
 
 import dev.synod.tlc.ConfigFile;
-import dev.synod.tlc.Configuration;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import java.nio.file.Path;
@@ -103,31 +102,23 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
                         ? "deadlocks and errors were" : "errors were") + " looked for");
     }
 
-    /**
-     * Returns a warning if the specification assumes something of all states: TLC uses that only where it looks for infinite
-     * behaviours.
-     */
-    private static Optional<String> assumed(Model model) {
-        String specification = Configuration.parse(model.config().place(), model.config().text())
-                .name(Configuration.Keyword.SPECIFICATION);
-        return Optional.ofNullable(specification).flatMap(formula -> PropertyPlace.assumed(model.module(), formula))
-                .map(assumption -> specification + " assumes " + assumption + ", which TLC does not heed where it checks "
-                        + "invariants, steps and deadlocks: the behaviour may be none of " + specification
-                        + " (tlaplus/tlaplus#525)");
-    }
-
     static ModelReport run(Model model, Outcome outcome, CheckResult result, Comparison.Figures figures) {
         Comparison.Finding finding = Comparison.of(model, outcome, figures);
         List<String> notes = new ArrayList<>(finding.notes());
-        if (outcome.kind() == ResultKind.SAFETY_FAILURE || outcome.kind() == ResultKind.DEADLOCK_FAILURE) {
-            assumed(model).ifPresent(notes::add);
+        ModelVerdict verdict = finding.verdict();
+        List<String> reasons = finding.reasons();
+        Optional<String> doubt = Doubts.about(model, outcome);
+        if (doubt.isPresent() && !Doubts.isPinned(model, verdict)) {
+            verdict = ModelVerdict.UNDECIDED;
+            reasons = List.of(doubt.get());
         }
+        doubt.filter(text -> outcome.kind() != ResultKind.SUCCESS).ifPresent(notes::add);
         withoutProperties(model, outcome).ifPresent(notes::add);
         if (outcome.collision() != null && outcome.collision() >= COLLISION_THAT_MATTERS) {
             notes.add(String.format(Locale.ROOT, "the probability that two states had the same fingerprint, and one was "
                     + "missed, is %.1e; a run with another -fp makes sure", outcome.collision()));
         }
-        return new ModelReport(model, finding.verdict(), finding.reasons(), notes, Optional.of(outcome),
+        return new ModelReport(model, verdict, reasons, notes, Optional.of(outcome),
                 false, Optional.of(result), Optional.of(result.details().log()));
     }
 }

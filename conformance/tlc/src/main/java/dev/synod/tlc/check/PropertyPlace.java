@@ -2,6 +2,7 @@ package dev.synod.tlc.check;
 
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
+import dev.synod.tlc.config.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,14 +23,18 @@ import java.util.regex.Pattern;
  */
 final class PropertyPlace {
     private static final Pattern PLACE = Pattern.compile("line (\\d+), col .* of module (\\w+)");
-    private static final Pattern DEFINITION = Pattern.compile("(?m)^(?:LOCAL\\s+)?(\\w+)\\s*(?:\\([^)=]*\\))?\\s*==");
+    /** The head of a definition at the beginning of a line, or a word by which a LET or another part of the module begins or ends. */
+    private static final Pattern BOUNDARY = Pattern.compile("(?m)^[ \\t]*(?:LOCAL\\s+)?(?<name>\\w+)\\s*"
+            + "(?:\\([^=\\n]*\\)|\\[[^=\\n]*\\])?\\s*==(?!=)"
+            + "|\\b(?:LET|IN|THEOREM|LEMMA|COROLLARY|PROPOSITION|ASSUME|ASSUMPTION|AXIOM|USE|HIDE)\\b|-{4,}|={2,}");
     private static final Pattern EXTENDS = Pattern.compile("\\bEXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
     private static final Pattern INSTANCE = Pattern.compile("\\s*INSTANCE\\s+(\\w+)");
     /** A name, with the instance's name before it where there is one, such as {@code V!Spec} or {@code V(s)!Spec}. */
     private static final Pattern NAME = Pattern.compile("\\b(?:(\\w+)\\s*(?:\\([^()]*\\))?\\s*!\\s*)?(\\w+)");
 
-    /** A box over a predicate of states; those over an action or over a diamond begin otherwise. */
-    private static final Pattern ALWAYS = Pattern.compile("\\[\\](?![ \\t]*[\\[<])[^\\n]*");
+    /** A conjunct that begins with a box; those over an action or over a diamond begin otherwise. */
+    private static final Pattern ALWAYS = Pattern.compile("(?:\\A|/\\\\|\\\\land)\\s*(\\[\\](?!\\s*[\\[<])\\s*(?:\\([^\\n]*|[\\w!~]+))");
+    private static final Pattern TEMPORAL = Pattern.compile("<>|~>|\\b[WS]F_|\\]_");
 
     private final Map<String, Module> modules = new HashMap<>();
 
@@ -41,7 +46,7 @@ final class PropertyPlace {
         try {
             for (Path file : ModuleScan.files(root, List.of())) {
                 String name = name(file);
-                modules.put(name, module(name, TlaSource.ofModule(Files.readString(file))));
+                modules.put(name, module(name, TlaSource.ofModule(SourceText.read(file))));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -79,9 +84,32 @@ final class PropertyPlace {
         if (!Files.isRegularFile(root)) {
             return Optional.empty();
         }
-        return new PropertyPlace(root).reached(name(root), formula).stream()
-                .map(definition -> ALWAYS.matcher(definition.body())).filter(Matcher::find)
-                .map(found -> found.group().strip()).sorted().findFirst();
+        PropertyPlace text = new PropertyPlace(root);
+        return text.reached(name(root), formula).stream().flatMap(definition -> ALWAYS.matcher(definition.body()).results()
+                .map(found -> balanced(found.group(1))).filter(box -> !text.isTemporal(definition.module(), box))).sorted().findFirst();
+    }
+
+    /** Returns a text up to where its first parenthesis closes. */
+    private static String balanced(String text) {
+        int depth = 0;
+        for (int at = 0; at < text.length(); at++) {
+            depth += text.charAt(at) == '(' ? 1 : 0;
+            if (text.charAt(at) == ')' && --depth == 0) {
+                return text.substring(0, at + 1);
+            }
+        }
+        return text.strip();
+    }
+
+    private boolean isTemporal(String module, String formula) {
+        return TEMPORAL.matcher(formula).find() || NAME.matcher(formula).results().flatMap(name -> reached(module, name.group(2)).stream())
+                .anyMatch(definition -> TEMPORAL.matcher(definition.body()).find());
+    }
+
+    /** Returns whether the definition of a name, or one that it uses, contains a word. */
+    static boolean uses(Path root, String name, String word) {
+        return Files.isRegularFile(root)
+                && new PropertyPlace(root).reached(name(root), name).stream().anyMatch(definition -> definition.body().contains(word));
     }
 
     private static String name(Path file) {
@@ -95,16 +123,24 @@ final class PropertyPlace {
             extended.addAll(List.of(extending.group(1).split("\\s*,\\s*")));
         }
         Map<String, Definition> definitions = new HashMap<>();
-        Matcher matcher = DEFINITION.matcher(text);
-        boolean more = matcher.find();
-        while (more) {
-            String defined = matcher.group(1);
-            int from = matcher.start();
-            int body = matcher.end();
-            more = matcher.find();
-            int to = more ? matcher.start() : text.length();
-            definitions.put(defined, new Definition(name, defined, lineOf(text, from), lineOf(text, to) - 1,
-                    text.substring(body, to)));
+        Matcher matcher = BOUNDARY.matcher(text);
+        String defined = null;
+        int from = 0;
+        int body = 0;
+        int lets = 0;
+        while (matcher.find()) {
+            if (matcher.group().equals("LET") || matcher.group().equals("IN")) {
+                lets += matcher.group().equals("LET") ? 1 : -1;
+            } else if (lets <= 0) {
+                if (defined != null) {
+                    String formula = text.substring(body, matcher.start());
+                    definitions.put(defined, new Definition(name, defined, lineOf(text, from),
+                            lineOf(text, body + formula.stripTrailing().length()), formula));
+                }
+                defined = matcher.group("name");
+                from = matcher.start();
+                body = matcher.end();
+            }
         }
         return new Module(extended, definitions);
     }

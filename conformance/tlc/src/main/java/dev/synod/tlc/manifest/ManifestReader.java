@@ -38,7 +38,8 @@ public final class ManifestReader {
     private static final Set<String> MODULE_KEYS = Set.of("path", "features", "models", "proof");
     private static final Set<String> MODEL_KEYS = Set.of("path", "runtime", "mode", "result", "distinctStates",
             "totalStates", "stateDepth", "workers", "synod");
-    private static final Set<String> SYNOD_KEYS = Set.of("deep", "violates");
+    /** The first release wrote {@code explorer}. It has no effect now: the explorer's model is made from the algorithm's code. */
+    private static final Set<String> SYNOD_KEYS = Set.of("deep", "explorer", "violates");
 
     private final Path file;
     private Path root;

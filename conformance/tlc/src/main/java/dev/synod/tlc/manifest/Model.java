@@ -22,11 +22,12 @@ import java.util.Optional;
  * @param folder      where the relative paths of files that it reads begin: the root of the manifest's paths, or the
  *                    module's own folder
  * @param sibling     what it is a sibling of; empty for a model with a configuration in a file of its own
+ * @param refusal     why the configuration cannot be checked, such as a missing module; empty if it can
  */
 public record Model(String name, Path module, ModelConfig config, SearchMode mode, Expectation expectation,
         Optional<Duration> runtime, Optional<Workers> workers, boolean deep,
         Optional<Path> manifest, boolean composesActions, Path folder,
-        Optional<Sibling> sibling) {
+        Optional<Sibling> sibling, Optional<String> refusal) {
 
     /** The manifests' convention for small models, as in the public collection: at most half a minute. */
     public static final Duration QUICK = Duration.ofSeconds(30);
@@ -43,6 +44,21 @@ public record Model(String name, Path module, ModelConfig config, SearchMode mod
         Objects.requireNonNull(manifest);
         Objects.requireNonNull(folder);
         Objects.requireNonNull(sibling);
+        Objects.requireNonNull(refusal);
+    }
+
+    /** Creates a model that can be checked. */
+    public Model(String name, Path module, ModelConfig config, SearchMode mode, Expectation expectation,
+            Optional<Duration> runtime, Optional<Workers> workers, boolean deep, Optional<Path> manifest, boolean composesActions,
+            Path folder, Optional<Sibling> sibling) {
+        this(name, module, config, mode, expectation, runtime, workers, deep, manifest, composesActions, folder, sibling,
+                Optional.empty());
+    }
+
+    /** Returns this model as one that a check reports as unusable, for a reason. */
+    Model refused(String reason) {
+        return new Model(name, module, config, mode, expectation, runtime, workers, deep, manifest, composesActions, folder, sibling,
+                Optional.of(reason));
     }
 
     /**
@@ -69,7 +85,7 @@ public record Model(String name, Path module, ModelConfig config, SearchMode mod
     /** Returns this model as one that runs in deep builds only. */
     public Model leftToDeepBuilds() {
         return new Model(name, module, config, mode, expectation, runtime, workers, true, manifest, composesActions, folder,
-                sibling);
+                sibling, refusal);
     }
 
     /**

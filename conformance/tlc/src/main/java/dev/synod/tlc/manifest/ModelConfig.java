@@ -3,6 +3,7 @@ package dev.synod.tlc.manifest;
 import dev.synod.files.OutputFile;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.config.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +53,7 @@ public record ModelConfig(String name, Path source, OptionalInt line, Optional<S
      */
     public String text() {
         try {
-            return written.isPresent() ? written.get() : Files.readString(source, StandardCharsets.UTF_8);
+            return written.isPresent() ? written.get() : SourceText.read(source);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,19 +1,26 @@
 package dev.synod.tlc.manifest;
 
+import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.config.ConfigParser;
+import dev.synod.tlc.config.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +29,7 @@ import java.util.stream.Stream;
 public final class ModelFinder {
 
     /** Folders that hold what builds and tools leave behind. */
-    private static final Set<String> NOT_SOURCES = Set.of("target", "states", "node_modules");
+    private static final Set<String> NOT_SOURCES = Set.of("target", "node_modules");
 
     private static final String MODULE = ".tla";
     private static final String CONFIG = ".cfg";
@@ -45,12 +52,25 @@ public final class ModelFinder {
     private static List<Path> files(Path folder, String ending) {
         List<Path> found = new ArrayList<>();
         try {
-            Files.walkFileTree(folder, new SimpleFileVisitor<>() {
+            Path real = folder.toRealPath();
+            Set<Path> linked = new HashSet<>();
+            Files.walkFileTree(folder, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
                 @Override
-                public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes) {
+                public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes) throws IOException {
                     String name = visited.getFileName() == null ? "" : visited.getFileName().toString();
-                    boolean skip = !visited.equals(folder) && (NOT_SOURCES.contains(name) || name.startsWith("."));
+                    boolean skip = !visited.equals(folder) && (NOT_SOURCES.contains(name) || name.startsWith(".")
+                            || Files.isSymbolicLink(visited) && isSeenElsewhere(visited.toRealPath()));
                     return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                }
+
+                /** A link is followed once, and only to a folder that neither contains the searched one nor is part of it. */
+                private boolean isSeenElsewhere(Path target) {
+                    return target.startsWith(real) || real.startsWith(target) || !linked.add(target);
+                }
+
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                    return failure instanceof FileSystemLoopException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, failure);
                 }
 
                 @Override
@@ -82,18 +102,37 @@ public final class ModelFinder {
      * @throws UnusableInputException if the path stands for no model
      */
     public static List<Model> models(Path path) {
+        return find(path, (config, reason) -> {
+            throw reason;
+        });
+    }
+
+    /**
+     * Finds the models that a path stands for, as {@link #models} does, but does not stop at a configuration that has no module or is
+     * missing from the manifest beside it. It becomes a model with a {@link Model#refusal}, which a check reports as unusable.
+     *
+     * @param path the path
+     * @return the models, at least one; never null
+     * @throws UnusableInputException if the path stands for no model
+     */
+    public static List<Model> modelsAndStrays(Path path) {
+        return find(path, (config, reason) -> successful(moduleBeside(config).orElse(config.resolveSibling(nameOf(config) + MODULE)),
+                config).refused(reason.getMessage()));
+    }
+
+    private static List<Model> find(Path path, BiFunction<Path, UnusableInputException, Model> stray) {
         String name = path.getFileName() == null ? "" : path.getFileName().toString();
         if (Files.isDirectory(path)) {
-            List<Path> manifests = manifests(path);
-            if (manifests.isEmpty()) {
-                return configurations(path);
-            }
-            List<Manifest> read = manifests.stream().map(ModelFinder::listed).toList();
+            List<Manifest> read = manifests(path).stream().map(ManifestReader::read).toList();
+            List<Path> configs = files(read.isEmpty() ? path : path.toAbsolutePath().normalize(), CONFIG);
             List<Model> models = Stream.concat(read.stream().flatMap(manifest -> manifest.models().stream()),
-                    elsewhere(path, read).stream()).toList();
+                    unlisted(configs, read, stray).stream()).toList();
             if (models.isEmpty()) {
-                throw new UnusableInputException(path.toString(), "manifests without a single model",
-                        "at least one model", "add a model to a manifest, or name another folder");
+                throw read.isEmpty() ? new UnusableInputException(path.toString(),
+                        "no " + ManifestReader.FILE_NAME + " in or below it, and no configuration (.cfg)",
+                        "a manifest, or modules with configurations", "name another folder, or name a module")
+                        : new UnusableInputException(path.toString(), "manifests without a single model",
+                                "at least one model", "add a model to a manifest, or name another folder");
             }
             return models;
         }
@@ -104,11 +143,11 @@ public final class ModelFinder {
         if (name.endsWith(MODULE)) {
             return List.of(module(path, name));
         }
-        if (name.equals(SiblingsReader.FILE_NAME)) {
-            return listed(path.resolveSibling(ManifestReader.FILE_NAME)).siblings().models();
-        }
         if (name.endsWith(".json")) {
-            return listed(path).models();
+            boolean siblings = name.equals(SiblingsReader.FILE_NAME);
+            Manifest manifest = ManifestReader.read(siblings ? path.resolveSibling(ManifestReader.FILE_NAME) : path);
+            return Stream.concat((siblings ? manifest.siblings().models() : manifest.models()).stream(),
+                    beside(manifest).stream().map(config -> stray.apply(config, notListed(manifest.file(), config)))).toList();
         }
         throw new UnusableInputException(path.toString(), "a file that is neither",
                 "a manifest (.json) or a module (.tla)", "name one of these, or a folder with manifests");
@@ -167,64 +206,57 @@ public final class ModelFinder {
         return modules;
     }
 
-    /**
-     * Reads a manifest, and checks that it lists every model beside it.
-     *
-     * @throws UnusableInputException if it cannot be used, or if there is a configuration beside it that it does not name
-     */
-    private static Manifest listed(Path file) {
-        Manifest manifest = ManifestReader.read(file);
+    /** Returns the configurations beside a manifest that it does not name. */
+    private static List<Path> beside(Manifest manifest) {
         Set<Path> named = named(manifest);
-        Path folder = file.toAbsolutePath().normalize().getParent();
-        try (Stream<Path> beside = Files.list(folder)) {
-            List<String> unnamed = beside.filter(ModelFinder::isModel)
-                    .filter(path -> !named.contains(path)).map(path -> path.getFileName().toString()).sorted().toList();
-            if (!unnamed.isEmpty()) {
-                throw new UnusableInputException(file.toString(), "nothing about " + String.join(", ", unnamed)
-                        + ", beside it", "every configuration in its folder: what nobody lists nobody checks",
-                        "list it, state it in " + SiblingsReader.FILE_NAME + " and remove it, or remove it");
-            }
+        try (Stream<Path> files = Files.list(manifest.file().toAbsolutePath().normalize().getParent())) {
+            return files.filter(file -> !named.contains(file) && isModel(file, true)).sorted().toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return manifest;
     }
 
     private static Set<Path> named(Manifest manifest) {
         return manifest.listed().stream().map(model -> model.config().source()).collect(Collectors.toSet());
     }
 
-    /**
-     * Returns the models of folders that have no manifest, beside others that have one, except those that one of these names. A
-     * configuration without a module may be that of another program.
-     */
-    private static List<Model> elsewhere(Path folder, List<Manifest> manifests) {
+    /** Returns a model for each configuration that no manifest names. */
+    private static List<Model> unlisted(List<Path> configs, List<Manifest> manifests,
+            BiFunction<Path, UnusableInputException, Model> stray) {
         Set<Path> named = manifests.stream().flatMap(manifest -> named(manifest).stream()).collect(Collectors.toSet());
-        return files(folder.toAbsolutePath().normalize(), CONFIG).stream()
-                .filter(config -> isModel(config) && !named.contains(config)
-                        && !Files.exists(config.resolveSibling(ManifestReader.FILE_NAME)))
-                .flatMap(config -> moduleBeside(config).map(module -> successful(module, config)).stream()).toList();
+        return configs.stream().filter(config -> !named.contains(config) && isModel(config, manifests.isEmpty())).map(config -> {
+            Path manifest = config.resolveSibling(ManifestReader.FILE_NAME);
+            if (Files.exists(manifest)) {
+                return stray.apply(config, notListed(manifest, config));
+            }
+            return moduleBeside(config).map(module -> successful(module, config)).orElseGet(() -> stray.apply(config,
+                    new UnusableInputException(config.toString(), "no module beside it with a name that its own begins with",
+                            nameOf(config) + MODULE,
+                            "rename one of them, or write a " + ManifestReader.FILE_NAME + " that says which is which")));
+        }).toList();
     }
 
-    private static boolean isModel(Path config) {
+    private static UnusableInputException notListed(Path manifest, Path config) {
+        return new UnusableInputException(manifest.toString(), "nothing about " + config.getFileName() + ", beside it",
+                "every configuration in its folder: what nobody lists nobody checks",
+                "list it, state it in " + SiblingsReader.FILE_NAME + " and remove it, or remove it");
+    }
+
+    /** Returns whether a file is a model's configuration: neither another program's, nor the constants of a proof's examples. */
+    private static boolean isModel(Path config, boolean alsoEmpty) {
         String name = config.getFileName().toString();
-        return name.endsWith(CONFIG) && !name.endsWith(EXAMPLES);
-    }
-
-    private static List<Model> configurations(Path folder) {
-        List<Path> configs = files(folder, CONFIG).stream().filter(ModelFinder::isModel).toList();
-        if (configs.isEmpty()) {
-            throw new UnusableInputException(folder.toString(),
-                    "no " + ManifestReader.FILE_NAME + " in or below it, and no configuration (.cfg)",
-                    "a manifest, or modules with configurations", "name another folder, or name a module");
+        if (!name.endsWith(CONFIG)) {
+            return false;
         }
-        return configs.stream().map(config -> successful(moduleOf(config), config)).toList();
-    }
-
-    private static Path moduleOf(Path config) {
-        return moduleBeside(config).orElseThrow(() -> new UnusableInputException(config.toString(),
-                "no module beside it with a name that its own begins with", nameOf(config) + MODULE,
-                "rename one of them, or write a " + ManifestReader.FILE_NAME + " that says which is which"));
+        try {
+            String text = SourceText.read(config);
+            if (name.endsWith(EXAMPLES)) {
+                return ConfigFile.parse(text).behaviour();
+            }
+            return moduleBeside(config).isPresent() || ConfigParser.isForTlc(text) || alsoEmpty && text.isBlank();
+        } catch (IOException unreadable) {
+            return !Files.isDirectory(config);
+        }
     }
 
     private static Optional<Path> moduleBeside(Path config) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Determines the result of a finished run. Every result has to fit the exit status; one that does not is a {@link
@@ -30,10 +31,14 @@ public final class Judgement {
     private static final int VIOLATION_ASSERT = 14;
     private static final int ERROR_SPEC_PARSE = 150;
     private static final String OUT_OF_MEMORY = "java.lang.OutOfMemoryError";
+    /** The messages of that error, which is all that TLC passes on from an operator that it implements in Java. */
+    private static final Pattern HEAP_EXHAUSTED =
+            Pattern.compile("Java heap space|GC overhead limit exceeded|Requested array size exceeds");
     /** Exceptions by which TLC says that an expression has no value. Any other exception is the tool's own fault. */
     private static final Set<String> EVALUATION_EXCEPTIONS = Set.of("java.lang.RuntimeException",
             "tlc2.tool.EvalException", "util.Assert$TLCRuntimeException", "tlc2.tool.FingerprintException",
-            "util.WrongInvocationException", "java.lang.StackOverflowError");
+            "util.WrongInvocationException");
+    private static final String STACK_OVERFLOW = "StackOverflowError";
 
     private final ModelRun run;
     private final RunTranscript transcript;
@@ -77,18 +82,31 @@ public final class Judgement {
 
     private Optional<CheckResult> limit() {
         for (ToolMessage error : transcript.errors()) {
+            // The body of a violation has the user's own strings in it.
+            String body = MessageCode.isViolation(error.code()) ? "" : error.body();
             if (MessageCode.isMemory(error.code())
-                    || MessageBodies.nestedCodes(error.body()).stream().anyMatch(MessageCode::isMemory)
-                    || MessageBodies.exception(error.body()).filter(OUT_OF_MEMORY::equals).isPresent()) {
+                    || MessageBodies.nestedCodes(body).stream().anyMatch(MessageCode::isMemory)
+                    || body.contains(OUT_OF_MEMORY) || HEAP_EXHAUSTED.matcher(body).find()) {
                 return Optional.of(memory());
+            }
+            if (error.code() == MessageCode.SYSTEM_STACK_OVERFLOW || body.contains(STACK_OVERFLOW)) {
+                return Optional.of(stack());
             }
             if (MessageCode.isDisk(error.code())) {
                 return Optional.of(new CheckResult.LimitReached(CheckResult.Limit.DISK,
                         MessageBodies.gist(error.body()), details));
             }
         }
+        if (details.exitCode() != SUCCESS && standardError.contains(STACK_OVERFLOW)) {
+            return Optional.of(stack());
+        }
         return details.exitCode() != SUCCESS && standardError.contains(OUT_OF_MEMORY)
                 ? Optional.of(memory()) : Optional.empty();
+    }
+
+    private CheckResult stack() {
+        return new CheckResult.LimitReached(CheckResult.Limit.MEMORY,
+                "the stack overflowed: a recursive definition is too deep or does not terminate", details);
     }
 
     private CheckResult memory() {
@@ -162,6 +180,9 @@ public final class Judgement {
         if (register.isPresent()) {
             return failing(new CheckResult.Unsupported("TLCGet(\"" + register.get() + "\"), which newer versions of TLC "
                     + "know; this is " + details.toolVersion(), details));
+        }
+        if (MessageCode.isBeyondTlc(code) || nested.stream().anyMatch(MessageCode::isBeyondTlc)) {
+            return failing(new CheckResult.Unsupported(MessageBodies.gist(body).replaceAll("\\s+", " "), details));
         }
         if (MessageCode.isAssumption(code)) {
             return fitting(Set.of(VIOLATION_ASSUMPTION),

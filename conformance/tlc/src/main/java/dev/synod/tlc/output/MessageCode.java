@@ -66,7 +66,21 @@ public final class MessageCode {
     /** Writing to the disk failed. */
     private static final Set<Integer> DISK = Set.of(2127, 2161, 2175);
 
+    /** The formula is valid TLA+, but TLC has no way to check it: a temporal formula of another form, or real numbers. */
+    private static final Set<Integer> BEYOND_TLC = Set.of(2213, 2214, 2244, 2249, 2251, 2253, 2301);
+
+    private static final Set<Integer> VIOLATIONS = Set.of(TLC_INVARIANT_VIOLATED_INITIAL, TLC_PROPERTY_VIOLATED_INITIAL,
+            TLC_VALUE_ASSERT_FAILED);
+
     private MessageCode() {
+    }
+
+    static boolean isBeyondTlc(int code) {
+        return BEYOND_TLC.contains(code);
+    }
+
+    static boolean isViolation(int code) {
+        return VIOLATIONS.contains(code);
     }
 
     static boolean isMemory(int code) {

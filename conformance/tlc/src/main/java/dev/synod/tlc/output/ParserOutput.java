@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
  */
 public final class ParserOutput {
 
+    /** How each of the parser's warnings begins. */
+    public static final String WARNING = "the parser warns";
+
     private static final String PARSING = "Parsing file ";
     private static final Pattern AT = Pattern.compile("at line (\\d+), column (\\d+)");
     private static final Pattern SPAN = Pattern.compile(
@@ -24,6 +27,7 @@ public final class ParserOutput {
     private static final Pattern PARSE_ERROR = Pattern.compile("\\*\\*\\*\\s*Parse Error\\s*\\*\\*\\*|Lexical error.*");
     private static final Pattern ERRORS = Pattern.compile("\\*\\*\\* (Errors|Abort messages): \\d+");
 
+    private static final Pattern WARNINGS = Pattern.compile("\\*\\*\\* Warnings: (\\d+)");
     private static final Pattern MISSING = Pattern.compile(
             "Cannot find source file for module (\\w+) imported in module");
     private static final String FATAL = "Fatal errors";
@@ -57,6 +61,33 @@ public final class ParserOutput {
     public boolean hasError() {
         return lines.stream().anyMatch(line -> PARSE_ERROR.matcher(line).find() || ERRORS.matcher(line).matches()
                 || line.startsWith(FATAL));
+    }
+
+    /** Returns the parser's warnings, each once and on one line. */
+    public List<String> warnings() {
+        Set<String> warnings = new LinkedHashSet<>();
+        StringBuilder warning = null;
+        boolean listed = false;
+        for (String line : lines) {
+            boolean ends = line.startsWith("***") || line.startsWith(PROCESSED) || line.startsWith("Semantic errors")
+                    || line.startsWith("Linting of module");
+            boolean begins = listed && (SPAN.matcher(line.strip()).matches() || line.strip().equals("Unknown location"));
+            if (warning != null && (ends || begins)) {
+                warnings.add(warning.toString());
+                warning = null;
+            }
+            if (ends) {
+                listed = WARNINGS.matcher(line).matches();
+            } else if (begins) {
+                warning = new StringBuilder(WARNING).append(line.startsWith("Unknown") ? "" : " at " + line.strip()).append(':');
+            } else if (warning != null && !line.isBlank()) {
+                warning.append(' ').append(line.strip());
+            }
+        }
+        if (warning != null) {
+            warnings.add(warning.toString());
+        }
+        return List.copyOf(warnings);
     }
 
     /** Returns whether the parser said that it came as far as the semantics of a module. */

@@ -71,7 +71,10 @@ public final class RunTranscript {
                 parsing = true;
                 listener.phase(ProgressListener.Phase.PARSING);
             }
-            case MessageCode.TLC_SANY_END -> parsing = false;
+            case MessageCode.TLC_SANY_END -> {
+                parsing = false;
+                parser.warnings().forEach(this::warn);
+            }
             case MessageCode.TLC_COMPUTING_INIT -> listener.phase(ProgressListener.Phase.INITIAL_STATES);
             case MessageCode.TLC_INIT_GENERATED1, MessageCode.TLC_INIT_GENERATED2 ->
                     listener.phase(ProgressListener.Phase.SEARCHING);

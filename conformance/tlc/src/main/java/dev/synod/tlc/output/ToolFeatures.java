@@ -34,7 +34,7 @@ public final class ToolFeatures {
     private static final String COMPOSITION_CONSTANT = "CDOT_KEY";
 
     /** Keywords of configurations that newer versions of TLC know, and older ones do not. */
-    private static final Set<String> NEWER_KEYWORDS = Set.of("ALIAS", "POSTCONDITION", "_PERIODIC", "_RL_REWARD");
+    private static final Set<String> NEWER_KEYWORDS = Set.of("ALIAS", "POSTCONDITION", "_PERIODIC", "_RL_REWARD", "_POSSIBLE");
 
     /** What {@code TLCGet} returns in newer versions of TLC, besides Java's properties ({@code -D...}). */
     private static final Set<String> NEWER_REGISTERS = Set.of("action", "config", "spec", "stats");

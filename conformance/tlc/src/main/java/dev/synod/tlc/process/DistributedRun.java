@@ -188,7 +188,7 @@ final class DistributedRun {
             line.add("-deadlock");
         }
         line.addAll(run.options());
-        line.addAll(List.of("-config", TlcCommand.configFrom(run)));
+        line.addAll(List.of("-config", ConfigInput.argument(run, work)));
         // The server takes the name of a module in the folder that it runs in.
         line.add(run.moduleName());
         return line;

@@ -105,6 +105,10 @@ public final class SharedMachines implements AutoCloseable {
         }
         Path logFile = log.toAbsolutePath();
         Files.createDirectories(logFile.getParent());
+        Optional<CheckResult> refused = ConfigInput.refusal(run, logFile);
+        if (refused.isPresent()) {
+            return refused.get();
+        }
         RunTranscript transcript = new RunTranscript(listener);
         long start = System.nanoTime();
         Machine machine = take(run.heapMegabytes());

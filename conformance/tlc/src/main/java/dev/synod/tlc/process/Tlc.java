@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Runs TLC, each model in a virtual machine of its own.
@@ -66,6 +67,10 @@ public class Tlc {
         }
         if (run.composition() && !ToolFeatures.composesActions(tools)) {
             throw new UnsupportedByToolException("this tla2tools cannot compose actions; newer versions can");
+        }
+        Optional<CheckResult> refused = ConfigInput.refusal(run, logFile);
+        if (refused.isPresent()) {
+            return refused.get();
         }
         if (run.distribution().isPresent()) {
             return new DistributedRun(tools, this::run, run, logFile, listener).run();

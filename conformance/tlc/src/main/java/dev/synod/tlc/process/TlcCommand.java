@@ -64,7 +64,7 @@ final class TlcCommand {
             command.add(ToolFeatures.NO_ERROR_SPECIFICATION);
         }
         command.addAll(run.options());
-        command.addAll(List.of("-config", configFrom(run)));
+        command.addAll(List.of("-config", ConfigInput.argument(run, work)));
         command.add(run.module().toString());
         return command;
     }
@@ -139,16 +139,5 @@ final class TlcCommand {
         }
         CheckpointFolder.empty(checkpoints);
         return List.of("-metadir", checkpoints.ofTheseInputs().toString(), "-checkpoint", minutes);
-    }
-
-    /**
-     * Returns the path of the configuration relative to the module's folder, where TLC looks for it even if the path is absolute.
-     */
-    static String configFrom(ModelRun run) {
-        try {
-            return run.module().getParent().relativize(run.config()).toString();
-        } catch (IllegalArgumentException differentDrives) {
-            return run.config().toString();
-        }
     }
 }

@@ -9,12 +9,14 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
@@ -45,8 +47,17 @@ public final class JUnitReport {
      */
     public void write(CheckReport report, Path folder) throws IOException {
         Files.createDirectories(folder);
-        Map<String, List<ModelReport>> suites = report.models().stream().collect(Collectors.groupingBy(
-                model -> suite(model), LinkedHashMap::new, Collectors.toList()));
+        Map<String, List<ModelReport>> suites = new LinkedHashMap<>();
+        Set<String> taken = new HashSet<>();
+        for (ModelReport model : report.models()) {
+            String wanted = distinctSuite(model, report.models());
+            String suite = wanted;
+            // One configuration can belong to two modules, and two folders can differ only in characters that are replaced.
+            for (int copy = 2; !taken.add(suite + "/" + model.model().shortName()); copy++) {
+                suite = wanted + "-" + copy;
+            }
+            suites.computeIfAbsent(suite, unused -> new ArrayList<>()).add(model);
+        }
         for (Map.Entry<String, List<ModelReport>> suite : suites.entrySet()) {
             Path file = folder.resolve("TEST-" + suite.getKey() + ".xml");
             try (OutputFile output = OutputFile.open(file); Writer out = output.writer()) {
@@ -58,9 +69,33 @@ public final class JUnitReport {
         }
     }
 
-    private static String suite(ModelReport report) {
+    /** Returns a model's suite: its folder, with as many parent folders as tell it from other models of the same name. */
+    private static String distinctSuite(ModelReport report, List<ModelReport> all) {
+        List<ModelReport> namesakes = all.stream().filter(other -> other.model().shortName().equals(report.model().shortName())
+                && !folder(other).equals(folder(report))).toList();
+        int parents = 0;
+        while (parents < folder(report).getNameCount() - 1 && isShared(report, namesakes, parents)) {
+            parents++;
+        }
+        return suite(report, parents);
+    }
+
+    private static boolean isShared(ModelReport report, List<ModelReport> others, int parents) {
+        return others.stream().anyMatch(other -> suite(other, parents).equals(suite(report, parents)));
+    }
+
+    private static Path folder(ModelReport report) {
+        return report.model().config().source().toAbsolutePath().normalize().getParent();
+    }
+
+    private static String suite(ModelReport report, int parents) {
+        StringBuilder suite = new StringBuilder("synod.");
+        Path folder = folder(report);
+        for (int at = Math.max(0, folder.getNameCount() - 1 - parents); at < folder.getNameCount() - 1; at++) {
+            suite.append(folder.getName(at)).append('.');
+        }
         String name = report.model().name();
-        return "synod." + name.substring(0, name.indexOf('/')).replaceAll("[^A-Za-z0-9._-]", "-");
+        return suite.append(name, 0, name.indexOf('/')).toString().replaceAll("[^A-Za-z0-9._-]", "-");
     }
 
     private void write(String suite, List<ModelReport> reports, XMLStreamWriter xml) throws XMLStreamException {

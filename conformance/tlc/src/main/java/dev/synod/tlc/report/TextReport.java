@@ -59,7 +59,7 @@ public final class TextReport {
         Map<String, List<String>> remarks = new LinkedHashMap<>();
         for (ModelReport model : report.models()) {
             model.notes().forEach(note -> remark(remarks, "note: " + note, model));
-            model.outcome().ifPresent(outcome -> outcome.warnings().forEach(
+            model.outcome().ifPresent(outcome -> outcome.warnings().stream().filter(warning -> !model.notes().contains(warning)).forEach(
                     warning -> remark(remarks, "warning: " + warning.replaceAll("\\s+", " "), model)));
         }
         Map<String, List<String>> leftOut = new LinkedHashMap<>();

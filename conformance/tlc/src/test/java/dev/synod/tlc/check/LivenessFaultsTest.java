@@ -46,6 +46,7 @@ class LivenessFaultsTest {
         ModelReport report = check(COUNTS + "Spec == Init /\\ [][Next]_x /\\ [](x < 3)\nInv == x < 4", "INVARIANT Inv\n");
 
         assertThat(report.result().orElseThrow()).isInstanceOf(CheckResult.SafetyViolation.class);
+        assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
         assertThat(report.notes()).anyMatch(note -> note.startsWith("Spec assumes [](x < 3)") && note.contains("#525"));
         assertThat(check(COUNTS + "Spec == Init /\\ [][Next]_x\nInv == x < 4", "INVARIANT Inv\n").notes())
                 .noneMatch(note -> note.contains("#525"));

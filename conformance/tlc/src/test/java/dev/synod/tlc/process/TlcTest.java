@@ -246,7 +246,7 @@ class TlcTest {
     @ParameterizedTest
     @CsvSource({
             "CounterMissingConstant,  -1, The constant parameter Max is not assigned a value",
-            "CounterMisspeltKeyword,   3, TLC found an error in the configuration file at line 3",
+            "CounterMisspeltKeyword,   3, line 3",
             "CounterUnknownInvariant, -1, The invariant Absent specified in the configuration file",
     })
     void configErrorSaysWhat(String config, int line, String message) {

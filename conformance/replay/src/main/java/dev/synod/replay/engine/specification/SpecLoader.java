@@ -297,7 +297,8 @@ public final class SpecLoader {
                     + ". Add it under \"constants\"" + (configuration.file() == null ? "" : ", or to " + configuration.file()));
         }
         for (String given : header.constants().keySet()) {
-            if (!declared.contains(given) && !(configuration.constants().containsKey(given) && isValue(defined.get(given)))) {
+            if (!declared.contains(given) && !configuration.declaresModelValue(given)
+                    && !(configuration.constants().containsKey(given) && isValue(defined.get(given)))) {
                 throw new SpecException((configuration.constants().containsKey(given) ? configuration.file() : "the header")
                         + " gives a value for " + given + ", which is no constant of " + module
                         + ". Its constants are " + (declared.isEmpty() ? "none" : String.join(", ", declared)));
@@ -474,6 +475,8 @@ public final class SpecLoader {
                 : "SPECIFICATION " + behaviour.formula() + "\n");
         StringBuilder definitions = new StringBuilder();
         Map<String, Value> constants = new LinkedHashMap<>(header.constants());
+        constants.keySet().removeIf(given -> configuration.declaresModelValue(given) && root.getOpDef(given) == null
+                && Arrays.stream(root.getConstantDecls()).noneMatch(declared -> declared.getName().toString().equals(given)));
         if (nothing != null && !constants.containsKey(nothing) && !configuration.substitutions().containsKey(nothing)) {
             // TLC takes a model value X_y to be of type X, comparable only with others of that type.
             boolean typed = nothing.length() > 1 && nothing.charAt(1) == '_';

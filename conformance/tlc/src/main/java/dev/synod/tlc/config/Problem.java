@@ -1,0 +1,14 @@
+package dev.synod.tlc.config;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * An error in a configuration.
+ *
+ * @param at       where it is
+ * @param found    what is there
+ * @param expected what should be there
+ */
+@NullMarked
+public record Problem(Token at, String found, String expected) {
+}

@@ -1,0 +1,68 @@
+package dev.synod.tlc.process;
+
+import dev.synod.files.OutputFile;
+import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.config.ConfigParser;
+import dev.synod.tlc.config.SourceText;
+import dev.synod.tlc.config.Statements;
+import dev.synod.tlc.result.CheckResult;
+import dev.synod.tlc.result.RunDetails;
+import dev.synod.tlc.result.Statistics;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** The configuration of a run. TLC reads a plain copy of what Synod parsed, so that it cannot skip any part. */
+@NullMarked
+final class ConfigInput {
+    private static final int TLC_CONFIG_ERROR = 151;
+
+    private ConfigInput() {
+    }
+
+    /** Returns the result of a run whose configuration has an error, and writes its log. TLC is not started then. */
+    static Optional<CheckResult> refusal(ModelRun run, Path log) throws IOException {
+        if (!Files.isRegularFile(run.config())) {
+            return Optional.empty();
+        }
+        Statements statements = ConfigParser.parse(SourceText.read(run.config()));
+        var problem = statements.problem().or(() -> ConfigParser.beyondTlc(statements)).orElse(null);
+        if (problem == null) {
+            return Optional.empty();
+        }
+        String message = "line " + problem.at().line() + ", column " + problem.at().column() + ": found " + problem.found()
+                + "; expected " + problem.expected();
+        Files.createDirectories(log.getParent());
+        OutputFile.writeString(log, run.config() + ": " + message + "\n");
+        Statistics none = new Statistics(Optional.empty(), OptionalInt.empty(), Duration.ZERO, Optional.empty(), OptionalLong.empty(),
+                Duration.ZERO);
+        return Optional.of(new CheckResult.ConfigError(run.config(), OptionalInt.of(problem.at().line()), message,
+                new RunDetails("unknown", TLC_CONFIG_ERROR, none, List.of(), List.of(), Set.of(), log)));
+    }
+
+    /**
+     * Writes the copy into a run's temporary folder, and returns its path relative to the module's folder: TLC looks there even if the
+     * path is absolute.
+     */
+    static String argument(ModelRun run, Path work) throws IOException {
+        Path config = run.config();
+        Path folder = run.module().getParent();
+        if (Files.isRegularFile(config) && Files.isDirectory(folder)) {
+            Path copy = Files.createDirectories(work.resolve("config")).resolve(config.getFileName().toString());
+            config = OutputFile.writeString(copy, ConfigParser.parse(SourceText.read(config)).text()).toRealPath();
+            folder = folder.toRealPath();
+        }
+        try {
+            return folder.relativize(config).toString();
+        } catch (IllegalArgumentException differentDrives) {
+            return run.config().toString();
+        }
+    }
+}

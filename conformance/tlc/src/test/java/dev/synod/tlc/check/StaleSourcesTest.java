@@ -1,0 +1,145 @@
+package dev.synod.tlc.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.report.JUnitReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a check must not pass over: an old translation, an old copy, a configuration that belongs to nothing. */
+class StaleSourcesTest {
+    private static final String MODULE = """
+            ---- MODULE P ----
+            EXTENDS Naturals, TLC
+            (* --fair algorithm count {
+              variable n = 0;
+              { up: while (n < 2) { n := n + 1; assert n < 5 } }
+            } *)
+            \\* BEGIN TRANSLATION (chksum(pcal) = "1" /\\ chksum(tla) = "2")
+            VARIABLES n, pc
+            vars == << n, pc >>
+            Init == /\\ n = 0 /\\ pc = "up"
+            up == /\\ pc = "up"
+                  /\\ IF n < 2 THEN /\\ n' = n + 1
+                                   /\\ Assert(n' < 5, "Failure of assertion at line 1, column 1.")
+                                   /\\ pc' = "up"
+                              ELSE /\\ pc' = "Done"
+                                   /\\ n' = n
+            Terminating == pc = "Done" /\\ UNCHANGED vars
+            Next == up \\/ Terminating
+            Spec == /\\ Init /\\ [][Next]_vars /\\ WF_vars(Next)
+            Termination == <>(pc = "Done")
+            \\* END TRANSLATION
+            ====
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private Path write(String name, String text) throws IOException {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, text);
+    }
+
+    private Optional<String> stale(String module, String config) throws IOException {
+        write("P.tla", module);
+        write("MC.cfg", config);
+        return PlusCalTranslation.stale(SmallModels.model(write("MC.tla", "---- MODULE MC ----\nEXTENDS P\n====\n"), Optional.empty()),
+                List.of(), TlaTools.bundled());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | while (n < 2)     | while (n < 9)
+            true  | variable n = 0    | variable n = 0, m = 1
+            true  | --fair algorithm  | --algorithm
+            true  | n := n + 1;       | n := n + 1;;; goto
+            true  | IF n < 2          | IF n < 1
+            false | n, pc             | pc, n
+            false | n' = n$           | UNCHANGED n
+            false | variable n = 0;   | variable n = 0; (* the count *)
+            """)
+    void translationIsComparedWithTheAlgorithm(boolean stale, String old, String edited) throws IOException {
+        String module = MODULE.replace(old.replace('$', '\n'), edited + (old.endsWith("$") ? "\n" : ""));
+
+        assertThat(module).isNotEqualTo(MODULE);
+        assertThat(stale(module, "SPECIFICATION Spec PROPERTY Termination").isPresent()).isEqualTo(stale);
+    }
+
+    @Test
+    void olderTranslationsAndIrrelevantFairnessPass() throws IOException {
+        String older = MODULE.replace("Terminating == pc = \"Done\" /\\ UNCHANGED vars\n", "")
+                .replace("\\/ Terminating", "\\/ (* Disjunct *) (pc = \"Done\" /\\ UNCHANGED vars)").replace("\n", "\r\n");
+
+        assertThat(stale(older, "SPECIFICATION Spec PROPERTY Termination")).isEmpty();
+        assertThat(stale(MODULE.replace("--fair algorithm", "--algorithm"), "SPECIFICATION Spec")).isEmpty();
+    }
+
+    @Test
+    void toolboxCopyIsComparedWithTheEditedModule() throws IOException, InterruptedException {
+        write("P.toolbox/Model_1/P.tla", MODULE);
+        write("P.toolbox/Model_1/MC.cfg", "SPECIFICATION Spec");
+        Model model = SmallModels.model(write("P.toolbox/Model_1/MC.tla", "---- MODULE MC ----\nEXTENDS P\n====\n"), Optional.empty());
+
+        write("P.tla", MODULE.replace("\n", "\r\n") + "\\* Last modified today\n");
+        assertThat(ToolboxCopies.outdated(model)).isEmpty();
+
+        write("P.tla", MODULE.replace("while (n < 2)", "while (n < 3)"));
+        try (SmallModels models = new SmallModels()) {
+            ModelReport report = models.check(model);
+            assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+            assertThat(report.reasons().get(0)).contains("is out of date");
+        }
+    }
+
+    @Test
+    void everyConfigurationIsAModelOrIsRefusedByName() throws IOException, InterruptedException {
+        write("a/manifest.json", """
+                {"sources": [], "authors": [], "tags": [], "modules": [{"path": "a/P.tla", "features": [], "models": [
+                  {"path": "a/P.cfg", "runtime": "00:00:01", "mode": "exhaustive search", "result": "success", "synod": {"explorer": true}}
+                ]}]}""");
+        for (String name : List.of("a/P", "states/P")) {
+            write(name + ".tla", MODULE);
+        }
+        for (String name : List.of("a/P", "a/Draft", "b/Small", "states/P", "b/Fix_needed")) {
+            write(name + ".cfg", "SPECIFICATION Spec");
+        }
+        write("a/setup.cfg", "[metadata]\nname = other\n");
+
+        List<Model> found = ModelFinder.modelsAndStrays(folder);
+
+        assertThat(found).filteredOn(model -> model.refusal().isEmpty()).extracting(Model::name).containsExactly("a/P", "states/P");
+        assertThat(found).filteredOn(model -> model.refusal().isPresent()).extracting(Model::name)
+                .containsExactly("a/Draft", "b/Fix_needed", "b/Small");
+        try (SmallModels models = new SmallModels()) {
+            assertThat(models.check(found.get(1)).verdict()).isEqualTo(ModelVerdict.UNUSABLE);
+        }
+    }
+
+    @Test
+    void modelsOfTheSameNameGetDifferentJUnitNames() throws IOException {
+        for (String name : List.of("a/m/C", "b/m/C", "b/m/D")) {
+            write(name + ".tla", "");
+            write(name + ".cfg", "");
+        }
+        List<ModelReport> reports = ModelFinder.models(folder).stream().map(model -> ModelReport.skipped(model, "deep")).toList();
+
+        new JUnitReport(ModelReport::toString).write(new CheckReport(reports, Duration.ZERO), folder.resolve("xml"));
+
+        assertThat(folder.resolve("xml/TEST-synod.a.m.xml")).content().contains("classname=\"synod.a.m\" name=\"C\"");
+        assertThat(folder.resolve("xml/TEST-synod.b.m.xml")).content().contains("classname=\"synod.b.m\" name=\"C\"");
+        assertThat(folder.resolve("xml/TEST-synod.m.xml")).content().contains("classname=\"synod.m\" name=\"D\"");
+    }
+}
