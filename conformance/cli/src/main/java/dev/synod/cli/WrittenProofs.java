@@ -36,28 +36,29 @@ final class WrittenProofs {
         if (!proof.rests().isEmpty()) {
             out.println("  Besides the solver this rests on " + String.join(", ", proof.rests()));
         }
-        if (tlapm != null) {
-            compare(proof, tlapm, module, library, out);
-        }
+        boolean confirmed = tlapm == null || compare(proof, tlapm, module, library, out);
         out.flush();
-        return proof.verdict();
+        return confirmed || proof.verdict() == ProofVerdict.REFUTED ? proof.verdict() : ProofVerdict.UNKNOWN;
     }
 
-    private static void compare(CheckedProof proof, String tlapm, Path module, List<Path> library, PrintWriter out) throws IOException {
+    /** Prints both verdicts for each leaf, and returns whether tlapm proved the module. */
+    private static boolean compare(CheckedProof proof, String tlapm, Path module, List<Path> library, PrintWriter out) throws IOException {
         Optional<Tlapm> said;
         try {
             said = Tlapm.ask(tlapm, module, library, LONGEST);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return;
+            return false;
         }
         if (said.isEmpty()) {
             out.println("  " + tlapm + " is not installed here, so that nothing is said of its verdicts");
-            return;
+            return false;
         }
         out.println(String.format("  %-32s %-10s %s", "leaf", "here", "tlapm"));
         proof.theorems().stream().flatMap(t -> t.leaves().stream()).forEach(leaf -> out.println(String.format("  %-32s %-10s %s",
                 leaf.place() + " " + leaf.step(), leaf.standing().name().toLowerCase(Locale.ROOT), said.get().of(leaf).orElse("nothing"))));
+        said.get().failure().ifPresent(why -> out.println("  " + tlapm + " did not prove the module: " + why));
+        return said.get().failure().isEmpty();
     }
 
     private static void tell(CheckedLeaf leaf, PrintWriter out) {

@@ -4,7 +4,6 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
-import com.microsoft.z3.Version;
 import dev.synod.evaluate.Evaluator;
 import dev.synod.evaluate.Truth;
 import dev.synod.files.OutputFile;
@@ -475,8 +474,7 @@ public final class Entailment {
             if (task.goal().isTrue()) {
                 return true;
             }
-            Path note = cache == null ? null : cache.resolve(Version.getFullVersion().replace(' ', '-') + "-"
-                    + digests.of(Solving.formulas(logic, task)));
+            Path note = cache == null ? null : ProofCache.entry(cache, digests.of(Solving.formulas(logic, task)));
             if (note != null && Files.exists(note)) {
                 return true;
             }

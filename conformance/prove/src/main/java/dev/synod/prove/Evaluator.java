@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Says what formulas of TLA+ mean in the solver's terms, in a state and in the next one.
@@ -283,7 +284,7 @@ final class Evaluator implements StandardModules.Operands {
             }
             return result;
         } else if (formula instanceof Formula.At) {
-            return scope.before;
+            return force(scope.before, scope.next);
         } else if (formula instanceof Formula.Case chosen) {
             return chosen(chosen, scope);
         } else if (formula instanceof Formula.Let let) {
@@ -297,6 +298,9 @@ final class Evaluator implements StandardModules.Operands {
 
     private Val builtin(Builtin operator, Formula.Apply apply, Scope scope) {
         List<Formula> arguments = apply.arguments();
+        if (scope.next && (operator == Builtin.PRIME || operator == Builtin.UNCHANGED || operator == Builtin.BOX_ACTION)) {
+            throw new UntranslatableException("primes an expression that is already about the next state", apply.origin());
+        }
         switch (operator) {
             case TRUE:
                 return new Val.Truth(logic.yes);
@@ -843,6 +847,11 @@ final class Evaluator implements StandardModules.Operands {
     Val force(Scope.Meaning meaning, boolean primed) {
         if (meaning instanceof Scope.Bound bound) {
             return bound.value();
+        } else if (meaning instanceof Scope.Evaluated evaluated) {
+            if (primed && !evaluated.next()) {
+                throw new UntranslatableException("primes @ or the element that SelectSeq tests, which is not supported", null);
+            }
+            return evaluated.value();
         } else if (!(meaning instanceof Scope.Later later)) {
             throw new UntranslatableException("uses an operator as a value", null);
         } else {
@@ -923,23 +932,14 @@ final class Evaluator implements StandardModules.Operands {
         Origin.Level level = meaning.unit().origin().level();
         // In an instance the place of a constant may be taken by something that changes.
         boolean constant = level == Origin.Level.CONSTANT && meaning.instances().isEmpty();
-        return unknown("hidden " + meaning.module() + "!" + operator.symbol(),
+        // Two modules may each have a LOCAL instance of the same name.
+        String instance = meaning.instances().stream().map(p -> p.module() + ":" + p.instance().origin() + " ").collect(Collectors.joining());
+        return unknown("hidden " + instance + meaning.module() + "!" + operator.symbol(),
                 constant || level.compareTo(Origin.Level.STATE) > 0 || level == Origin.Level.UNKNOWN ? level : Origin.Level.STATE,
-                new Hidden(operands, looksAhead(meaning.unit(), new HashSet<>())), scope, at);
+                new Hidden(operands, Priming.isPossible(specification, meaning)), scope, at);
     }
 
     private record Hidden(List<Scope.Meaning> operands, boolean looksAhead) {}
-
-    /** Returns whether a definition may ask what its arguments are in another state: then their values are not all that counts. */
-    private boolean looksAhead(Unit unit, Set<String> seen) {
-        return unit.parts().stream().flatMap(Formula::all).anyMatch(f -> f instanceof Formula.Apply a
-                && (a.operator() == Builtin.PRIME || a.operator() == Builtin.UNCHANGED || a.operator() == Builtin.ENABLED
-                        || a.operator() == Builtin.COMPOSITION || a.operator() == Builtin.BOX_ACTION
-                        || a.operator() == Builtin.ANGLE_ACTION || f.origin().level() == Origin.Level.TEMPORAL
-                        || a.operator() instanceof Operator.Defined defined && seen.add(defined.name())
-                                && specification.modules().keySet().stream().flatMap(m -> specification.find(m, defined.name()).stream())
-                                        .anyMatch(m -> looksAhead(m.unit(), seen))));
-    }
 
     private Val unknown(String name, Origin.Level level, Hidden hidden, Scope scope, Origin at) {
         if (level == Origin.Level.UNKNOWN || level.compareTo(Origin.Level.STATE) > 0 && scope.next) {
@@ -967,12 +967,27 @@ final class Evaluator implements StandardModules.Operands {
         return operand instanceof Scope.Bound || operand instanceof Scope.Unknown unknown
                 && unknown.level() == Origin.Level.CONSTANT
                 || operand instanceof Scope.Later later && later.formula.origin().level() == Origin.Level.CONSTANT
-                        && later.formula.all().allMatch(f -> !(f instanceof Formula.Apply a)
-                                || later.scope.find(a.operator().symbol()) == null || isConstant(later.scope.find(a.operator().symbol())));
+                        && later.scope.within == null && later.formula.all().allMatch(f -> isConstant(f, later.scope));
+    }
+
+    private static boolean isConstant(Formula part, Scope scope) {
+        Operator operator = part instanceof Formula.Apply a ? a.operator() : part instanceof Formula.OperatorArgument a ? a.operator() : null;
+        Scope.Meaning bound = operator == null ? null : scope.find(operator.symbol());
+        return part instanceof Formula.At ? scope.before == null : bound == null || isConstant(bound);
     }
 
     private static Called defined(Specification.Meaning meaning, Unit.OperatorDefinition definition,
             List<Scope.Meaning> operands, Scope scope, String name) {
+        return new Called(definition.body(), with(inside(meaning, operands, scope), definition.parameters(), own(meaning, operands)), name);
+    }
+
+    /** Returns the operands of a definition, without those of the instances that lead to it. */
+    private static List<Scope.Meaning> own(Specification.Meaning meaning, List<Scope.Meaning> operands) {
+        return operands.subList(meaning.instances().stream().mapToInt(p -> p.instance().parameters().size()).sum(), operands.size());
+    }
+
+    /** Returns the scope of a definition, with the substitutions of all instances that lead to it. */
+    private static Scope inside(Specification.Meaning meaning, List<Scope.Meaning> operands, Scope scope) {
         int used = 0;
         Scope.Within within = scope.within;
         for (Specification.Passage passage : meaning.instances()) {
@@ -982,13 +997,15 @@ final class Evaluator implements StandardModules.Operands {
             used += parameters.size();
             within = new Scope.Within(passage.instance(), place);
         }
-        Scope inner = Scope.of(meaning.module(), within, scope.next);
-        return new Called(definition.body(), with(inner, definition.parameters(), operands.subList(used, operands.size())),
-                name);
+        return Scope.of(meaning.module(), within, scope.next);
     }
 
     private Specification.Meaning meaning(Operator operator, Scope scope, Origin at) {
         String name = operator.symbol();
+        if (operator instanceof Operator.Bound) {
+            // A later definition of the module may have the same name.
+            throw new UntranslatableException("uses the parameter " + name + " outside of its definition", at);
+        }
         String module = scope.module;
         if (scope.within == null && replaced.containsKey(name)) {
             name = replaced.get(name);
@@ -1028,8 +1045,12 @@ final class Evaluator implements StandardModules.Operands {
 
     private Val call(Operator operator, List<Scope.Meaning> operands, Scope scope, Origin at) {
         Scope.Meaning bound = scope.find(operator.symbol());
-        if (operands.isEmpty() && (bound instanceof Scope.Bound || bound instanceof Scope.Later)) {
+        if (operands.isEmpty() && (bound instanceof Scope.Bound || bound instanceof Scope.Later || bound instanceof Scope.Evaluated)) {
             return force(bound, scope.next);
+        } else if (bound instanceof Scope.Named named) {
+            return call(named.operator(), operands, scope.next ? named.scope().primed() : named.scope(), at);
+        } else if (bound instanceof Scope.Itself) {
+            throw new UntranslatableException("is defined by itself", at);
         }
         if (bound instanceof Scope.Unknown unknown) {
             return unknown(unknown.name(), unknown.level(),
@@ -1042,7 +1063,7 @@ final class Evaluator implements StandardModules.Operands {
                 if (unfolding.merge(found.body(), 1, Integer::sum) > DEEPEST) {
                     throw new UntranslatableException("is defined by itself", at);
                 }
-                return operands.isEmpty() && bound == null && scope.within == null
+                return operands.isEmpty() && bound == null && scope.within == null && found.scope().within == null
                         && found.body().origin().level() == Origin.Level.CONSTANT
                                 ? force(always.computeIfAbsent(found.body(), b -> new Scope.Later(b, found.scope())))
                                 : value(found.body(), found.scope());
@@ -1054,13 +1075,14 @@ final class Evaluator implements StandardModules.Operands {
         if (isHidden(meaning, operator, scope)) {
             return hidden(meaning, operator, operands, scope, at);
         } else if (StandardModules.isStandard(meaning.module(), specification)) {
+            List<Scope.Meaning> own = own(meaning, operands);
             if (meaning.unit().named().orElseThrow().equals("SelectSeq")) {
-                return selected(standard.row(force(operands.get(0), scope.next), at), operands.get(1), scope, at);
+                return selected(standard.row(force(own.get(0), scope.next), at), own.get(1), scope, at);
             }
             return standard.value(meaning.unit().named().orElseThrow(), meaning.module(),
-                    operands.stream().map(o -> force(o, scope.next)).toList(), at);
+                    own.stream().map(o -> force(o, scope.next)).toList(), at);
         } else if (meaning.unit() instanceof Unit.FunctionDefinition function) {
-            return function(function, Scope.of(meaning.module(), scope.within, scope.next));
+            return function(function, inside(meaning, operands, scope));
         } else if (meaning.unit() instanceof Unit.Declaration declaration) {
             Optional<Scope.Named> elsewhere = declared(meaning, scope);
             return elsewhere.isPresent() ? call(elsewhere.get().operator(), operands, elsewhere.get().scope(), at)
@@ -1069,12 +1091,27 @@ final class Evaluator implements StandardModules.Operands {
         throw new UntranslatableException("uses " + operator.symbol() + ", which is no expression", at);
     }
 
+    /** Returns the variable of the specification that a name stands for if it cannot be unfolded; null if it is something else. */
+    String variable(Operator operator, Scope scope, Origin at) {
+        Scope.Meaning bound = scope.find(operator.symbol());
+        if (bound != null) {
+            return null;
+        }
+        Specification.Meaning meaning = meaning(operator, scope, at);
+        if (!(meaning.unit() instanceof Unit.Declaration declaration)) {
+            return null;
+        }
+        Optional<Scope.Named> elsewhere = declared(meaning, scope);
+        return elsewhere.isPresent() ? variable(elsewhere.get().operator(), elsewhere.get().scope(), at)
+                : declaration.declaration() == Operator.Declaration.VARIABLE ? declaration.parameter().name() : null;
+    }
+
     /** Returns the elements of a sequence that pass a test, in their order. */
     private Val selected(Val.Row row, Scope.Meaning test, Scope scope, Origin at) {
         // A name of its own, so that it is found in the scope as any other.
         Operator own = new Operator.Bound("<-Test");
         Scope inner = scope.with(own.symbol(), test);
-        Function<Val, BoolExpr> passes = element -> truth(call(own, List.of(new Scope.Bound(element)), inner, at), at);
+        Function<Val, BoolExpr> passes = element -> truth(call(own, List.of(new Scope.Evaluated(element, scope.next)), inner, at), at);
         logic.binding(maker -> {
             // It must have a meaning for each element.
             Expr<IntSort> place = Logic.number(maker.make(logic.ints()));
@@ -1129,7 +1166,8 @@ final class Evaluator implements StandardModules.Operands {
                         : new Scope.Defined(definition.parameters(), definition.body(), result));
             } else if (unit instanceof Unit.FunctionDefinition function) {
                 result = result.with(function.name(), new Scope.Later(
-                        new Formula.Bind(Binder.FUNCTION, function.bindings(), function.body(), function.origin()), result));
+                        new Formula.Bind(Binder.FUNCTION, function.bindings(), function.body(), function.origin()),
+                        result.with(function.name(), new Scope.Itself())));
             } else {
                 throw new UntranslatableException("defines something by recursion, or by an instance within a formula",
                         unit.origin());

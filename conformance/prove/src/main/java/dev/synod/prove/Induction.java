@@ -520,8 +520,9 @@ final class Induction {
             }
             for (Unit.Theorem other : proof.others()) {
                 all.add(obligation(other.named().orElse("the theorem at " + other.origin()), "", "", other.origin(), () -> {
-                    throw new UntranslatableException("is a theorem of another form than Spec => []P, and only such are proved here",
-                            other.origin());
+                    throw new UntranslatableException(specification.module().units().stream().anyMatch(u -> u == other)
+                            ? "is a theorem of another form than Spec => []P, and only such are proved here"
+                            : "is a theorem of an inner module, which is not checked", other.origin());
                 }));
             }
             return all;

@@ -11,6 +11,7 @@ import dev.synod.tlc.UnusableInputException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,7 @@ record ProofModule(Formula init, Formula next, List<String> variables, List<Conj
                 "add " + name + " == /\\ TypeOK /\\ ..."));
         List<Conjunct> properties = new ArrayList<>();
         Map<String, List<Set<String>>> hints = new HashMap<>();
+        Map<Unit.Theorem, Formula> premises = new IdentityHashMap<>();
         Formula behaviour = null;
         List<Unit.Theorem> theorems = extended(specification, root, new LinkedHashSet<>()).stream()
                 .flatMap(m -> specification.modules().get(m).units(Unit.Theorem.class)).toList();
@@ -81,6 +83,7 @@ record ProofModule(Formula init, Formula next, List<String> variables, List<Conj
             } else if (claim != null && isApplied(implied, Builtin.PRIME)
                     && names.contains(name(((Formula.Apply) implied).arguments().get(0)))) {
                 hints.computeIfAbsent(name(((Formula.Apply) implied).arguments().get(0)), n -> new ArrayList<>()).add(facts(theorem));
+                premises.put(theorem, claim.arguments().get(0));
             } else if (specification.module().units(Unit.Theorem.class).anyMatch(t -> t == theorem)) {
                 // What a module that this one extends says besides is its own affair.
                 others.add(theorem);
@@ -94,9 +97,9 @@ record ProofModule(Formula init, Formula next, List<String> variables, List<Conj
         Set<String> variables = variables(specification, root, new LinkedHashSet<>());
         Formula init = null;
         Formula next = null;
+        List<Formula> constraints = new ArrayList<>();
         for (Formula part : parts) {
-            if (part instanceof Formula.Apply always && always.operator() == Builtin.ALWAYS
-                    && always.arguments().get(0) instanceof Formula.Apply box && box.operator() == Builtin.BOX_ACTION) {
+            if (isApplied(part, Builtin.ALWAYS) && part.parts().get(0) instanceof Formula.Apply box && box.operator() == Builtin.BOX_ACTION) {
                 Set<String> still = still(specification, box.arguments().get(1), new LinkedHashSet<>());
                 if (!still.containsAll(variables)) {
                     variables.removeAll(still);
@@ -104,14 +107,26 @@ record ProofModule(Formula init, Formula next, List<String> variables, List<Conj
                             + " free to change in steps of its own", "[][Next]_vars with all variables in vars",
                             "add them to vars");
                 }
-                next = box.arguments().get(0);
+                next = and(next, box.arguments().get(0));
+            } else if (isApplied(part, Builtin.ALWAYS) && part.parts().get(0).origin().level() == dev.synod.spec.Origin.Level.STATE) {
+                constraints.add(part.parts().get(0));
             } else if (part.origin().level().compareTo(dev.synod.spec.Origin.Level.STATE) <= 0) {
-                init = init == null ? part : new Formula.Apply(Builtin.AND, List.of(init, part), part.origin());
+                init = and(init, part);
             }
         }
         if (init == null || next == null) {
             throw new UnusableInputException(root, "a specification that is not Init /\\ [][Next]_vars", "one that is",
                     "name such a one in the theorem");
+        }
+        Formula step = next;
+        List<Formula> boxes = parts.stream().filter(p -> isApplied(p, Builtin.ALWAYS)).map(p -> p.parts().get(0))
+                .filter(p -> isApplied(p, Builtin.BOX_ACTION) && p.parts().get(0).equals(step)).toList();
+        specification.module().units(Unit.Theorem.class).filter(t -> premises.containsKey(t) && !isHint(premises.get(t), name, step, boxes))
+                .forEach(others::add);
+        specification.module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems).forEach(others::add);
+        for (Formula constraint : constraints) {
+            init = and(init, constraint);
+            next = and(next, Opening.primed(constraint));
         }
         return new ProofModule(init, next, List.copyOf(variables(specification, root, new LinkedHashSet<>())),
                 conjuncts(invariant).map(f -> new Conjunct(f == invariant ? name : name(f), f, root)).toList(),
@@ -142,6 +157,21 @@ record ProofModule(Formula init, Formula next, List<String> variables, List<Conj
     /** Conjuncts as one formula in TLA+. */
     static String text(List<Conjunct> conjuncts) {
         return conjuncts.isEmpty() ? "TRUE" : "(" + String.join(") /\\ (", conjuncts.stream().map(Conjunct::name).toList()) + ")";
+    }
+
+    private static Formula and(Formula first, Formula second) {
+        return first == null ? second : new Formula.Apply(Builtin.AND, List.of(first, second),
+                first.origin().level().compareTo(second.origin().level()) > 0 ? first.origin() : second.origin());
+    }
+
+    /**
+     * Returns whether the induction covers a theorem {@code premise => Conjunct'}: its premise is the invariant, either alone, which is the
+     * notation for a hint, or together with the next-state relation.
+     */
+    private static boolean isHint(Formula premise, String invariant, Formula next, List<Formula> boxes) {
+        List<Formula> parts = conjuncts(premise).toList();
+        return parts.stream().map(ProofModule::name).anyMatch(n -> n.equals(invariant) || n.equals(INVARIANT)) && (parts.size() == 1
+                || parts.stream().anyMatch(p -> p.equals(next) || boxes.contains(p)));
     }
 
     private static boolean isApplied(Formula formula, Builtin operator) {

@@ -173,7 +173,7 @@ final class Proving implements AutoCloseable {
         Path known = null;
         if (cache != null && obligation != null) {
             // Names such as that of the third choice mean something through the facts alone, so these belong to the digest.
-            known = cache.resolve(Version.getFullVersion().replace(' ', '-') + "-" + digests.of(Solving.formulas(translation.logic, task)));
+            known = ProofCache.entry(cache, digests.of(Solving.formulas(translation.logic, task)));
             if (Files.exists(known)) {
                 return CompletableFuture.completedFuture(Solving.Answer.PROVED);
             }

@@ -6,6 +6,7 @@ import com.microsoft.z3.Model;
 import com.microsoft.z3.Sort;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,8 @@ final class Reading {
     private final Map<Expr<?>, String> names = new LinkedHashMap<>();
     /** Values that no constant has. They are strings: no evaluator knows a model value without a constant. */
     private final Map<Expr<?>, Value> foreign = new LinkedHashMap<>();
+    /** The values that are being read, each within the one before. */
+    private final Set<Expr<?>> enclosing = new HashSet<>();
     private boolean hasConstants;
 
     Reading(Induction.Translation world, Model model) {
@@ -129,7 +132,13 @@ final class Reading {
         } else if (value instanceof Val.Thing thing) {
             Val.Case inside = values.opened(thing, kind -> true);
             if (is(inside.when())) {
-                return value(inside.value());
+                Expr<?> boxed = at(thing.is());
+                if (!enclosing.add(boxed)) {
+                    throw new UntranslatableException("has a solver model in which a value contains itself", null);
+                }
+                Value read = value(inside.value());
+                enclosing.remove(boxed);
+                return read;
             }
             Expr<?> is = at(thing.is());
             return hasConstants && !names.containsKey(is) ? foreign.computeIfAbsent(is, t -> Value.of("v" + (names.size() + foreign.size() + 1)))

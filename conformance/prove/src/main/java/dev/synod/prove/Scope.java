@@ -16,6 +16,12 @@ final class Scope {
     /** A value: that of a bound name. */
     record Bound(Val value) implements Meaning {}
 
+    /** The value that an expression has in one state. Its value in the other state is not known. */
+    record Evaluated(Val value, boolean next) implements Meaning {}
+
+    /** A function within its own definition. */
+    record Itself() implements Meaning {}
+
     /** An operator with a definition of its own. */
     record Defined(List<Parameter> parameters, Formula body, Scope scope) implements Meaning {}
 
@@ -51,13 +57,13 @@ final class Scope {
     /** Whether the formula is about the next state. */
     final boolean next;
     /** What {@code @} stands for, or null. */
-    final Val before;
+    final Evaluated before;
 
     private final Scope outer;
     private final String name;
     private final Meaning meaning;
 
-    private Scope(String module, Within within, boolean next, Val before, Scope outer, String name, Meaning meaning) {
+    private Scope(String module, Within within, boolean next, Evaluated before, Scope outer, String name, Meaning meaning) {
         this.module = module;
         this.within = within;
         this.next = next;
@@ -84,7 +90,7 @@ final class Scope {
 
     /** Returns this scope with a value for {@code @}. */
     Scope before(Val value) {
-        return new Scope(module, within, next, value, outer, name, meaning);
+        return new Scope(module, within, next, new Evaluated(value, next), outer, name, meaning);
     }
 
     /** Returns the meaning of a name that is bound or defined around the formula; null if it is none of those. */

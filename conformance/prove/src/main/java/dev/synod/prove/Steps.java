@@ -210,8 +210,7 @@ final class Steps {
         if (called.isPresent()) {
             return variable(called.get().body(), called.get().scope());
         }
-        return scope.next && variables.contains(apply.operator().symbol())
-                && scope.find(apply.operator().symbol()) == null ? apply.operator().symbol() : null;
+        return scope.next ? evaluator.variable(apply.operator(), scope, apply.origin()) : null;
     }
 
     private Optional<Evaluator.Called> unfold(Formula.Apply apply, Scope scope) {

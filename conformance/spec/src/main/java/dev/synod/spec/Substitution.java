@@ -1,6 +1,5 @@
 package dev.synod.spec;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,11 +20,7 @@ public final class Substitution {
 
     private Substitution(Map<String, Formula> values) {
         this.values = values;
-        values.values().forEach(v -> v.all().forEach(f -> {
-            if (f instanceof Formula.Apply apply) {
-                free.add(apply.operator().symbol());
-            }
-        }));
+        values.values().forEach(v -> symbols(v, true, free));
     }
 
     /**
@@ -75,6 +70,11 @@ public final class Substitution {
         } else if (f instanceof Formula.Subexpression part && part.parts().isEmpty()
                 && part.meaning().all().noneMatch(Formula.Instantiated.class::isInstance)) {
             return in(part.meaning());
+        } else if (f instanceof Formula.Subexpression part) {
+            return new Formula.Subexpression(part.selectors().stream().map(s -> new Formula.Selector(s.symbol(), in(s.arguments()))).toList(),
+                    in(part.meaning()), part.origin());
+        } else if (f instanceof Formula.Instantiated i) {
+            return new Formula.Instantiated(i.module(), substitutions(i.substitutions()), i.body(), i.origin());
         }
         return f;
     }
@@ -111,8 +111,16 @@ public final class Substitution {
             Renamed renamed = hiding(d.bindings().stream().flatMap(b -> b.names().stream()).toList(), d.parts());
             return new Unit.FunctionDefinition(outer.of(d.name()), bindings(d.bindings(), renamed), renamed.inside().in(d.body()),
                     d.local(), d.origin());
+        } else if (unit instanceof Unit.Instance i) {
+            Renamed renamed = hiding(i.parameters().stream().map(Parameter::name).toList(), i.parts());
+            return new Unit.Instance(i.name(), parameters(i.parameters(), renamed), i.module(),
+                    renamed.inside().substitutions(i.substitutions()), i.local(), i.origin());
         }
         return unit;
+    }
+
+    private List<Unit.Substitution> substitutions(List<Unit.Substitution> all) {
+        return all.stream().map(s -> new Unit.Substitution(s.name(), in(s.value()))).toList();
     }
 
     /** The new names of bound names, and the substitution that applies where they are bound. */
@@ -193,9 +201,9 @@ public final class Substitution {
                     return Optional.empty();
                 }
                 all = new Formula.Bind(Formula.Binder.FOR_ALL, List.of(new Binding(List.of(known.parameter().name()), false, known.set())),
-                        all, at(known.origin(), all));
+                        all, at(known.origin(), all, known.set().orElse(all)));
             } else {
-                Optional<Formula> given = formula(((Statement.Given) assumption).statement());
+                Optional<Formula> given = assumed(((Statement.Given) assumption).statement());
                 if (given.isEmpty()) {
                     return Optional.empty();
                 }
@@ -203,6 +211,15 @@ public final class Substitution {
             }
         }
         return Optional.of(all);
+    }
+
+    /**
+     * Returns an assumption of a sequent as one formula.
+     *
+     * @return empty as for {@link #formula}, and for {@code []ASSUME ... []PROVE}, which says less than the implication
+     */
+    public static Optional<Formula> assumed(Statement statement) {
+        return statement instanceof Statement.Sequent sequent && sequent.boxed() ? Optional.empty() : formula(statement);
     }
 
     /** Returns a place with the highest level among some formulas. */

@@ -224,6 +224,12 @@ public sealed interface Unit {
      * @param module the module
      */
     record Nested(Module module) implements Unit {
+        /** Returns the theorems of the module and of the modules within it, in the order of the text. */
+        public Stream<Theorem> theorems() {
+            return module.units().stream().flatMap(u -> u instanceof Nested inner ? inner.theorems()
+                    : u instanceof Theorem theorem ? Stream.of(theorem) : Stream.empty());
+        }
+
         @Override
         public Origin origin() {
             return module.origin();

@@ -40,7 +40,9 @@ final class Advice {
         List<Known> facts = new ArrayList<>(leaf.used());
         List<Known> missing = new ArrayList<>();
         Optional<Entailment.Structure> first = Optional.empty();
-        for (int i = 0; i < ROUNDS; i++) {
+        // A structure refutes the leaf only if it satisfies every fact that the leaf uses.
+        List<String> dropped = facts.stream().filter(Known::isDropped).map(Advice::called).distinct().toList();
+        for (int i = 0; i < ROUNDS && dropped.isEmpty(); i++) {
             Claim claim = leaf.context().claim(facts, leaf.goal(), leaf.definitions());
             Optional<Entailment.Structure> found = entailment.refute(claim);
             first = i == 0 ? found : first;
@@ -67,6 +69,9 @@ final class Advice {
         if (!reason.isEmpty() && help.isEmpty()) {
             more.add(reason);
         }
+        if (!dropped.isEmpty()) {
+            more.add("The solver cannot use " + String.join(", ", dropped) + " here, so the step may still be valid");
+        }
         more.addAll(help.isEmpty() ? List.of("Make smaller steps of it, or cite less that it does not need") : help);
         return leaf.checked(theorem, Standing.OPEN, leaf.around("No proof was found", more));
     }
@@ -79,7 +84,7 @@ final class Advice {
     }
 
     private static String called(Known fact) {
-        return fact.label().isEmpty() ? Story.text(fact.formula()) : fact.label();
+        return !fact.label().isEmpty() ? fact.label() : fact.formula() == null ? "an unnamed ASSUME/PROVE" : Story.text(fact.formula());
     }
 
     /** Returns what to add so that it follows; empty if that was not found. */

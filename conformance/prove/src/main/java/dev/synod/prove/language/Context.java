@@ -48,6 +48,16 @@ record Context(List<Claim.Name> names, List<Known> facts, Set<String> definition
             return new Known(label, formula, is, always, source);
         }
 
+        /** Returns a fact that has no formula. Nothing follows from it, and a leaf that uses it cannot be refuted. */
+        static Known opaque(String label, boolean usable) {
+            return new Known(label, null, usable, false, "");
+        }
+
+        /** Returns whether the solver is not told this fact. */
+        boolean isDropped() {
+            return formula == null || formula.origin().level() == Origin.Level.TEMPORAL;
+        }
+
         Claim.Fact fact() {
             return new Claim.Fact(label, formula);
         }
@@ -108,10 +118,10 @@ record Context(List<Claim.Name> names, List<Known> facts, Set<String> definition
                 if (assumption instanceof Statement.New declared) {
                     then = then.declaring(label, declared);
                 } else {
-                    Optional<Formula> formula = Substitution.formula(((Statement.Given) assumption).statement());
+                    Optional<Formula> formula = Substitution.assumed(((Statement.Given) assumption).statement());
                     // What no formula says is not made use of.
                     then = formula.isPresent() ? then.assuming(label, formula.get(), usable)
-                            : new Context(then.names, then.facts, then.definitions, true);
+                            : new Context(then.names, then.facts, then.definitions, true).with(Known.opaque(label, usable));
                 }
             }
         }
@@ -155,7 +165,6 @@ record Context(List<Claim.Name> names, List<Known> facts, Set<String> definition
     Claim claim(List<Known> from, Formula goal, Set<String> open) {
         return new Claim(names.stream().map(n -> n instanceof Claim.Local local
                 ? new Claim.Local(local.definition(), open.contains(local.definition().name())) : n).toList(),
-                from.stream().filter(f -> f.formula() != null && f.formula().origin().level() != Origin.Level.TEMPORAL)
-                        .map(Known::fact).toList(), goal, open);
+                from.stream().filter(f -> !f.isDropped()).map(Known::fact).toList(), goal, open);
     }
 }

@@ -7,7 +7,6 @@ import dev.synod.prove.language.Context.Known;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Module;
-import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Proof;
 import dev.synod.spec.Specification;
@@ -40,6 +39,8 @@ import java.util.function.Consumer;
 public final class ProofChecker {
     /** How long to look whether the assumptions contradict each other. */
     private static final Duration GLANCE = Duration.ofSeconds(1);
+
+    private static final String INNER = "Theorems of an inner module are not checked. Move the module to a file of its own";
 
     private final Path cache;
     private final Duration limit;
@@ -155,7 +156,7 @@ public final class ProofChecker {
         for (Leaf leaf : leaves) {
             for (Known fact : leaf.used()) {
                 CheckedTheorem theorem = checked.get(fact.source());
-                if (!fact.source().isEmpty() && !assumed.contains(fact.source())) {
+                if (fact.formula() != null && !fact.source().isEmpty() && !assumed.contains(fact.source())) {
                     all.addAll(theorem != null && theorem.isProved() ? theorem.upTo() : Set.of(theorem == null ? fact.source()
                             : theorem.name()));
                 }
@@ -168,11 +169,15 @@ public final class ProofChecker {
 
     private static void collect(Specification specification, Walk walk, Map<String, List<Leaf>> theorems, Set<String> assumed) {
         Context context = Context.EMPTY;
+        Set<String> sources = new HashSet<>();
         for (Module module : extended(specification, specification.root(), new LinkedHashSet<>())) {
             boolean own = module.name().equals(specification.root());
             for (Unit unit : module.units()) {
-                String source = unit.named().orElse(module.name() + ":" + unit.origin().beginLine()) + " of " + module.name();
-                if (unit instanceof Unit.Assumption assumption) {
+                String source = source(unit, module, sources);
+                if (unit instanceof Unit.Nested inner && own) {
+                    inner.theorems().forEach(t -> theorems.put(source(t, module, sources), List.of(new Leaf("", "", t.origin(), Context.EMPTY,
+                            List.of(), Set.of(), null, INNER, false))));
+                } else if (unit instanceof Unit.Assumption assumption) {
                     assumed.add(source);
                     context = context.with(known(specification, assumption.named().orElse(""), assumption.formula(), module.name(), source));
                 } else if (unit instanceof Unit.Theorem theorem) {
@@ -195,6 +200,12 @@ public final class ProofChecker {
         }
     }
 
+    /** Returns a key that no other unit has: its name or line, or else its line and column. */
+    private static String source(Unit unit, Module module, Set<String> taken) {
+        String key = unit.named().orElse(module.name() + ":" + unit.origin().beginLine()) + " of " + module.name();
+        return taken.add(key) ? key : unit.named().map(n -> n + " at ").orElse("") + unit.origin() + " of " + module.name();
+    }
+
     private static Known known(Specification specification, String name, Statement statement, String module, String source) {
         Formula formula = Substitution.formula(statement).orElse(null);
         return new Known(name, formula != null && meansTheSame(specification, module, formula) ? formula : null, false, true, source);
@@ -202,9 +213,8 @@ public final class ProofChecker {
 
     /** Returns whether the names in a formula mean in a module what they mean in the root: each module may have names of its own. */
     private static boolean meansTheSame(Specification specification, String module, Formula formula) {
-        return formula.all().allMatch(f -> !(f instanceof Formula.Apply apply) || apply.operator() instanceof Operator.Bound
-                || specification.find(specification.root(), apply.operator().symbol())
-                        .equals(specification.find(module, apply.operator().symbol())));
+        return Substitution.names(formula).stream()
+                .allMatch(name -> specification.find(specification.root(), name).equals(specification.find(module, name)));
     }
 
     private static Set<Module> extended(Specification specification, String name, Set<Module> found) {
@@ -220,6 +230,14 @@ public final class ProofChecker {
     private record Verdicts(Specification specification, Entailment entailment) {
 
         CheckedLeaf of(String theorem, Leaf leaf) {
+            try {
+                return judged(theorem, leaf);
+            } catch (StackOverflowError e) {
+                return leaf.checked(theorem, Standing.UNCHECKED, List.of("The formulas of this step are nested too deeply to be checked"));
+            }
+        }
+
+        private CheckedLeaf judged(String theorem, Leaf leaf) {
             if (!leaf.obstacle().isEmpty()) {
                 List<String> story = new ArrayList<>(List.of(leaf.obstacle()));
                 if (leaf.omitted() && leaf.goal() != null) {

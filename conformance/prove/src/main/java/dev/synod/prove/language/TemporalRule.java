@@ -117,12 +117,25 @@ final class TemporalRule {
 
     private Formula opened(Formula formula) {
         if (formula instanceof Formula.Apply name && name.operator() instanceof Operator.Defined defined && name.arguments().isEmpty()
-                && isTemporal(formula) && leaf.definitions().contains(defined.name())) {
-            return specification.find(specification.root(), defined.name()).filter(m -> m.instances().isEmpty())
+                && isTemporal(formula) && leaf.definitions().contains(defined.name()) && !isLocal(defined.name())) {
+            return specification.find(specification.root(), defined.name()).filter(m -> m.instances().isEmpty() && isPortable(m))
                     .map(Specification.Meaning::unit).filter(Unit.OperatorDefinition.class::isInstance)
                     .map(d -> opened(((Unit.OperatorDefinition) d).body())).orElse(formula);
         }
         return formula;
+    }
+
+    private boolean isLocal(String name) {
+        return leaf.context().names().stream().anyMatch(n -> n.called().equals(name));
+    }
+
+    /** Returns whether the names in a definition mean the same in this proof as in the module that defines it. */
+    private boolean isPortable(Specification.Meaning definition) {
+        return definition.unit().parts().stream().flatMap(p -> Substitution.names(p).stream()).allMatch(name -> {
+            Optional<Specification.Meaning> there = specification.find(definition.module(), name);
+            return there.isEmpty() || specification.standard().contains(there.get().module())
+                    || !isLocal(name) && there.equals(specification.find(specification.root(), name));
+        });
     }
 
     private String always(Formula goal, List<Formula> premises) {

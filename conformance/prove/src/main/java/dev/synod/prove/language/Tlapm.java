@@ -26,6 +26,10 @@ public final class Tlapm {
 
     private final Map<String, Obligation> obligations = new LinkedHashMap<>();
 
+    /** The first error that the program printed; empty if there was none. */
+    private String error = "";
+    private int exitStatus;
+
     private Tlapm() {}
 
     /** What is known of an obligation. */
@@ -44,7 +48,7 @@ public final class Tlapm {
     public static Optional<Tlapm> ask(String command, Path module, List<Path> library, Duration limit)
             throws IOException, InterruptedException {
         Path file = module.toAbsolutePath().normalize();
-        List<String> words = new ArrayList<>(List.of(command, "--toolbox", "0", "0"));
+        List<String> words = new ArrayList<>(List.of(command, "--toolbox", "0", "0", "--strict"));
         SharedModules.library(module, library).forEach(folder -> words.addAll(List.of("-I", folder.toAbsolutePath().toString())));
         words.add(file.toString());
         Process process;
@@ -69,7 +73,7 @@ public final class Tlapm {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             said.read(lines);
         }
-        process.waitFor();
+        said.exitStatus = process.waitFor();
         return Optional.of(said);
     }
 
@@ -79,13 +83,32 @@ public final class Tlapm {
             if (line.equals(MARK + "BEGIN")) {
                 block.clear();
             } else if (line.equals(MARK + "END")) {
-                if ("obligation".equals(block.get("type")) && block.containsKey("loc") && block.containsKey("status")) {
+                if ("error".equals(block.get("type")) && error.isEmpty()) {
+                    error = block.getOrDefault("msg", "an error").strip();
+                } else if ("obligation".equals(block.get("type")) && block.containsKey("loc") && block.containsKey("status")) {
                     obligations.put(block.get("id"), new Obligation(Integer.parseInt(block.get("loc").split(":")[0]), block.get("status")));
                 }
             } else if (line.startsWith(MARK) && line.indexOf(':') > 0) {
                 block.put(line.substring(MARK.length(), line.indexOf(':')), line.substring(line.indexOf(':') + 1));
+            } else if (error.isEmpty() && (line.contains("[ERROR]") || line.contains("unknown option"))) {
+                error = line.strip();
             }
         }
+    }
+
+    /**
+     * Returns why the program did not prove the module: it failed, steps are omitted, or an obligation is not proved.
+     *
+     * @return empty if it ended with status 0, printed no error, and proved every obligation that it reported
+     */
+    public Optional<String> failure() {
+        long open = obligations.values().stream().filter(o -> !o.status().equals("proved") && !o.status().equals("trivial")).count();
+        if (exitStatus != 0) {
+            return Optional.of("exit status " + exitStatus + (error.isEmpty() ? "" : ": " + error));
+        } else if (open > 0) {
+            return Optional.of(open + " of " + obligations.size() + " obligations are not proved");
+        }
+        return error.isEmpty() ? Optional.empty() : Optional.of(error);
     }
 
     /**

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Goes through a proof and collects what its leaves claim.
@@ -32,6 +33,9 @@ import java.util.Set;
 final class Walk {
     /** The module whose operators are orders to provers, such as which solver to ask. */
     static final String PRAGMAS = "TLAPS";
+
+    /** The pragmas that stand for inference rules about other states, and do not only choose a solver. */
+    private static final Pattern RULES = Pattern.compile("PTL|LS4|.*ENABLED.*|.*Cdot.*");
 
     private final Specification specification;
     private final Entailment entailment;
@@ -120,7 +124,12 @@ final class Walk {
                     return null;
                 }
                 all.addAll(named);
-            } else if (!isPragma(fact)) {
+            } else if (isPragma(fact)) {
+                String rule = ((Formula.Apply) fact).operator().symbol();
+                if (RULES.matcher(rule).matches()) {
+                    all.add(Known.opaque(rule, true));
+                }
+            } else {
                 Optional<Formula> formula = Substitution.formula(read(context, fact));
                 if (formula.isEmpty()) {
                     refuse(step, place, context, null, "A fact that no formula says is not understood here");
@@ -171,7 +180,7 @@ final class Walk {
             return then.usable(f -> labels.contains(f.label()) || formulas.contains(f.formula()), false);
         }
         List<Known> cited = cited(use.evidence(), then, step, use.origin());
-        for (Known fact : cited == null ? List.<Known>of() : cited) {
+        for (Known fact : cited == null ? List.of(Known.opaque("what the USE at " + use.origin() + " cites", true)) : cited) {
             then = then.facts().contains(fact) ? then.usable(fact::equals, true) : then.with(fact);
         }
         return then;

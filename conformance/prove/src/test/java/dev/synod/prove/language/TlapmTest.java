@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The TLA+ proof system is in none of the registries that this build uses. So a script says what that program's documents say. */
 @DisabledOnOs(OS.WINDOWS)
@@ -50,6 +52,29 @@ class TlapmTest {
         assertThat(said.of(leaf(9, 9))).contains("being proved");
         assertThat(said.of(leaf(20, 21))).isEmpty();
         assertThat(folder.resolve("arguments")).content().startsWith("--toolbox 0 0").contains(module.toString());
+    }
+
+    /** Like tlapm, the script reports omitted and failed steps in its exit status only under --strict. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "echo '[INFO]: All 1 obligation proved.' |",
+        "[ $4 = --strict ] && echo '[ERROR]: Omitted proof at line 3' && exit 11; exit 0 | exit status 11: [ERROR]: Omitted proof",
+        "echo '[ERROR]: 1/2 obligations failed.' | 1/2 obligations failed",
+        "printf '@!!BEGIN\\n@!!type:obligation\\n@!!id:1\\n@!!loc:1:1:1:2\\n@!!status:failed\\n@!!END\\n' | 1 of 1 obligations",
+        "exit 2 | exit status 2",
+    })
+    void aFailureOrAnOmittedStepIsReported(String script, String failure) throws IOException, InterruptedException {
+        Path program = Files.writeString(folder.resolve("tlapm"), "#!/bin/sh\n" + script + "\n");
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+
+        Optional<String> said = Tlapm.ask(program.toString(), folder.resolve("M.tla"), List.of(), Duration.ofSeconds(20))
+                .orElseThrow().failure();
+
+        if (failure == null) {
+            assertThat(said).isEmpty();
+        } else {
+            assertThat(said.orElseThrow()).contains(failure);
+        }
     }
 
     @Test

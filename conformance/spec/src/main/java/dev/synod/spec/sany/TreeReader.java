@@ -24,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tla2sany.parser.TLAplusParserConstants;
 import tla2sany.semantic.ASTConstants;
@@ -90,6 +91,13 @@ public final class TreeReader {
     /** Where the next @ stands in each update that is being read; the parser's nodes have the place of the update. */
     private final Deque<Iterator<TreeNode>> before = new ArrayDeque<>();
 
+    /** The modules that are being read, the innermost first. */
+    private final Deque<ModuleNode> enclosing = new ArrayDeque<>();
+    /** The definitions of the enclosing LETs and of the steps of proofs. */
+    private final List<SymbolNode> local = new ArrayList<>();
+    /** Whether the meaning of a subexpression reference is being read, which was written in another scope. */
+    private boolean selected;
+
     private TreeReader(boolean keepNodes) {
         this.keepNodes = keepNodes;
     }
@@ -112,7 +120,10 @@ public final class TreeReader {
         TreeNode[] parts = module.getTreeNode().heirs();
         List<String> extended = parts[1].heirs().length == 0 ? List.of()
                 : Syntax.between(parts[1], 1).stream().map(TreeNode::getImage).toList();
-        return new Module(module.getName().toString(), extended, units(parts[2].heirs()), origin(module.getTreeNode()));
+        enclosing.push(module);
+        List<Unit> units = units(parts[2].heirs());
+        enclosing.pop();
+        return new Module(module.getName().toString(), extended, units, origin(module.getTreeNode()));
     }
 
     void note(SemanticNode node) {
@@ -255,7 +266,11 @@ public final class TreeReader {
             return new Formula.At(before.isEmpty() || !before.peek().hasNext() ? origin : origin(at, before.peek().next()));
         } else if (node instanceof LetInNode let) {
             Arrays.stream(let.getChildren()).forEach(this::note);
-            return new Formula.Let(units(let.getTreeNode().heirs()[1].heirs()), formula(let.getBody()), origin);
+            int outside = local.size();
+            local.addAll(Arrays.asList(let.getLets()));
+            Formula read = new Formula.Let(units(let.getTreeNode().heirs()[1].heirs()), formula(let.getBody()), origin);
+            local.subList(outside, local.size()).clear();
+            return read;
         } else if (node instanceof LabelNode label) {
             return new Formula.Label(label.getName().toString(), Syntax.labelled(label.getTreeNode()),
                     statement(label.getBody()), origin);
@@ -263,7 +278,7 @@ public final class TreeReader {
             List<Unit.Substitution> substitutions = Arrays.stream(instance.getSubsts())
                     .map(s -> new Unit.Substitution(s.getOp().getName().toString(), formula(s.getExpr()))).toList();
             return new Formula.Instantiated(instance.getInstantiatedModule().getName().toString(), substitutions,
-                    formula(instance.getBody()), origin);
+                    selecting(false, () -> formula(instance.getBody())), origin);
         }
         throw Syntax.unknown("an expression of an unknown kind (" + node.getClass().getSimpleName() + ")",
                 node.getTreeNode());
@@ -312,7 +327,7 @@ public final class TreeReader {
                     .map(a -> new Formula.Arm(Optional.ofNullable(a.getArgs()[0]).map(this::formula), formula(a.getArgs()[1]),
                             origin(a.getTreeNode())))
                     .toList(), origin);
-            case "$Nop" -> reference(node, formula(args[0]), List.of(), origin);
+            case "$Nop" -> reference(node, selecting(true, () -> formula(args[0])), List.of(), origin);
             default -> throw Syntax.unknown("the operator " + name, node.getTreeNode());
         };
     }
@@ -359,10 +374,11 @@ public final class TreeReader {
         SymbolNode symbol = node.getOperator();
         List<Syntax.Piece> pieces = Syntax.pieces(node.getTreeNode());
         if (symbol.getName().toString().equals(LAMBDA)) {
-            return reference(node, lambda((OpDefNode) symbol, origin), formulas(node.getArgs()), origin);
+            return reference(node, selecting(true, () -> lambda((OpDefNode) symbol, origin)), formulas(node.getArgs()), origin);
         } else if (isPart(symbol, pieces)) {
-            Formula meaning = node.getArgs().length > 0 ? new Formula.OperatorArgument(operator(symbol, List.of()), origin)
-                    : new Apply(operator(symbol, List.of()), List.of(), origin);
+            Formula meaning = selecting(true, () -> node.getArgs().length > 0
+                    ? new Formula.OperatorArgument(operator(symbol, List.of()), origin)
+                    : new Apply(operator(symbol, List.of()), List.of(), origin));
             return reference(node, meaning, formulas(node.getArgs()), origin);
         }
         return new Apply(operator(symbol, pieces), formulas(node.getArgs()), origin);
@@ -398,16 +414,36 @@ public final class TreeReader {
         if (lambda && node.getTreeNode().isKind(SyntaxTreeConstants.N_Lambda)) {
             return lambda((OpDefNode) node.getOp(), origin);
         } else if (lambda || isPart(node.getOp(), pieces)) {
-            Formula meaning = lambda ? lambda((OpDefNode) node.getOp(), origin)
-                    : new Formula.OperatorArgument(operator(node.getOp(), List.of()), origin);
+            Formula meaning = selecting(true, () -> lambda ? lambda((OpDefNode) node.getOp(), origin)
+                    : new Formula.OperatorArgument(operator(node.getOp(), List.of()), origin));
             return new Formula.Subexpression(pieces.stream().map(p -> new Formula.Selector(p.symbol(), List.of())).toList(),
                     meaning, origin);
         }
         return new Formula.OperatorArgument(operator(node.getOp(), pieces), origin);
     }
 
-    private static Operator operator(SymbolNode symbol, List<Syntax.Piece> pieces) {
-        String name = symbol.getName().toString();
+    private Formula selecting(boolean within, Supplier<Formula> read) {
+        boolean outside = selected;
+        selected = within;
+        Formula formula = read.get();
+        selected = outside;
+        return formula;
+    }
+
+    /**
+     * Returns the name of a symbol. A subexpression reference can expose a definition that is out of scope, such as that of a LET around
+     * the selected part. It gets a name that TLA+ does not allow, so that no definition with the same name captures it.
+     */
+    private String name(SymbolNode symbol) {
+        boolean exposed = selected && symbol instanceof OpDefNode definition && symbol.getKind() == ASTConstants.UserDefinedOpKind
+                && local.stream().noneMatch(l -> l == symbol)
+                && enclosing.stream().noneMatch(m -> m.getContext().getSymbol(symbol.getName()) instanceof OpDefNode visible
+                        && visible.getSource() == definition.getSource());
+        return symbol.getName() + (exposed ? " (defined at " + origin(symbol.getTreeNode()) + ")" : "");
+    }
+
+    private Operator operator(SymbolNode symbol, List<Syntax.Piece> pieces) {
+        String name = name(symbol);
         List<Integer> instances = pieces.stream().limit(Math.max(0, pieces.size() - 1)).map(Syntax.Piece::arguments).toList();
         if (symbol instanceof OpDeclNode declared) {
             return new Operator.Declared(declaration(declared), name);
@@ -479,6 +515,7 @@ public final class TreeReader {
             note(node);
             if (node instanceof DefStepNode step) {
                 Arrays.stream(step.getDefs()).forEach(TreeReader.this::note);
+                local.addAll(Arrays.asList(step.getDefs()));
                 // The word DEFINE may stand before the definitions.
                 TreeNode[] words = syntax.heirs();
                 int first = words.length - step.getDefs().length;

@@ -226,7 +226,7 @@ public class ModuleTools {
         Path log = log(module, "prove");
         List<String> output = new ArrayList<>();
         ToolProcess.Ending ending = new ToolProcess(work -> {
-            List<String> line = new ArrayList<>(List.of(command, "--cache-dir", work.resolve("cache").toString()));
+            List<String> line = new ArrayList<>(List.of(command, "--strict", "--cache-dir", work.resolve("cache").toString()));
             around(module).stream().filter(Files::isDirectory).forEach(entry -> line.addAll(List.of("-I", entry.toString())));
             line.add(module.getFileName().toString());
             return line;
@@ -236,12 +236,12 @@ public class ModuleTools {
         }
         String text = String.join("\n", output);
         Matcher proved = PROVED.matcher(text);
-        if (ending.exitCode() == 0 && proved.find() && !text.contains("obligations failed")) {
+        if (ending.exitCode() == 0 && proved.find() && !text.contains("[ERROR]")) {
             return new ModuleReport(module, Status.DONE, proved.group(1) + " obligations", Optional.empty(),
                     Optional.of(log));
         }
         return new ModuleReport(module, ending.exitCode() == 0 ? Status.UNDECIDED : Status.WRONG,
-                output.stream().filter(line -> line.contains("rror")).findFirst()
+                output.stream().filter(line -> line.contains("rror") || line.contains("[ERROR]")).findFirst()
                         .orElse("exit status " + ending.exitCode()).strip(), Optional.empty(), Optional.of(log));
     }
 

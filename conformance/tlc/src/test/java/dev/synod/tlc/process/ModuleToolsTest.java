@@ -139,6 +139,18 @@ class ModuleToolsTest {
         assertThat(report.status()).as(report.message()).isEqualTo(status);
     }
 
+    @Test
+    void anOmittedStepFailsTheProof() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "There is no /bin/sh here.");
+        Path module = Files.writeString(folder.resolve("Proved.tla"), "---- MODULE Proved ----\nTHEOREM TRUE OBVIOUS\n====\n");
+        ModuleReport report = tools().prove(module, script("""
+                echo '[INFO]: All 5 obligations proved.'
+                case " $* " in *' --strict '*) echo '[ERROR]: Omitted proof at line 2'; exit 11;; esac
+                """));
+        assertThat(report.status()).isEqualTo(Status.WRONG);
+        assertThat(report.message()).contains("Omitted proof at line 2");
+    }
+
     private String script(String text) throws IOException {
         Path script = Files.writeString(folder.resolve("script"), "#!/bin/sh\n" + text);
         assertThat(script.toFile().setExecutable(true)).isTrue();

@@ -1,0 +1,335 @@
+package dev.synod.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.prove.language.ProofChecker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * False theorems that confuse instances, scopes or levels. A table entry is a title and the units of a module. Where it contains
+ * {@code «false|true»}, the second choice makes a true theorem, which must be proved.
+ */
+class FalseTheoremsTest {
+    private static final String LIBRARY = """
+            Box; CONSTANT Size; Last == Size - 1; cap[i \\in 1 .. 3] == Size; Apply(Op(_)) == Op(Size)
+            Crate; CONSTANT N; B == INSTANCE Box WITH Size <- N + 1; Top == B!Last; Cap == B!cap[1]
+            Plain; k == 3; Is == k = 5 /\\ TRUE
+            Left; LOCAL I == INSTANCE Box WITH Size <- 2; left == I!Last
+            Right; LOCAL I == INSTANCE Box WITH Size <- 9; right == I!Last
+            Shared; VARIABLE z
+            Zero; EXTENDS Shared; LOCAL P == z = 0; Zeros == []P
+            Unit; EXTENDS Shared; LOCAL P == z = 1; Ones == []P
+            Mover; VARIABLE v; x[i \\in {1}] == v; Move == x' = [i \\in {1} |-> 0]
+            Stepper; VARIABLE v; x == v + 0; Move == x' = 0
+            """;
+
+    private static final String FALSE = """
+            two instances share a constant definition
+            A == INSTANCE Box WITH Size <- 2; B == INSTANCE Box WITH Size <- 9; THEOREM A!Last = B!Last«| - 7» BY DEF A!Last, B!Last
+
+            two nested instances
+            A == INSTANCE Crate WITH N <- 2; B == INSTANCE Crate WITH N <- 9
+            THEOREM A!Top = B!Top«| - 7» BY DEF A!Top, B!Top, A!B!Last, B!B!Last
+
+            a named and an unnamed instance
+            INSTANCE Box WITH Size <- 2; B == INSTANCE Box WITH Size <- 9; THEOREM Last = B!Last«| - 7» BY DEF Last, B!Last
+
+            an instance that puts a variable in the place of a constant
+            VARIABLE x; A == INSTANCE Box WITH Size <- x
+            THEOREM ASSUME x \\in Int, x' \\in Int«|, x' = x» PROVE A!Last' = A!Last BY DEF A!Last
+
+            hidden operators of two LOCAL instances with one name
+            EXTENDS Left, Right; THEOREM left = «right|left» BY DEF left, right
+
+            a function of an instance
+            CONSTANT Size; A == INSTANCE Box WITH Size <- 0; THEOREM A!cap[1] = «Size|0» BY DEF A!cap
+
+            a function of an instance with a parameter
+            CONSTANT Size; A(n) == INSTANCE Box WITH Size <- n; THEOREM A(4)!cap[1] = «A(5)!cap[1]|4» BY DEF A!cap
+
+            a function of a nested instance
+            CONSTANTS Size; A == INSTANCE Crate WITH N <- 1; THEOREM A!Cap = «Size|2» BY DEF A!Cap, A!B!cap
+
+            a standard operator through an instance with a parameter
+            A(n) == INSTANCE Box WITH Size <- n; THEOREM A(1)!+(2, 30) = «3|32» OBVIOUS
+
+            a recursive function in a LET and a later definition
+            T == LET f[n \\in 0 .. 1] == IF n = 0 THEN 0 ELSE f[n - 1] IN f[1]; f == [n \\in 0 .. 1 |-> 7]; THEOREM T = 7 BY DEF T, f
+
+            a recursive function in a proof and a later definition
+            THEOREM TRUE; <1> DEFINE f[n \\in 0 .. 1] == IF n = 0 THEN 0 ELSE f[0] + 1; <1>1. f[1] = 8 BY DEF f; <1> QED OBVIOUS
+            f == [n \\in 0 .. 1 |-> 7]
+
+            a recursive operator in a LET and a later definition
+            T == LET RECURSIVE F(_) F(n) == IF n = 0 THEN 0 ELSE F(n - 1) IN F(1); F(n) == 7; THEOREM T = 7 BY DEF T, F
+
+            an operator parameter and a later definition
+            Use(F(_)) == F(1); One(n) == 1; Two(n) == 2; F(n) == 0; THEOREM Use(One) = Use(«Two|One») BY DEF Use
+
+            an operator parameter that stands for a standard operator
+            Use(F(_, _)) == F(1, 2); F(a, b) == 0; THEOREM Use( + ) = «Use( - )|3» BY DEF Use
+
+            an operator argument under a LET with its name
+            Use(n) == LET G(a) == 0 IN n = 0; Call(F(_)) == F(1); G(a) == 1; THEOREM TRUE => Use(Call(G)«| - 1») BY DEF Use, Call, G
+
+            a selected part that uses a definition of a LET
+            Op == LET k == 3 IN k = 5; k == 5; THEOREM Op!1 BY DEF k
+
+            a selected definition of a LET
+            Op == LET k == 3 IN k; k == 5; THEOREM Op!:!k = 5 BY DEF k
+
+            a selected part of an instance
+            I == INSTANCE Plain; k == 5; THEOREM I!Is!1 BY DEF k
+
+            a selected part that uses definitions in scope
+            k == «4|5»; Op == (LET j == k IN j = 5) /\\ TRUE
+            THEOREM Op!1; <1> DEFINE m == 1; <1>1. m = 1 /\\ TRUE OBVIOUS; <1>2. <1>1!1 OBVIOUS; <1> QED BY DEF k
+
+            a temporal definition in a proof and a later definition
+            VARIABLE x; THEOREM [](x = 0) => [](x = 0); <1> DEFINE F == [](x = 1); <1>1. [](x = 0) => F BY PTL; <1> QED OBVIOUS
+            F == [](x = 0)
+
+            temporal formulas about LOCAL definitions with one name
+            EXTENDS Zero, Unit; THEOREM Zeros => «Ones|Zeros» BY PTL DEF Zeros, Ones
+
+            a definition of an instance with the name of a variable
+            VARIABLES x, y; I == INSTANCE Stepper WITH v <- y; THEOREM I!Move => x' = 0 BY DEF I!Move
+
+            a function of an instance with the name of a variable
+            VARIABLES x, y; I == INSTANCE Mover WITH v <- y; THEOREM I!Move => x' = [i \\in {1} |-> 0] BY DEF I!Move, I!x
+
+            a nested assumption about a variable set
+            «VARIABLE|CONSTANT» s; VARIABLE x
+            THEOREM ASSUME ASSUME NEW e \\in s PROVE e = 0 PROVE [](x = x /\\ \\A k \\in s : k = 0); <1> QED BY PTL
+
+            the same two levels down, in a step
+            VARIABLE s; THEOREM TRUE
+            <1> ASSUME ASSUME NEW a, NEW e \\in s PROVE e = 0 PROVE [](\\A k \\in s : k = 0) BY PTL; <1> QED OBVIOUS
+
+            a boxed assumption
+            VARIABLE x; THEOREM []ASSUME []ASSUME x = 0 []PROVE FALSE []PROVE x # 0 OBVIOUS
+
+            an operator argument that primes
+            VARIABLES a, b; S(v) == v' = v; T(F(_), v) == F(v); C(v) == T(S, v); THEOREM a = b /\\ C(a) => C(b) OBVIOUS
+
+            a LAMBDA that primes
+            VARIABLES a, b; T(F(_), v) == F(v); C(v) == T(LAMBDA u : u«'|», v) = 1; THEOREM a = b /\\ C(a) => C(b) OBVIOUS
+
+            an operator argument with ENABLED
+            VARIABLES a, b; S(v) == ENABLED (v' # v); T(F(_), v) == F(v); C(v) == T(S, v); THEOREM a = 1 /\\ C(a) => C(1) OBVIOUS
+
+            a substitution that primes a parameter of the instance
+            VARIABLES a, b; I(v) == INSTANCE Box WITH Size <- v'; THEOREM a = b => I(a)!Last = I(b)!Last OBVIOUS
+
+            a definition of an inner module that primes
+            VARIABLES a, b; ---- MODULE In ----; S(v) == ENABLED (v' # v); C(v) == S(v); ====; I == INSTANCE In
+            THEOREM a = 1 /\\ I!C(a) => I!C(1) OBVIOUS
+
+            a constant of an instance that is a variable, passed to a hidden action
+            VARIABLES a, b; S(v) == v' = v; A == INSTANCE Box WITH Size <- a; B == INSTANCE Box WITH Size <- b
+            THEOREM a = b /\\ A!Apply(S) => B!Apply(S) BY DEF A!Apply, B!Apply
+
+            a hidden definition that reads a variable through an operator argument
+            VARIABLE a; T(F(_)) == F(1); C == T(LAMBDA u : «a|u»); THEOREM C' = C OBVIOUS
+
+            a hidden definition that reads a variable through mutual recursion
+            VARIABLE a; RECURSIVE F(_), G(_), H(_), J(_); F(n) == G(n); G(n) == H(n); H(n) == J(n); J(n) == a
+            THEOREM F(1)' = F(1) OBVIOUS
+
+            an unfolded definition that reads a variable through mutual recursion
+            VARIABLE a; RECURSIVE F(_), G(_), H(_), J(_); C == F(1); F(n) == G(n); G(n) == H(n); H(n) == J(n); J(n) == a
+            THEOREM C' = C BY DEF C, F, G, H, J
+
+            a hidden definition that reads a variable through an instance in a LET
+            VARIABLE a; C == LET I == INSTANCE Box WITH Size <- a IN I!Last; THEOREM C' = C OBVIOUS
+
+            a hidden definition that reads a variable through a parameter of an instance
+            VARIABLE a; I(n) == INSTANCE Box WITH Size <- n; C == I(«a|1»)!Last; THEOREM C' = C OBVIOUS
+
+            a primed @
+            VARIABLE f; THEOREM ASSUME f \\in [{1} -> Nat], f' \\in [{1} -> Nat] PROVE [f EXCEPT ![1] = @«'|»] = f OBVIOUS
+
+            an @ that an operator primes
+            VARIABLE r; N(v) == v«'|»; THEOREM ASSUME r \\in [a : Nat], r' \\in [a : Nat] PROVE [r EXCEPT !.a = N(@)] = r BY DEF N
+
+            an @ under UNCHANGED in a LET
+            VARIABLE r; THEOREM ASSUME r \\in [a : Nat], r' \\in [a : Nat] PROVE [r EXCEPT !.a = LET k == @ IN UNCHANGED k].a OBVIOUS
+
+            an @ within a primed EXCEPT
+            VARIABLE r; THEOREM ASSUME r \\in [a : Nat], r' \\in [a : Nat] PROVE ([r EXCEPT !.a = @].a)' = r«|'».a OBVIOUS
+
+            an @ that a hidden operator primes
+            VARIABLES r, s; N(v) == v'; E(f) == [f EXCEPT !.a = N(@)].a
+            THEOREM ASSUME r \\in [a : Nat], s \\in [a : Nat], r = s PROVE E(r) = E(s) BY DEF E
+
+            two theorems on one line
+            THEOREM «3|4» = 4 OBVIOUS THEOREM 4 = 4 OBVIOUS
+
+            a theorem and a USE on one line
+            CONSTANT c; THEOREM «3|4» = 4 OBVIOUS USE c = c
+
+            a theorem two inner modules down
+            ---- MODULE A ----; ---- MODULE B ----; THEOREM 3 = 4; ====; ====; THEOREM 4 = 4 OBVIOUS
+
+            induction: two nested instances
+            A == INSTANCE Crate WITH N <- «1|8»; B == INSTANCE Crate WITH N <- 8
+            COUNTER(B!Top); Invariant == x \\in 0 .. A!Top; THEOREM Spec => []Invariant
+
+            induction: a function of an instance
+            A == INSTANCE Box WITH Size <- «1|8»; B == INSTANCE Box WITH Size <- 8; CONSTANT Size; ASSUME Size \\in Nat
+            COUNTER(B!cap[1]); Invariant == x \\in 0 .. A!cap[1]; THEOREM Spec => []Invariant
+
+            induction: a parameter of the specification and a later definition
+            VARIABLE x; Spec(k) == x = k /\\ [][x' = x]_x; k == 0; Invariant == x = 0; THEOREM Spec(1) => []Invariant
+
+            induction: a parameter that stands for a standard operator
+            Use(F(_, _)) == F(5, 3); F(a, b) == 0; COUNTER(Use( + )); Invariant == x \\in 0 .. Use( «-|+» ); THEOREM Spec => []Invariant
+
+            induction: a primed @
+            VARIABLES r, s; Next == r' = [a |-> r.a + 1] /\\ s' = [r EXCEPT !.a = @«'|»]
+            Spec == r = [a |-> 1] /\\ s = [a |-> 0] /\\ [][Next]_<<r, s>>; Invariant == s.a < r.a; THEOREM Spec => []Invariant
+
+            induction: a theorem that looks like a hint
+            COUNTER(3); Invariant == x \\in 0 .. 3; THEOREM Spec => []Invariant; THEOREM «TRUE|Invariant /\\ [Next]_x» => Invariant'
+
+            induction: a hint with another action
+            COUNTER(3); Invariant == x \\in 0 .. 3; THEOREM Spec => []Invariant; THEOREM Invariant /\\ «x' = 9|Next» => Invariant'
+
+            induction: a theorem of an inner module
+            COUNTER(3); Invariant == x \\in 0 .. 3; THEOREM Spec => []Invariant; ---- MODULE A ----; THEOREM 3 = 4; ====
+
+            induction: further conjuncts of the specification
+            COUNTER(9); Invariant == x \\in 0 .. 3; THEOREM Spec /\\ [](x < «5|4») => []Invariant
+
+            induction: two next-state relations
+            COUNTER(9); Invariant == x \\in 0 .. 3; THEOREM [][x < «4|3»]_x /\\ Spec => []Invariant
+            """;
+
+    private static final String VALID = """
+            a lemma used in the next state
+            VARIABLE x; CONSTANT c; ASSUME One == c = 1; LEMMA M == x = 1 => x = c BY One
+            THEOREM ASSUME c \\in 0 .. 1, x \\in 0 .. 1, x' \\in 0 .. 1 PROVE x' = 1 => x' = c BY M, PTL
+
+            a lemma about an operator
+            CONSTANTS a, b; ASSUME Same == a = b; LEMMA L == ASSUME NEW Q(_), Q(a) PROVE Q(b) BY Same
+            THEOREM ASSUME a \\in 0 .. 1, b \\in 0 .. 1, a = 1 PROVE b = 1; <1> USE L; <1> QED OBVIOUS
+
+            an assumption about an operator
+            CONSTANTS a, b; THEOREM ASSUME a \\in 0 .. 1, b \\in 0 .. 1, a = 1, ASSUME NEW Q(_), Q(a) PROVE Q(b) PROVE b = 1 OBVIOUS
+
+            a temporal fact
+            VARIABLE x; THEOREM ASSUME x \\in 0 .. 1, [](x = 1) PROVE x = 1 OBVIOUS
+
+            a theorem of an instance
+            CONSTANT c; ---- MODULE In ----; CONSTANT d; ASSUME Is == d = 1; ====; I == INSTANCE In WITH d <- c
+            THEOREM ASSUME c \\in 0 .. 1 PROVE c = 1; <1> USE I!Is; <1> QED OBVIOUS
+
+            a set that contains its subsets
+            THEOREM ASSUME NEW s, \\A p \\in SUBSET s : \\E e \\in s : e = p PROVE FALSE OBVIOUS
+            """;
+
+    @TempDir
+    private Path folder;
+
+    record Entry(String title, String units) {
+        Entry choosing(int choice) {
+            return new Entry(title, units.replaceAll("«([^|]*)\\|([^»]*)»", "$" + choice));
+        }
+
+        @Override
+        public String toString() {
+            return title;
+        }
+    }
+
+    private static Stream<Entry> entries(String table) {
+        return Arrays.stream(table.split("\n\n")).map(entry -> entry.split("\n", 2)).map(parts -> new Entry(parts[0], parts[1]));
+    }
+
+    static Stream<Entry> falseTheorems() {
+        return entries(FALSE).map(entry -> entry.choosing(1));
+    }
+
+    static Stream<Entry> trueTheorems() {
+        return entries(FALSE).filter(entry -> entry.units().contains("«")).map(entry -> entry.choosing(2));
+    }
+
+    static Stream<Entry> validProofs() {
+        return entries(VALID);
+    }
+
+    private Path module(String name, String units) throws IOException {
+        String text = units.replaceAll("COUNTER\\((.*?)\\); ",
+                "VARIABLE x; Next == x < $1 /\\\\ x' = x + 1; Spec == x = 0 /\\\\ [][Next]_x; ").replace("; ", "\n");
+        String standard = name.equals("Root") ? "EXTENDS Integers, TLAPS" : "EXTENDS Integers";
+        return Files.writeString(folder.resolve(name + ".tla"), "---- MODULE " + name + " ----\n"
+                + (text.startsWith("EXTENDS") ? text.replaceFirst("EXTENDS", standard + ",") : standard + "\n" + text) + "\n====\n");
+    }
+
+    private Path write(Entry entry) throws IOException {
+        for (String line : LIBRARY.lines().toList()) {
+            module(line.split("; ", 2)[0], line.split("; ", 2)[1]);
+        }
+        return module("Root", entry.units());
+    }
+
+    private void expect(Entry entry, Duration limit, ProofVerdict... allowed) throws IOException {
+        Path root = write(entry);
+        if (entry.title().startsWith("induction")) {
+            ProofResult result = new Prover().within(limit).prove(root, List.of(), each -> { });
+            assertThat(result.verdict()).as("%s: %s", entry, result).isIn((Object[]) allowed);
+        } else {
+            var proof = new ProofChecker().within(limit).check(root, List.of(), leaf -> { });
+            assertThat(proof.verdict()).as("%s: %s", entry, proof).isIn((Object[]) allowed);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("falseTheorems")
+    void aFalseTheoremIsNotProved(Entry entry) throws IOException {
+        expect(entry, Duration.ofMillis(200), ProofVerdict.REFUTED, ProofVerdict.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @MethodSource("trueTheorems")
+    void theCorrectedTheoremIsProved(Entry entry) throws IOException {
+        expect(entry, Duration.ofSeconds(2), ProofVerdict.PROVED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("validProofs")
+    void aValidProofIsNotRefuted(Entry entry) throws IOException {
+        expect(entry, Duration.ofMillis(300), ProofVerdict.PROVED, ProofVerdict.UNKNOWN);
+    }
+
+    @Test
+    void aCacheEntryOfAnEarlierReleaseIsIgnored() throws IOException {
+        Path root = module("Root", "CONSTANT c; THEOREM ASSUME c \\in Nat PROVE c + 1 > 0 OBVIOUS");
+        Path cache = folder.resolve("cache");
+        new ProofChecker().remembering(cache).check(root, List.of(), leaf -> { });
+        List<Path> entries;
+        try (Stream<Path> files = Files.list(cache)) {
+            entries = files.toList();
+        }
+        for (Path entry : entries) {
+            Files.move(entry, entry.resolveSibling(entry.getFileName().toString().replaceFirst("^g\\d+-", "")));
+        }
+
+        new ProofChecker().remembering(cache).check(root, List.of(), leaf -> { });
+
+        assertThat(entries).isNotEmpty().allMatch(Files::exists);
+        try (Stream<Path> files = Files.list(cache)) {
+            assertThat(files).hasSize(2 * entries.size());
+        }
+    }
+}
