@@ -30,13 +30,13 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,7 +56,7 @@ final class ReplayCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Parameters(paramLabel = "TRACE", arity = "0..*",
-            description = "Traces, or folders of traces (*.ndjson). - for the standard input.")
+            description = "Traces, or folders of traces (*.ndjson, *.jsonl, *.itf.json; *.log with --mapping). - for the standard input.")
     private List<Path> traces = new ArrayList<>();
 
     @Option(names = "--spec", paramLabel = "FILE",
@@ -98,6 +98,11 @@ final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private LimitOptions limits;
 
+    @Option(names = "--time-limit", paramLabel = "SECONDS", defaultValue = "" + Replayer.TIME_LIMIT_SECONDS,
+            description = "The time allowed for loading the specification and for each event; beyond it the verdict is unknown. Waiting "
+                    + "for input does not count. 0 for no limit. Default: ${DEFAULT-VALUE}")
+    private int timeLimit;
+
     @Option(names = "--json", description = "Print the results as JSON.")
     private boolean json;
 
@@ -115,11 +120,11 @@ final class ReplayCommand implements Callable<Integer> {
         boolean live = port != null || follow || traces.contains(STANDARD_INPUT);
         examination = examined.examination();
         check(live);
+        formats = reading.formats();
         List<Path> files = live ? traces : files();
         List<ReplayResult> results = new ArrayList<>();
         List<ObjectNode> minimised = new ArrayList<>();
         PrintWriter out = spec.commandLine().getOut();
-        formats = reading.formats();
         SmallerTraces smaller = minimisation.traces();
         if (minimisation.wanted()) {
             smaller.check(files, formats);
@@ -219,6 +224,9 @@ final class ReplayCommand implements Callable<Integer> {
             throw new UnusableInputException("--model", "a trace whose header is not known yet", "a module besides",
                     "name it (--spec FILE)");
         }
+        if (timeLimit < 0) {
+            throw new UnusableInputException("--time-limit", Integer.toString(timeLimit), "seconds, or 0 for no limit", "correct it");
+        }
         if (idle != null && (idle < 0 || !follow)) {
             throw new UnusableInputException("--idle", idle + (follow ? "" : " without --follow"), "seconds, with --follow",
                     "correct the options");
@@ -237,7 +245,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     private Replayer replayer(List<Path> files) {
         Replayer replayer = replayer(module, specs, library, files).withLimits(limits.limits());
-        replayer = replayer.withConfiguration(reading.configuration());
+        replayer = replayer.withConfiguration(reading.configuration()).withTimeLimit(Duration.ofSeconds(timeLimit));
         return by == null ? replayer : replayer.separatedBy(by);
     }
 
@@ -264,14 +272,8 @@ final class ReplayCommand implements Callable<Integer> {
         Set<Path> files = new LinkedHashSet<>();
         for (Path trace : traces) {
             if (Files.isDirectory(trace)) {
-                try (Stream<Path> all = Files.walk(trace)) {
-                    List<Path> found = all.filter(p -> p.toString().endsWith(".ndjson")).sorted().toList();
-                    if (found.isEmpty()) {
-                        throw new UnusableInputException(trace.toString(), "a folder without traces",
-                                "files that end in .ndjson", "name a trace or another folder");
-                    }
-                    files.addAll(found);
-                }
+                files.addAll(formats.tracesIn(trace, spec.commandLine().getErr()::println));
+                spec.commandLine().getErr().flush();
             } else {
                 files.add(trace);
             }
@@ -312,6 +314,9 @@ final class ReplayCommand implements Callable<Integer> {
         command.append(library.again());
         if (by != null) {
             command.append(" --by ").append(by);
+        }
+        if (timeLimit != Replayer.TIME_LIMIT_SECONDS) {
+            command.append(" --time-limit ").append(timeLimit);
         }
         return command.append(limits.limits().options()).append(examination.again()).toString();
     }

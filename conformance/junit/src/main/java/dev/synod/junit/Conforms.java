@@ -116,6 +116,9 @@ public @interface Conforms {
     /** The most events tried in the search for an order of several logs. */
     long mergeSteps() default 2_000_000;
 
+    /** The seconds allowed for loading the specification and for each event; beyond them the verdict is unknown. 0 for no limit. */
+    int timeLimit() default 60;
+
     /**
      * Actions of the specification that need not occur in the test's traces, such as a crash where none is made to happen; or
      * {@code "*"}, where a trace shows one case only.

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -109,6 +110,10 @@ public final class TraceReplay implements AutoCloseable {
                 word(named, "allow-java", allowed);
             }
             replays = replays.withLibrary(library).withJava(Set.of(conforms.allowJava()));
+            if (conforms.timeLimit() != Replayer.TIME_LIMIT_SECONDS) {
+                word(named, "time-limit", Integer.toString(conforms.timeLimit()));
+                replays = replays.withTimeLimit(Duration.ofSeconds(conforms.timeLimit()));
+            }
             String by = word(named, "by", conforms.by());
             replays = by == null ? replays : replays.separatedBy(by);
             Path file = file(named, "mapping", conforms.mapping());

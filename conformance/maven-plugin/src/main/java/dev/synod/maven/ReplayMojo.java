@@ -20,10 +20,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -34,8 +34,6 @@ import org.apache.maven.plugins.annotations.Parameter;
  */
 @Mojo(name = "replay", defaultPhase = LifecyclePhase.VERIFY, requiresProject = false, threadSafe = true)
 public final class ReplayMojo extends AbstractWorkMojo {
-
-    private static final String EXTENSION = ".ndjson";
 
     /** A trace, or a folder of traces ({@code *.ndjson}). */
     @Parameter(property = "synod.trace", required = true)
@@ -138,6 +136,13 @@ public final class ReplayMojo extends AbstractWorkMojo {
     private Long mergeSteps;
 
     /**
+     * The seconds allowed for loading the specification and for each event; beyond them the verdict is unknown. 0 for no limit. If it is
+     * not set, 60.
+     */
+    @Parameter(property = "synod.timeLimit")
+    private Integer timeLimit;
+
+    /**
      * Modules whose Java operators may have side effects, such as starting programs or writing files, separated by commas. None, if
      * not set.
      */
@@ -159,7 +164,7 @@ public final class ReplayMojo extends AbstractWorkMojo {
 
     @Override
     void run() throws IOException, MojoFailureException {
-        refuse("a replay has no time limit, and runs in the evaluator that comes with the plugin",
+        refuse("a replay's time limit is synod.timeLimit, and it runs in the evaluator that comes with the plugin",
                 AbstractToolMojo.TIMEOUT, AbstractToolMojo.JAR);
         if (!minimise) {
             refuse("a replay keeps nothing but the smaller traces of synod.minimise", AbstractWorkMojo.WORK);
@@ -171,10 +176,10 @@ public final class ReplayMojo extends AbstractWorkMojo {
             examination.checkMerged(by);
         }
         existing(spec, "synod.spec", "a module (.tla)");
-        List<Path> files = files();
         SpecConfiguration configuration = configuration();
         Path reading = existing(mapping, "synod.mapping", "a mapping (.json)");
         TraceFormats formats = TraceFormats.of(reading == null ? null : Mapping.of(reading), configuration.constants());
+        List<Path> files = Files.isDirectory(trace.toPath()) ? formats.tracesIn(trace.toPath(), getLog()::warn) : List.of(trace.toPath());
         Path minimised = work().resolve("minimised");
         SmallerTraces smaller = new SmallerTraces(SmallerTraces.Wanted.inBuild(minimised), OptionStyle.MAVEN);
         if (minimise) {
@@ -208,7 +213,8 @@ public final class ReplayMojo extends AbstractWorkMojo {
     private Replayer replayer(SpecConfiguration configuration) {
         Replayer replayer = (spec != null ? Replayer.ofModule(spec.toPath()) : Replayer.of(folders()))
                 .withLibrary(library()).withJava(Set.copyOf(names(allowJava)))
-                .withConfiguration(configuration).withLimits(limits());
+                .withConfiguration(configuration).withLimits(limits())
+                .withTimeLimit(Duration.ofSeconds(timeLimit == null ? Replayer.TIME_LIMIT_SECONDS : timeLimit));
         return by == null ? replayer : replayer.separatedBy(by);
     }
 
@@ -239,7 +245,7 @@ public final class ReplayMojo extends AbstractWorkMojo {
     }
 
     private ReplayLimits limits() {
-        for (Number limit : new Number[] {candidates, choices, hiddenSteps, hiddenReach, mergeSteps}) {
+        for (Number limit : new Number[] {candidates, choices, hiddenSteps, hiddenReach, mergeSteps, timeLimit}) {
             if (limit != null && limit.longValue() < 0) {
                 throw new UnusableInputException("a limit of the replay", limit.toString(), "a number, 0 or more",
                         "correct the property");
@@ -271,22 +277,8 @@ public final class ReplayMojo extends AbstractWorkMojo {
         property(command, "synod.hiddenSteps", hiddenSteps);
         property(command, "synod.hiddenReach", hiddenReach);
         property(command, "synod.mergeSteps", mergeSteps);
+        property(command, "synod.timeLimit", timeLimit);
         examination.story(result, command.toString(), formats).forEach(good ? getLog()::info : getLog()::error);
         return good;
-    }
-
-    private List<Path> files() throws IOException {
-        Path path = trace.toPath();
-        if (!Files.isDirectory(path)) {
-            return List.of(path);
-        }
-        try (Stream<Path> all = Files.walk(path)) {
-            List<Path> found = all.filter(file -> file.toString().endsWith(EXTENSION)).sorted().toList();
-            if (found.isEmpty()) {
-                throw new UnusableInputException(path.toString(), "a folder without traces",
-                        "files that end in " + EXTENSION, "name a trace or another folder");
-            }
-            return found;
-        }
     }
 }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -41,6 +42,9 @@ import java.util.function.Function;
  * at once: give each a replayer of its own.
  */
 public final class Replayer implements Closeable {
+    /** How many seconds loading a specification, or one event, may take unless chosen otherwise. */
+    public static final int TIME_LIMIT_SECONDS = 60;
+
     private static final int MAX_LOADED = 4;
     /** Sets from this size on share structure, unless chosen otherwise. */
     static final int LARGE_SETS = 32;
@@ -50,6 +54,7 @@ public final class Replayer implements Closeable {
     private List<Path> library = List.of();
     private Set<String> java = Set.of();
     private ReplayLimits limits = ReplayLimits.DEFAULT;
+    private Duration timeLimit = Duration.ofSeconds(TIME_LIMIT_SECONDS);
     private int largeSets = LARGE_SETS;
     private Examination examination = Examination.NONE;
     private KnownDivergences known = KnownDivergences.NONE;
@@ -63,7 +68,8 @@ public final class Replayer implements Closeable {
     /** Who else judges the trace at hand; null for nobody. */
     private SecondOpinion opinion;
 
-    private record Key(Path module, Map<String, Value> constants, String nullConstant) {}
+    /** The order of the constants counts: it decides what CHOOSE takes. */
+    private record Key(Path module, List<Map.Entry<String, Value>> constants, String nullConstant) {}
 
     private Replayer(SpecFolders folders, Path module) {
         this.folders = folders;
@@ -76,6 +82,7 @@ public final class Replayer implements Closeable {
         library = other.library;
         java = other.java;
         limits = other.limits;
+        timeLimit = other.timeLimit;
         largeSets = other.largeSets;
         examination = other.examination;
         known = other.known;
@@ -121,6 +128,20 @@ public final class Replayer implements Closeable {
     /** Returns a replayer with other limits. */
     public Replayer withLimits(ReplayLimits limits) {
         return changed(copy -> copy.limits = limits);
+    }
+
+    /**
+     * Returns a replayer with another time limit for loading a specification and for each event. Beyond it the verdict is unknown. A long
+     * trace that makes progress, or one that is waited for, never reaches it.
+     *
+     * @param limit {@value #TIME_LIMIT_SECONDS} seconds if not chosen; zero for none
+     * @throws IllegalArgumentException if it is negative
+     */
+    public Replayer withTimeLimit(Duration limit) {
+        if (limit.isNegative()) {
+            throw new IllegalArgumentException("a negative time limit: " + limit.toSeconds() + " s");
+        }
+        return changed(copy -> copy.timeLimit = limit);
     }
 
     /**
@@ -251,8 +272,28 @@ public final class Replayer implements Closeable {
      * @param formats how they are read
      */
     public ReplayResult replayMerged(List<Path> logs, TraceFormats formats) {
-        return decided(replayer -> replayer.judged(new MergedReplay(replayer::loaded, replayer.limits, replayer.limits.mergeSteps(),
-                !examination.properties().isEmpty()).replay(logs, formats)));
+        return decided(replayer -> replayer.mergeOnce(logs, formats));
+    }
+
+    private ReplayResult mergeOnce(List<Path> logs, TraceFormats formats) {
+        Watchdog watchdog = new Watchdog(timeLimit);
+        return watchdog.run(() -> {
+            ReplayResult result = new MergedReplay(header -> loaded(header, watchdog), limits, limits.mergeSteps(),
+                    !examination.properties().isEmpty()).replay(logs, formats);
+            watchdog.stop();
+            return judged(result);
+        }, () -> timedOut(logs.size() + " logs, " + logs.get(0) + " and others", null, 0, "loading the specification or one event"));
+    }
+
+    /** Returns the result of a replay that was given up. Its thread may still use the engine, so no later trace gets that. */
+    private ReplayResult timedOut(String trace, TraceHeader header, long events, String what) {
+        close();
+        opinion = null;
+        if (classes != null) {
+            classes.close();
+        }
+        return new ReplayResult(trace, header, new Verdict.Unknown(what + " takes too long "
+                + ReplayLimits.limit("time-limit", timeLimit.toSeconds()), List.of()), false, events, Map.of(), List.of(), Duration.ZERO);
     }
 
     /** Replays the rest of a trace; it stays open. */
@@ -263,12 +304,23 @@ public final class Replayer implements Closeable {
 
     /** Replays the rest of a trace, and tells the listener after each event; the trace stays open. */
     public ReplayResult replay(TraceSource reader, ReplayListener listener) {
+        Watchdog watchdog = new Watchdog(timeLimit);
+        AtomicLong explained = new AtomicLong(-1);
+        ReplayListener counting = (events, session) -> {
+            explained.lazySet(events);
+            listener.explained(events, session);
+        };
+        return watchdog.run(() -> replay(reader, counting, watchdog), () -> timedOut(reader.name(), reader.header(),
+                Math.max(0, explained.get()), explained.get() < 0 ? "loading the specification" : "the step after event " + explained.get()));
+    }
+
+    private ReplayResult replay(TraceSource reader, ReplayListener listener, Watchdog watchdog) {
         TraceHeader header = reader.header();
         SpecChecker checker;
         SpecChecker.Session session;
         try {
             header = configuration.applied(header);
-            checker = checker(header);
+            checker = checker(header, watchdog);
             checker.checkNames(reader.names());
             session = session(checker, reader.name(), header, reader instanceof ReadAhead ahead ? ahead.coming() : List.of());
         } catch (SpecException e) {
@@ -277,7 +329,7 @@ public final class Replayer implements Closeable {
             return ReplayResult.unusable(reader.name(), header, e.getMessage());
         }
         long start = System.nanoTime();
-        Followed followed = follow(reader, header, session, listener);
+        Followed followed = follow(reader, header, session, listener, watchdog);
         Duration duration = Duration.ofNanos(System.nanoTime() - start);
         Verdict verdict = followed.verdict();
         List<String> warnings = new ArrayList<>(checker.notes());
@@ -309,30 +361,37 @@ public final class Replayer implements Closeable {
      */
     private record Followed(Verdict verdict, long events, List<KnownDivergences.Met> met, boolean stopped) {}
 
-    private Followed follow(TraceSource reader, TraceHeader header, SpecChecker.Session session, ReplayListener listener) {
+    private Followed follow(TraceSource reader, TraceHeader header, SpecChecker.Session session, ReplayListener listener,
+            Watchdog watchdog) {
         long events = 0;
         Verdict verdict;
         List<KnownDivergences.Met> met = new ArrayList<>();
         boolean stopped = false;
         try {
+            watchdog.start();
             verdict = session.begin();
+            watchdog.start();
             if (verdict == null) {
                 if (opinion != null) {
                     opinion.beginning(session.states());
                 }
+                watchdog.stop();
                 listener.explained(0, session);
             }
             for (TraceEvent event = verdict == null ? reader.next() : null; event != null;
                     event = verdict == null && !stopped ? reader.next() : null) {
+                watchdog.start();
                 if (opinion != null) {
                     opinion.expect(event);
                 }
                 verdict = session.accept(event, reader.line());
+                watchdog.start();
                 if (verdict == null) {
                     events++;
                     if (opinion != null && opinion.hasInvariants()) {
                         opinion.explained(session.states());
                     }
+                    watchdog.stop();
                     listener.explained(events, session);
                 } else if (verdict instanceof Verdict.Diverged diverged) {
                     List<KnownDivergences.Entry> allowed = known.find(header, diverged.divergence());
@@ -340,10 +399,12 @@ public final class Replayer implements Closeable {
                         allowed.forEach(entry -> met.add(new KnownDivergences.Met(entry, diverged.divergence())));
                         stopped = !session.adopt(event, reader.line());
                         verdict = null;
+                        watchdog.stop();
                     }
                 }
             }
             if (verdict == null) {
+                watchdog.start();
                 verdict = stopped ? session.finish() : session.ended(reader.ending(), events, reader.line());
             }
         } catch (TraceFormatException e) {
@@ -351,6 +412,7 @@ public final class Replayer implements Closeable {
         } catch (SpecException e) {
             verdict = new Verdict.Malformed(reader.name() + ":" + reader.line() + ": " + e.getMessage());
         }
+        watchdog.stop();
         return new Followed(verdict, events, met, stopped);
     }
 
@@ -430,24 +492,36 @@ public final class Replayer implements Closeable {
 
     /** Returns the specification of the header of logs, loaded. */
     MergedReplay.Loaded loaded(TraceHeader given) {
+        return loaded(given, new Watchdog(Duration.ZERO));
+    }
+
+    private MergedReplay.Loaded loaded(TraceHeader given, Watchdog watchdog) {
         TraceHeader header = configuration.applied(given);
-        SpecChecker checker = checker(header);
+        SpecChecker checker = checker(header, watchdog);
+        watchdog.start();
         return new MergedReplay.Loaded(header, checker, opinion);
     }
 
     /** Returns the specification of a header, loaded. */
     SpecChecker checker(TraceHeader header) {
+        return checker(header, new Watchdog(Duration.ZERO));
+    }
+
+    private SpecChecker checker(TraceHeader header, Watchdog watchdog) {
         Path file = module != null ? module : folders.moduleFor(header);
-        Key key = new Key(file, header.constants(), header.nullConstant());
+        Key key = new Key(file, header.constants().entrySet().stream().map(e -> Map.entry(e.getKey(), e.getValue())).toList(),
+                header.nullConstant());
         IsolatedEngine engine = loaded.get(key);
         if (engine == null) {
             ReusedClasses reused = library.isEmpty() ? classes : null;
             if (reused != null) {
                 close();
             }
+            watchdog.start();
             engine = new IsolatedEngine(
                     new SpecSource(file, new Library(file, library, java), header, SpecBounds.NONE, configuration), limits, largeSets,
                     examination, reused);
+            watchdog.stop();
             loaded.put(key, engine);
             if (examination.opinion()) {
                 opinions.put(key, new SecondOpinion(file, library, header, configuration, examination.properties()));
@@ -463,6 +537,7 @@ public final class Replayer implements Closeable {
         if (opinion != null) {
             opinion.begin();
         }
+        watchdog.follow(engine.checker()::progress);
         return engine.checker();
     }
 

@@ -13,13 +13,17 @@ import dev.synod.trace.Value;
 import dev.synod.trace.reader.MappedName;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * A loaded specification with the constants of a trace. It is the interface between the replay and the engine, which lives in a
  * class loader of its own. Not safe for use by several threads at once.
  */
 public interface SpecChecker {
+    /** Returns a number that grows with each event that a session tries. May be called by any thread. */
+    default long progress() {
+        return 0;
+    }
+
 
     /**
      * Begins a trace.

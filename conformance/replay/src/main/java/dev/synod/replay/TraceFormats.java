@@ -18,7 +18,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * How files are read as traces: by a mapping, if there is one; else as states of the Informal Trace Format, if the file's
@@ -56,6 +58,18 @@ public final class TraceFormats {
     /** Returns whether a file gives states, of which none can be left out, rather than events. */
     public boolean hasStates(Path file) {
         return mapping == null ? file.toString().endsWith(ITF) : mapping.hasStates();
+    }
+
+    /**
+     * Returns the traces in and below a folder, in the order of their paths: files that end in {@code .ndjson}, {@code .jsonl} or {@code
+     * .itf.json}, with a mapping those that end in {@code .log}, and other files whose content is a trace.
+     *
+     * @param warnings receives a line that names the files which are left out, apart from modules, configurations and mappings
+     * @throws dev.synod.tlc.UnusableInputException if there is no trace
+     * @throws IOException                          if the folder cannot be read
+     */
+    public List<Path> tracesIn(Path folder, Consumer<String> warnings) throws IOException {
+        return TraceFiles.in(folder, this, warnings);
     }
 
     /**

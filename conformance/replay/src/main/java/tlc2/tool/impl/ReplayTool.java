@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import tla2sany.semantic.APSubstInNode;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.LevelNode;
 import tla2sany.semantic.OpApplNode;
@@ -22,6 +23,7 @@ import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
 import tlc2.tool.BuiltInOPs;
+import tlc2.tool.EvalException;
 import tlc2.tool.IActionItemList;
 import tlc2.tool.INextStateFunctor;
 import tlc2.tool.TLCState;
@@ -30,6 +32,7 @@ import tlc2.tool.coverage.CostModel;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.Internals;
 import tlc2.value.impl.LargeSetValue;
 import tlc2.value.impl.LazyValue;
@@ -38,7 +41,10 @@ import tlc2.value.impl.Reducible;
 import tlc2.value.impl.SetCupValue;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.StringValue;
+import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueEnumeration;
+import util.Assert;
 import util.FilenameToStream;
 import util.UniqueString;
 
@@ -61,6 +67,7 @@ public final class ReplayTool extends Tool {
     /** Whether an instance puts expressions in the place of variables. */
     private final boolean substitutes;
     private final Map<SemanticNode, OpApplNode[]> lists = new ConcurrentHashMap<>();
+    private final Map<OpApplNode, OpApplNode> truths = new ConcurrentHashMap<>();
     /** The recording of the arms that the evaluator takes; null most of the time. */
     private Recording recording;
     /** The expressions that {@link #watch} observes; null most of the time. */
@@ -75,6 +82,11 @@ public final class ReplayTool extends Tool {
     private boolean limited;
     private boolean late;
     private int evaluations;
+    /** These two are set while TLC's constructors run, and so must have no initialisers. */
+    private DeferredConstants deferred;
+    private SemanticNode levelAsked;
+    /** Null until the specification and its initial states are loaded. */
+    private LateStrings lateStrings;
 
     /**
      * Loads a module.
@@ -92,6 +104,67 @@ public final class ReplayTool extends Tool {
         }
         substitutes = instances;
         loaded = true;
+        List<SemanticNode> used = new ArrayList<>(List.of(getAssumptions()));
+        used.addAll(List.of(getModelConstraints()));
+        used.addAll(List.of(getActionConstraints()));
+        for (int i = 0; i < getInitStateSpec().size(); i++) {
+            used.add(getInitStateSpec().elementAt(i).pred);
+        }
+        if (getNextStateSpec() != null) {
+            used.add(getNextStateSpec().pred);
+        }
+        prepare(used);
+    }
+
+    /** Evaluates the constant definitions that some expressions or definitions use. Others are evaluated anew at each use. */
+    public void prepare(List<? extends SemanticNode> used) {
+        if (deferred != null) {
+            deferred.evaluate(this, toolId, used);
+        }
+    }
+
+    /** TLC asks for the level of a definition's body just before it evaluates that in advance. */
+    @Override
+    public int getLevelBound(SemanticNode expr, Context c, int forToolId) {
+        if (loaded) {
+            return super.getLevelBound(expr, c, forToolId);
+        }
+        int level = deferred != null && deferred.contains(expr) ? 0 : super.getLevelBound(expr, c, forToolId);
+        levelAsked = expr;
+        return level;
+    }
+
+    /** Notes that all strings of the specification and its constants are known, so that their order is that of TLC. */
+    public void finishLoading() {
+        lateStrings = new LateStrings();
+    }
+
+    /** Returns whether a value that CHOOSE has taken is TLC's choice whatever the other candidates are. */
+    public boolean isSettledChoice(Value chosen) {
+        return lateStrings == null || !lateStrings.occurIn(chosen);
+    }
+
+    /** Evaluates a CHOOSE, and fails if the choice depends on the order in which strings were first read. */
+    private Value choose(OpApplNode expr, Context c, TLCState s0, TLCState s1, int control, CostModel cm) {
+        Value chosen = evalApplImpl(expr, c, s0, s1, control, cm);
+        if (isSettledChoice(chosen)) {
+            return chosen;
+        }
+        FormalParamNode[] names = expr.getBdedQuantSymbolLists()[0];
+        Value set = eval(expr.getBdedQuantBounds()[0], c, s0, s1, control, cm);
+        ValueEnumeration all = ((Enumerable) set.normalize()).elements();
+        for (Value other = all.nextElement(); other != null; other = all.nextElement()) {
+            Context inner = c;
+            for (int i = 0; i < names.length; i++) {
+                inner = inner.cons(names[i], expr.isBdedQuantATuple()[0] ? ((TupleValue) other.toTuple()).elems[i] : other);
+            }
+            if (!other.equals(chosen) && lateStrings.decideOrder(chosen, other)
+                    && eval(expr.getArgs()[0], inner, s0, s1, control, cm) instanceof BoolValue holds && holds.val) {
+                Assert.fail("the CHOOSE at " + expr.getLocation() + " has several candidates with strings that occur only in traces or are"
+                        + " computed, so TLC's choice is not determined. List the strings in a constant, or make the choice unique");
+            }
+        }
+        return chosen;
     }
 
     private static boolean substitutes(SemanticNode node) {
@@ -184,8 +257,12 @@ public final class ReplayTool extends Tool {
     }
 
     private void checkTime() {
-        if (limited && (++evaluations & CLOCK_EVERY) == 0 && System.nanoTime() - deadline > 0) {
+        if ((++evaluations & CLOCK_EVERY) != 0) {
+            return;
+        } else if (limited && System.nanoTime() - deadline > 0) {
             late = true;
+            throw new OutOfTime();
+        } else if (Thread.currentThread().isInterrupted()) {
             throw new OutOfTime();
         }
     }
@@ -299,6 +376,12 @@ public final class ReplayTool extends Tool {
     @Override
     protected TLCState getNextStatesAppl(Action action, OpApplNode pred, ActionItemList acts, Context c, TLCState s0,
             TLCState s1, INextStateFunctor nss, CostModel cm) {
+        if (recording == null && BuiltInOPs.getOpCode(pred.getOperator().getName()) == ToolGlobals.OPCODE_bf
+                && asGuard(pred, c, s0, s1) instanceof BoolValue holds) {
+            // TLC has no accessible way to go on with the other conjuncts but a conjunct that is true.
+            OpApplNode done = truths.computeIfAbsent(pred, p -> new OpApplNode(p.getBdedQuantSymbolLists()[0][0]));
+            return getNextStatesApplImpl(action, done, acts, Context.Empty.cons(done.getOperator(), holds), s0, s1, nss, cm);
+        }
         try {
             return getNextStatesApplImpl(action, pred, acts, c, s0, s1, nss, cm);
         } catch (RuntimeException e) {
@@ -306,6 +389,18 @@ public final class ReplayTool extends Tool {
                 return s1;
             }
             throw e;
+        }
+    }
+
+    /**
+     * Returns the value of a universal quantifier in an action; null if it has none yet, as where it assigns a variable. TLC takes it for a
+     * conjunction, which needs stack for each element of the set.
+     */
+    private Value asGuard(OpApplNode pred, Context c, TLCState s0, TLCState s1) {
+        try {
+            return value(pred, c, s0, s1);
+        } catch (EvalException | Assert.TLCRuntimeException e) {
+            return null;
         }
     }
 
@@ -422,6 +517,12 @@ public final class ReplayTool extends Tool {
             // TLC goes through the sets that Next quantifies over to split it into actions, however large they are, and
             // leaves it whole where it fails. The replay walks Next itself.
             throw new IllegalStateException("Next is not split into actions");
+        } else if (!loaded && expr == levelAsked) {
+            // TLC leaves a definition as it is if evaluating it in advance fails.
+            levelAsked = null;
+            deferred = deferred == null ? new DeferredConstants() : deferred;
+            deferred.defer(expr);
+            throw new OutOfTime();
         }
         checkTime();
         if (recording == null) {
@@ -451,8 +552,11 @@ public final class ReplayTool extends Tool {
             }
             look(expr, c, s0, s1, control, cm);
         }
-        if (BuiltInOPs.getOpCode(expr.getOperator().getName()) == ToolGlobals.OPCODE_cup) {
+        int opcode = BuiltInOPs.getOpCode(expr.getOperator().getName());
+        if (opcode == ToolGlobals.OPCODE_cup) {
             return union(expr, c, s0, s1, control, cm);
+        } else if (opcode == ToolGlobals.OPCODE_bc) {
+            return choose(expr, c, s0, s1, control, cm);
         }
         return evalApplImpl(expr, c, s0, s1, control, cm);
     }

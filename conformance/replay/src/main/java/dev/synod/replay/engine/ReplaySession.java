@@ -103,6 +103,7 @@ public final class ReplaySession implements SpecChecker.Session {
 
     private Verdict take(TraceEvent event, long line, boolean explain) {
         mayComeFirst = false;
+        specification.progress().incrementAndGet();
         try {
             TraceSearch.Outcome outcome = search.take(event, line);
             if (outcome instanceof TraceSearch.Undecided undecided) {

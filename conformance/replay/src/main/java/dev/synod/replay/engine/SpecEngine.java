@@ -121,6 +121,11 @@ public final class SpecEngine implements SpecChecker {
     }
 
     @Override
+    public long progress() {
+        return specification.progress().get();
+    }
+
+    @Override
     public StepCounts steps() {
         return compiled.counts();
     }

@@ -74,6 +74,13 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
         Map<String, Value> values = new LinkedHashMap<>(constants);
         for (String param : params) {
             Value value = constant(states.get(0).path(param), param);
+            for (int i = 1; i < states.size(); i++) {
+                JsonNode later = states.get(i).path(param);
+                if (!later.isMissingNode() && !SkipWatch.normal(constant(later, param)).equals(SkipWatch.normal(value))) {
+                    throw error(numbers.get(i), param + " = " + constant(later, param), value + ", as in the first state",
+                            "A parameter is a constant. If it changes, list it under vars");
+                }
+            }
             Value other = values.put(param, value);
             if (other != null && !other.equals(value)) {
                 throw error(1, param + " = " + value, other.toString() + ", as it was given", "Give each constant once");

@@ -28,11 +28,13 @@ public final class MappedReader implements TraceSource {
     private final boolean live;
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final SkipWatch skips;
+    private final PointerWatch pointers;
     private long line;
     private long events;
     private boolean lineFeed;
     private boolean complete;
     private boolean cutShort;
+    private boolean exhausted;
 
     private MappedReader(InputStream in, String name, Mapping mapping, Map<String, Value> constants, boolean part,
             boolean live) {
@@ -42,6 +44,7 @@ public final class MappedReader implements TraceSource {
         this.mapper = new EventMapper(mapping, name);
         this.header = mapping.header(constants, Map.of());
         this.skips = new SkipWatch(mapping, mapper);
+        this.pointers = new PointerWatch(mapping);
         this.live = live;
         this.order = part ? null : new CausalOrder(name);
     }
@@ -111,12 +114,14 @@ public final class MappedReader implements TraceSource {
             } else {
                 TraceEvent event = mapper.event(++events, json, line);
                 skips.met(event, json);
+                pointers.met(event.action(), json);
                 if (order != null) {
                     order.check(event, line);
                 }
                 return event;
             }
         }
+        exhausted = true;
         return null;
     }
 
@@ -125,7 +130,7 @@ public final class MappedReader implements TraceSource {
         JsonNode json;
         byte[] text = buffer.toByteArray();
         TraceFormatException encoding = TraceLimits.encoding(name, line, text, 0, text.length);
-        if (encoding != null && !lineFeed) {
+        if (encoding != null && !lineFeed && TruncatedLine.is(text, 0, text.length)) {
             return null;
         } else if (encoding != null) {
             throw encoding;
@@ -136,7 +141,7 @@ public final class MappedReader implements TraceSource {
             throw new TraceFormatException(name, line, 0, TraceLimits.problem(e), "no more than that",
                     "Look at the line, or log less in it");
         } catch (JsonProcessingException e) {
-            if (!lineFeed) {
+            if (!lineFeed && TruncatedLine.is(text, 0, text.length)) {
                 return null;
             }
             throw new TraceFormatException(name, line, e.getLocation() == null ? 0 : e.getLocation().getColumnNr(),
@@ -208,7 +213,10 @@ public final class MappedReader implements TraceSource {
 
     @Override
     public SkippedLines skipped() {
-        return skips.lines();
+        SkippedLines lines = skips.lines();
+        // Another log of the same run may have what one process never logs.
+        return lines.step() != null ? lines : new SkippedLines(lines.kinds(), lines.unmet(),
+                pointers.suspect(order != null && (exhausted || complete || cutShort)), lines.ending());
     }
 
     /** The clocks of lines that are skipped count them, too. */

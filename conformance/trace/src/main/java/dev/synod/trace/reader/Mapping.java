@@ -313,6 +313,10 @@ public final class Mapping implements dev.synod.trace.Mapping {
         return variables.stream().filter(v -> v.loggedAs() != LoggedAs.NODE).map(Variable::name).toList();
     }
 
+    List<JsonPointer> ignored() {
+        return ignore;
+    }
+
     Places node() {
         return node;
     }

@@ -198,7 +198,7 @@ final class SkipWatch {
     }
 
     /** Returns the value so that equal ones are equal in whatever order a line has the elements of sets. */
-    private static Object normal(Value value) {
+    static Object normal(Value value) {
         if (value instanceof Value.SetOf set) {
             return set.elements().stream().map(SkipWatch::normal).collect(Collectors.toSet());
         } else if (value instanceof Value.Tup tuple) {

@@ -255,12 +255,16 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
         }
     }
 
+    private boolean isTruncated() {
+        return !lines.ended && header != null && TruncatedLine.is(lines.buffer, lines.start, lines.length);
+    }
+
     private <T> T parse(Line<T> line) {
         try {
             json = null;
             TraceFormatException encoding =
                     TraceLimits.encoding(name, lines.number, lines.buffer, lines.start, lines.length);
-            if (encoding != null && !lines.ended && header != null) {
+            if (encoding != null && isTruncated()) {
                 throw new CutShort();
             } else if (encoding != null) {
                 throw encoding;
@@ -275,7 +279,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
         } catch (StreamConstraintsException e) {
             throw error(column(e), TraceLimits.problem(e), "no more than that", "Look at the line, or record less in it");
         } catch (JsonProcessingException e) {
-            if (!lines.ended && header != null) {
+            if (isTruncated()) {
                 throw new CutShort();
             }
             if (!lines.ended && e instanceof JsonEOFException) {

@@ -719,7 +719,10 @@ class Compiler {
             for (Value v = all.nextElement(); v != null; v = all.nextElement()) {
                 f.bind(slot, v);
                 if (body.holds(f)) {
-                    return v;
+                    if (tool.isSettledChoice(v)) {
+                        return v;
+                    }
+                    break;
                 }
             }
             throw Undecided.HERE;

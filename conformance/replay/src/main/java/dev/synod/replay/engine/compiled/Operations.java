@@ -89,6 +89,12 @@ final class Operations {
             }
             throw Undecided.HERE;
         }
+        if (argument instanceof IntValue wanted && domain.length > 0 && domain[0] instanceof IntValue first) {
+            int place = wanted.val - first.val;
+            if (place >= 0 && place < domain.length && domain[place] instanceof IntValue there && there.val == wanted.val) {
+                return place;
+            }
+        }
         for (int i = 0; i < domain.length; i++) {
             if (same(domain[i], argument)) {
                 return i;
@@ -221,7 +227,8 @@ final class Operations {
 
     /** Returns the function over a set with these values, in the order in which the set enumerates. */
     static Value function(Value domain, ValueVec arguments, ValueVec values) {
-        Value function = domain instanceof IntervalValue interval ? new FcnRcdValue(interval, values.toArray())
+        // TLC itself keeps only sequences by their interval, and some of its methods fail on any other.
+        Value function = domain instanceof IntervalValue interval && interval.low == 1 ? new FcnRcdValue(interval, values.toArray())
                 : new FcnRcdValue(arguments.toArray(), values.toArray(), false);
         function.normalize();
         return function;

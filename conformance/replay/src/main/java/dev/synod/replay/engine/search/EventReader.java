@@ -56,6 +56,8 @@ public final class EventReader {
     /** Nodes as the specification writes them, by their names. */
     private final Map<String, Value> nodes = new HashMap<>();
 
+    /** The same for nodes that no observed variable has, by the action and the name. */
+    private final Map<List<String>, Value> acting = new HashMap<>();
     /** The arguments that some events leave open, by their actions. */
     private final Map<String, Set<String>> open = new TreeMap<>();
     /** The variables that the header lists and that no event has given so far, if each event gives only some. */
@@ -87,6 +89,7 @@ public final class EventReader {
     public EventReader(EventReader other) {
         this(other.specification, other.trace, other.header);
         nodes.putAll(other.nodes);
+        acting.putAll(other.acting);
         other.open.forEach((action, arguments) -> open.put(action, new TreeSet<>(arguments)));
         awaited.retainAll(other.awaited);
     }
@@ -288,7 +291,12 @@ public final class EventReader {
                     "Correct the node, or the header's constants" + (logged.isEmpty() ? ""
                             : "; or log " + String.join(" and ", logged) + " whole, as \"shared\""));
         }
-        return named != null && isCalled(named, text) ? named : values.string(text);
+        if (named != null || header.self() == null) {
+            return named != null && isCalled(named, text) ? named : values.string(text);
+        }
+        List<Plan> plans = event.action() == null ? specification.plans() : specification.named(event.action());
+        return acting.computeIfAbsent(Arrays.asList(event.action(), text),
+                key -> NodeValues.of(specification, text, plans == null ? List.of() : plans, event.action(), header.self(), state));
     }
 
     /** Returns whether the header leaves open which node takes the step: it names no acting node, or none of this action. */
@@ -411,7 +419,8 @@ public final class EventReader {
 
     /** Returns the event's node in the form that was found before, or else as a string. */
     public Value node(TraceEvent event) {
-        return nodes.getOrDefault(event.node(), values.string(event.node()));
+        return nodes.getOrDefault(event.node(),
+                acting.getOrDefault(Arrays.asList(event.action(), event.node()), values.string(event.node())));
     }
 
     /**

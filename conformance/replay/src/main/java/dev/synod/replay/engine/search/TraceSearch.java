@@ -628,6 +628,7 @@ public final class TraceSearch {
     private final class CallSteps implements Calls.Steps {
         @Override
         public List<TLCState> behind(DecodedEvent event, List<TLCState> from) {
+            specification.progress().incrementAndGet();
             return step(event, ReducedStates.of(from), event.event().n()).states();
         }
 

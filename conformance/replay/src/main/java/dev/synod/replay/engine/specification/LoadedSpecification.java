@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,13 +25,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpDeclNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.StringNode;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -66,6 +70,8 @@ public final class LoadedSpecification {
     private final SemanticNode next;
     private final TraceHeader header;
     private Symmetry symmetry;
+    private final AtomicLong progress = new AtomicLong();
+    private final Map<String, Boolean> producible = new HashMap<>();
     private final List<String> notes;
     /** Constants and variables that only the module of the properties declares. */
     private final Set<String> lacking;
@@ -139,6 +145,7 @@ public final class LoadedSpecification {
             values.nullIs(constant(header.nullConstant()));
         }
         this.initial = initialStates();
+        tool.finishLoading();
         this.lacking = loaded.lacking();
         notes.addAll(loaded.passedOver());
         this.notes = List.copyOf(notes);
@@ -153,6 +160,35 @@ public final class LoadedSpecification {
         Set<String> names = new TreeSet<>(new Dependencies(tool, List.copyOf(variables.values())).operators(formula));
         names.retainAll(lacking);
         return names;
+    }
+
+    /** Returns the counter of the events that were tried, by which another thread sees that a search goes on. */
+    public AtomicLong progress() {
+        return progress;
+    }
+
+    /** Returns whether the constants or the definitions of the module contain a string, or operators that may produce any. */
+    public boolean mayHaveString(String text) {
+        return producible.computeIfAbsent(text, wanted -> {
+            Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+            List<SemanticNode> roots = new ArrayList<>(List.of(next));
+            Vect<Action> init = tool.getInitStateSpec();
+            IntStream.range(0, init.size()).forEach(i -> roots.add(init.elementAt(i).pred));
+            return header.constants().toString().contains('"' + wanted + '"') || roots.stream().anyMatch(r -> hasString(r, wanted, seen));
+        });
+    }
+
+    private boolean hasString(SemanticNode node, String text, Set<SemanticNode> seen) {
+        if (node == null || !seen.add(node)) {
+            return false;
+        } else if (node instanceof StringNode string) {
+            return string.getRep().toString().equals(text);
+        } else if (node instanceof OpApplNode appl && (Set.of("STRING", "ToString").contains(appl.getOperator().getName().toString())
+                || appl.getOperator() instanceof OpDefNode defined && hasString(defined.getBody(), text, seen)
+                || appl.getOperator().getToolObject(tool.getId()) instanceof OpDefNode other && hasString(other.getBody(), text, seen))) {
+            return true;
+        }
+        return node.getChildren() != null && Arrays.stream(node.getChildren()).anyMatch(child -> hasString(child, text, seen));
     }
 
     /** Returns notes on the specification that belong to no verdict, a sentence each. */
@@ -415,6 +451,7 @@ public final class LoadedSpecification {
     public OpDefNode definition(String name) {
         for (OpDefNode operator : tool.getSpecProcessor().getRootModule().getOpDefs()) {
             if (operator.getName().toString().equals(name)) {
+                tool.prepare(List.of(operator));
                 return operator;
             }
         }

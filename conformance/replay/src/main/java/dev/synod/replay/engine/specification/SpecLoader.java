@@ -128,6 +128,8 @@ public final class SpecLoader {
             ToolIO.setUserDir(folder.toString());
             FP64.Init(0);
             forget();
+            configuration.constants().values().forEach(value -> intern(value, true));
+            header.constants().values().forEach(value -> intern(value, false));
             List<Path> places = new ArrayList<>();
             places.add(module.getParent());
             places.addAll(library.folders());
@@ -152,6 +154,28 @@ public final class SpecLoader {
             PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
             ToolIO.out = nowhere;
             ToolIO.err = nowhere;
+        }
+    }
+
+    /**
+     * Interns the names in a constant's value before any module is parsed. CHOOSE takes the first candidate in the order in which names
+     * were interned, and TLC reads its configuration first.
+     *
+     * @param strings whether strings are interned as well as model values: those of a header are loaded as a definition in a module
+     */
+    private static void intern(Value value, boolean strings) {
+        if (value instanceof Value.Model model) {
+            UniqueString.uniqueStringOf(model.name());
+        } else if (value instanceof Value.Str string && strings) {
+            UniqueString.uniqueStringOf(string.value());
+        } else if (value instanceof Value.SetOf set) {
+            set.elements().forEach(element -> intern(element, strings));
+        } else if (value instanceof Value.Tup tuple) {
+            tuple.elements().forEach(element -> intern(element, strings));
+        } else if (value instanceof Value.Rec record) {
+            record.fields().values().forEach(field -> intern(field, strings));
+        } else if (value instanceof Value.Fun function) {
+            function.entries().forEach(entry -> List.of(entry.key(), entry.value()).forEach(part -> intern(part, strings)));
         }
     }
 
@@ -403,6 +427,9 @@ public final class SpecLoader {
             }
             for (OpDefNode asked : tool.getSpecProcessor().getRootModule().getOpDefs()) {
                 String name = asked.getName().toString();
+                if (name.startsWith(ASKED)) {
+                    tool.prepare(List.of(asked));
+                }
                 if (name.startsWith(ASKED) && asked.getLevel() >= NextRelation.ACTION_LEVEL) {
                     throw new SpecException(bounds.asked().get(Integer.parseInt(name.substring(ASKED.length())))
                             + " speaks of a next state, or of behaviours. What is to stay possible is a predicate of one state");

@@ -16,7 +16,6 @@ import dev.synod.trace.Value.Tup;
 import dev.synod.trace.Value.Unlogged;
 import dev.synod.trace.Value.Updates;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -380,7 +379,16 @@ public final class TlcValues {
         if (value instanceof LargeSetValue set) {
             return "a set of " + set.size() + " elements";
         }
-        String s = ValueText.of(value);
+        String s;
+        try {
+            s = ValueText.of(value);
+        } catch (RuntimeException e) {
+            if (!Evaluation.isEvaluationError(e)) {
+                throw e;
+            }
+            // A verdict must not be lost for the sake of its explanation.
+            return "a value that TLC cannot print";
+        }
         return s.length() <= MAX_SHOWN ? s : s.substring(0, MAX_SHOWN) + "... (" + s.length() + " characters)";
     }
 

@@ -1,0 +1,96 @@
+package dev.synod.replay;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.synod.tlc.UnusableInputException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the traces in a folder by their names and first lines, and names the files that it leaves out. */
+@NullMarked
+final class TraceFiles {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int PREFIX = 1 << 16;
+    private static final int MOST_NAMED = 10;
+    /** A rotated or compressed log is a trace, too: it is refused rather than passed over if it cannot be read. */
+    private static final String ROTATED = "([.-]\\d[\\d.-]*)?(\\.(gz|bz2|xz|zst|zip))?";
+    private static final Pattern TRACE = Pattern.compile(".*\\.(ndjson|jsonl|itf\\.json)" + ROTATED);
+    private static final Pattern LOG = Pattern.compile(".*\\.log" + ROTATED);
+    private static final Pattern NO_TRACE = Pattern.compile("\\..*|.*\\.(tla|cfg|md)|verdicts\\.json");
+
+    private TraceFiles() {}
+
+    /** Does the work of {@link TraceFormats#tracesIn}. */
+    static List<Path> in(Path folder, TraceFormats formats, Consumer<String> warnings) throws IOException {
+        List<Path> traces = new ArrayList<>();
+        List<String> others = new ArrayList<>();
+        try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+            for (Path file : all.filter(f -> !Files.isDirectory(f)).sorted().toList()) {
+                String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
+                if (TRACE.matcher(name).matches() || formats.isMapped() && LOG.matcher(name).matches()) {
+                    traces.add(file);
+                } else if (!NO_TRACE.matcher(name).matches()) {
+                    List<String> lines = firstLines(file);
+                    if (isTrace(file, lines, formats)) {
+                        traces.add(file);
+                    } else if (lines.stream().noneMatch(line -> line.contains("\"synod-mapping/"))) {
+                        others.add(folder.relativize(file).toString());
+                    }
+                }
+            }
+        }
+        String named = String.join(", ", others.subList(0, Math.min(MOST_NAMED, others.size())))
+                + (others.size() > MOST_NAMED ? " and " + (others.size() - MOST_NAMED) + " more" : "");
+        if (traces.isEmpty()) {
+            throw new UnusableInputException(folder.toString(), "a folder without traces" + (others.isEmpty() ? "" : ", only " + named),
+                    "files that end in .ndjson, .jsonl or .itf.json, or with a mapping in .log", "name a trace or another folder");
+        } else if (!others.isEmpty()) {
+            warnings.accept("warning: not read in " + folder + ": " + named + ". To validate such a file, name it");
+        }
+        return traces;
+    }
+
+    private static List<String> firstLines(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            return List.of();
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(PREFIX), StandardCharsets.UTF_8).replace("\uFEFF", "").lines()
+                    .filter(line -> !line.isBlank()).toList();
+        }
+    }
+
+    private static boolean isTrace(Path file, List<String> lines, TraceFormats formats) {
+        String format = lines.isEmpty() ? "" : parsed(lines.get(0)).path("format").asText();
+        if (format.startsWith("synod-")) {
+            return format.startsWith("synod-trace/");
+        } else if (!formats.isMapped() || lines.stream().anyMatch(line -> line.contains("\"synod-mapping/"))) {
+            return false;
+        } else if (formats.hasStates(file)) {
+            return lines.stream().anyMatch(line -> line.contains("\"states\""));
+        }
+        // A log may begin with a banner. A JSON document that is spread over lines has no whole object at the start of one.
+        return lines.stream().anyMatch(line -> line.startsWith("{") && parsed(line).isObject());
+    }
+
+    private static JsonNode parsed(String line) {
+        try {
+            return JSON.readTree(line);
+        } catch (JsonProcessingException e) {
+            return MissingNode.getInstance();
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.synod.trace.reader;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.reader.Mapping.Place;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds optional pointers of a mapping that are probably misspelt.
+ *
+ * <p>A misspelt pointer is normally noticed because the key that was meant is neither read nor ignored. Under {@code ignore} that check
+ * is off. So a pointer that no event has is suspect if it leads into an ignored object, or if an ignored key has a similar name.
+ */
+@NullMarked
+final class PointerWatch {
+    /** Ignored keys are compared with a missing pointer in this many of its lines. */
+    private static final int SEARCHED_LINES = 200;
+
+    private final Mapping mapping;
+    private final Set<JsonPointer> found = new HashSet<>();
+    private final Map<JsonPointer, Missing> missing = new LinkedHashMap<>();
+
+    private static final class Missing {
+        private int lines;
+        private boolean inIgnoredObject;
+        private @Nullable JsonPointer similar;
+    }
+
+    PointerWatch(Mapping mapping) {
+        this.mapping = mapping;
+    }
+
+    /** Notes which pointers an event's line has. */
+    void met(@Nullable String action, JsonNode line) {
+        if (mapping.ignored().isEmpty()) {
+            return;
+        }
+        mapping.variables().forEach(variable -> look(variable.places().of(action), line));
+        mapping.arguments(action).values().forEach(place -> look(place, line));
+        look(mapping.node() == null ? null : mapping.node().of(action), line);
+        look(mapping.action(), line);
+        look(mapping.clock(), line);
+    }
+
+    private void look(@Nullable Place place, JsonNode line) {
+        if (place == null || place.at() == null || !place.optional() || found.contains(place.at())) {
+            return;
+        }
+        JsonPointer at = place.at();
+        if (!line.at(at).isMissingNode()) {
+            found.add(at);
+            missing.remove(at);
+            return;
+        }
+        Missing state = missing.computeIfAbsent(at, pointer -> new Missing());
+        if (state.lines < SEARCHED_LINES && state.similar == null) {
+            state.lines++;
+            for (JsonPointer ignored : mapping.ignored()) {
+                state.inIgnoredObject |= at.toString().startsWith(ignored + "/") && line.at(ignored).size() > 0;
+                if (state.similar == null) {
+                    state.similar = similar(at.last().getMatchingProperty(), ignored, line.at(ignored));
+                }
+            }
+        }
+    }
+
+    private @Nullable JsonPointer similar(String name, JsonPointer here, JsonNode node) {
+        if (node.isMissingNode()) {
+            return null;
+        } else if (!here.matches() && !found.contains(here) && areSimilar(name, here.last().getMatchingProperty())) {
+            return here;
+        }
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            JsonPointer below = similar(name, here.appendProperty(field.getKey()), field.getValue());
+            if (below != null) {
+                return below;
+            }
+        }
+        return null;
+    }
+
+    private static boolean areSimilar(String one, String other) {
+        return SimilarNames.areSimilar(one, other) || Arrays.equals(one.chars().sorted().toArray(), other.chars().sorted().toArray());
+    }
+
+    /**
+     * Returns which pointer is suspect, and what to do; null if none is.
+     *
+     * @param whole whether all events of the run were read; otherwise only a similar key makes a pointer suspect
+     */
+    @Nullable String suspect(boolean whole) {
+        for (Map.Entry<JsonPointer, Missing> each : List.copyOf(missing.entrySet())) {
+            JsonPointer similar = each.getValue().similar;
+            boolean hasSimilar = similar != null && !found.contains(similar);
+            if (hasSimilar || whole && each.getValue().inIgnoredObject) {
+                return "no event has " + each.getKey() + ", which the mapping reads, and "
+                        + (hasSimilar ? similar + " is ignored" : "the keys around it are ignored")
+                        + ": the pointer may be misspelt. Correct it; or, if it is right, list only the other keys under \"ignore\"";
+            }
+        }
+        return null;
+    }
+}
