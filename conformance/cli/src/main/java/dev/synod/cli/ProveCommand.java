@@ -3,6 +3,7 @@ package dev.synod.cli;
 import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
+import dev.synod.explore.ProofResults;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
@@ -95,10 +96,16 @@ final class ProveCommand implements Callable<Integer> {
                 worst = worse(worst, needed ? needed(prover, module, out) : refute ? refute(prover, module, out)
                         : suggest(prover, module, out));
                 continue;
-            } else if (ProofChecker.isFor(module, library)) {
-                worst = worse(worst, WrittenProofs.check(new ProofChecker().within(Duration.ofSeconds(seconds))
-                        .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs")), module, library, tlapm, out));
+            }
+            ProofResults.Attempt attempt = new ProofResults(WorkFiles.defaultFolder(specs.named())).begin(module, library);
+            if (ProofChecker.isFor(module, library)) {
+                ProofVerdict verdict = WrittenProofs.check(new ProofChecker().within(Duration.ofSeconds(seconds))
+                        .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs")), module, library, tlapm, out);
+                attempt.record(ProofResults.Result.valueOf(verdict.name()));
+                worst = worse(worst, verdict);
                 continue;
+            } else if (tlapm != null) {
+                out.println("  warning: " + tlapm + " is not run, because the module has no written proofs");
             }
             Set<String> reasons = new HashSet<>();
             ProofResult result = prover.prove(module, library, each -> tell(each, reasons, out));
@@ -115,6 +122,10 @@ final class ProveCommand implements Callable<Integer> {
             }
             result.notes().forEach(n -> out.println("  " + n));
             out.flush();
+            // With these options something else is proved than the module states.
+            if (without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || result.verdict() == ProofVerdict.PROVED)) {
+                attempt.record(ProofResults.Result.valueOf(result.verdict().name()));
+            }
             worst = worse(worst, result.verdict());
         }
         return (worst == ProofVerdict.PROVED ? ExitCode.AS_EXPECTED : worst == ProofVerdict.REFUTED ? ExitCode.WRONG

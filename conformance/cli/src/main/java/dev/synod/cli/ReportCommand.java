@@ -32,8 +32,8 @@ final class ReportCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "TRACE", arity = "0..*", description = "Traces, or folders of traces (*.ndjson), to show besides the "
-            + "recorded ones. With a single one, the page opens with it.")
+    @Parameters(paramLabel = "TRACE", arity = "0..*", description = "Traces, or folders of traces. The page shows only these, and the "
+            + "algorithms named with --algorithm. With a single one, it opens with it.")
     private List<Path> given = new ArrayList<>();
 
     @Option(names = "--out", paramLabel = "DIR", defaultValue = "report",
@@ -76,6 +76,8 @@ final class ReportCommand implements Callable<Integer> {
         atLeastOne("--events", events);
         Report report = Report.of(specs.folder(algorithms)).recorded(traces.folder(specs.folder(algorithms))).traces(given)
                 .formats(reading.formats(), reading.configuration()).library(library.library()).java(library.java())
+                .replayOptions(reading.againReading() + reading.again()
+                        + (spec.commandLine().getParseResult().hasMatchedOption("--specs") ? " --specs " + Words.shell(specs.folder()) : ""))
                 .algorithms(algorithms).events(first, events).work(work).gather(line -> {
                     spec.commandLine().getErr().println(line);
                     spec.commandLine().getErr().flush();

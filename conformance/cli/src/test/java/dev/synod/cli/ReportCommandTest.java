@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.tlc.Words;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -65,6 +66,43 @@ class ReportCommandTest {
         assertThat(shown.get("first").asInt()).isEqualTo(10);
         assertThat(shown.get("leftOut").asInt()).isPositive();
         assertThat(shown.get("result").get("events").asInt()).isEqualTo(23);
+    }
+
+    @Test
+    void namedTracesAreShownAloneWithTheOptionsThatValidateThem() throws IOException {
+        Path cfg = Files.writeString(folder.resolve("my model.cfg"), "SPECIFICATION Spec\n");
+        assertThat(report("--cfg", cfg.toString(), "--allow-java", "IOUtils", TRACES + "/paxos/synod/forged-message.ndjson")).isEqualTo(1);
+        assertThat(data().get("algorithms")).isEmpty();
+        assertThat(data().get("traces")).hasSize(1);
+        assertThat(data().at("/traces/0/again").asText()).contains(" --cfg " + Words.shell(cfg), " --specs ", " --allow-java IOUtils");
+    }
+
+    @Test
+    void theProofBadgeComesFromTheLastProofOfTheCurrentModules() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), "<project/>");
+        Path specs = Files.createDirectories(folder.resolve("specs"));
+        String lamp = "---- MODULE Lamp ----\nVARIABLE on\nSpec == on = TRUE /\\ [][on' = %s]_on\n====\n";
+        Files.writeString(specs.resolve("Lamp.tla"), lamp.formatted("on"));
+        Files.writeString(specs.resolve("Lamp.cfg"), "SPECIFICATION Spec\n");
+        Files.writeString(specs.resolve("Lamp_proof.tla"),
+                "---- MODULE Lamp_proof ----\nEXTENDS Lamp\nInvariant == on = TRUE\nTHEOREM Spec => []Invariant\n====\n");
+        List<String> prove = List.of("prove", "--specs", specs.toString());
+
+        assertThat(proofBadge(specs, 0)).isEqualTo("NOT_RUN");
+        assertThat(CommandRun.of(out, err, prove).status()).isZero();
+        assertThat(proofBadge(specs, 0)).isEqualTo("PROVED");
+        Files.writeString(specs.resolve("Lamp.tla"), lamp.formatted("~on"));
+        assertThat(proofBadge(specs, 0)).isEqualTo("STALE");
+        assertThat(CommandRun.of(out, err, prove).status()).isEqualTo(1);
+        assertThat(proofBadge(specs, 1)).isEqualTo("REFUTED");
+    }
+
+    private String proofBadge(Path specs, int status) throws IOException {
+        assertThat(CommandRun.of(out, err, List.of("report", "--specs", specs.toString(), "--out", folder.toString(), "--traces",
+                folder.toString())).status()).as(err.toString()).isEqualTo(status);
+        String result = data().at("/algorithms/0/proofs/0/result").asText();
+        assertThat(data().at("/algorithms/0/proof").asBoolean()).isEqualTo(result.equals("PROVED"));
+        return result;
     }
 
     /** A trace that lies among the others and that no algorithm knows is part of all that is known. */

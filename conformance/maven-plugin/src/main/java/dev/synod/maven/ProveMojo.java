@@ -1,5 +1,6 @@
 package dev.synod.maven;
 
+import dev.synod.explore.ProofResults;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
@@ -53,7 +54,13 @@ public final class ProveMojo extends AbstractModulesMojo {
 
     @Override
     ModuleReport apply(ModuleTools tools, Path module) throws IOException, InterruptedException {
-        return module.getFileName().toString().endsWith(Prover.PROOF) ? prove(module) : tools.prove(module, tlapm);
+        ProofResults.Attempt attempt = new ProofResults(work()).begin(module, library());
+        ModuleReport report = module.getFileName().toString().endsWith(Prover.PROOF) ? prove(module) : tools.prove(module, tlapm);
+        if (report.status() != Status.SKIPPED && report.status() != Status.NOTHING_TO_DO) {
+            attempt.record(report.status() == Status.DONE ? ProofResults.Result.PROVED
+                    : report.status() == Status.WRONG ? ProofResults.Result.REFUTED : ProofResults.Result.UNKNOWN);
+        }
+        return report;
     }
 
     private ModuleReport prove(Path module) throws IOException {

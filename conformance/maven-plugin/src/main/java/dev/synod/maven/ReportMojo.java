@@ -27,7 +27,7 @@ public final class ReportMojo extends AbstractWorkMojo {
     @Parameter(property = "synod.traces")
     private File traces;
 
-    /** More traces or folders of traces to show, separated by commas. None, if not set. */
+    /** Traces, or folders of traces, separated by commas. If set, the page shows only these and the algorithms that are named. */
     @Parameter(property = "synod.trace")
     private String trace;
 

@@ -144,6 +144,16 @@ public final class ReplayTool extends Tool {
         return lateStrings == null || !lateStrings.occurIn(chosen);
     }
 
+    /** Thrown where a CHOOSE has several candidates whose order in TLC is not determined. */
+    public static final class UndeterminedChoice extends Assert.TLCRuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        UndeterminedChoice(OpApplNode choice) {
+            super("the CHOOSE at " + choice.getLocation() + " has several candidates with strings that occur only in traces or are"
+                    + " computed, so TLC's choice is not determined. List the strings in a constant, or make the choice unique");
+        }
+    }
+
     /** Evaluates a CHOOSE, and fails if the choice depends on the order in which strings were first read. */
     private Value choose(OpApplNode expr, Context c, TLCState s0, TLCState s1, int control, CostModel cm) {
         Value chosen = evalApplImpl(expr, c, s0, s1, control, cm);
@@ -160,8 +170,7 @@ public final class ReplayTool extends Tool {
             }
             if (!other.equals(chosen) && lateStrings.decideOrder(chosen, other)
                     && eval(expr.getArgs()[0], inner, s0, s1, control, cm) instanceof BoolValue holds && holds.val) {
-                Assert.fail("the CHOOSE at " + expr.getLocation() + " has several candidates with strings that occur only in traces or are"
-                        + " computed, so TLC's choice is not determined. List the strings in a constant, or make the choice unique");
+                throw new UndeterminedChoice(expr);
             }
         }
         return chosen;

@@ -111,7 +111,7 @@ final class MachineSources {
                 @Override
                 public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
                     String name = String.valueOf(folder.getFileName());
-                    if (name.equals("src")) {
+                    if (name.equals("src") && !folder.equals(project)) {
                         if (Files.isDirectory(folder.resolve(SOURCES))) {
                             found.add(folder.resolve(SOURCES));
                         }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.Algorithm;
+import dev.synod.explore.ProofResults;
 import dev.synod.explore.RecordedTraces;
 import dev.synod.explore.audit.LastResults;
 import dev.synod.explore.bench.MessageBench;
@@ -34,6 +35,8 @@ import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.JsonReport;
 import dev.synod.tlc.check.LastRun;
 import dev.synod.tlc.check.WorkFiles;
+import dev.synod.tlc.manifest.Manifest;
+import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.result.TlaValue;
@@ -55,6 +58,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -85,6 +89,7 @@ public final class Report {
     private final SpecConfiguration configuration;
     private final List<Path> library;
     private final Set<String> java;
+    private final String replayOptions;
     private final long first;
     private final long most;
 
@@ -108,6 +113,7 @@ public final class Report {
         configuration = builder.configuration;
         library = List.copyOf(builder.library);
         java = Set.copyOf(builder.java);
+        replayOptions = builder.replayOptions;
         first = builder.first;
         most = builder.most;
         modules = new Modules(specs);
@@ -126,6 +132,7 @@ public final class Report {
         private SpecConfiguration configuration = SpecConfiguration.NONE;
         private List<Path> library = List.of();
         private Set<String> java = Set.of();
+        private String replayOptions = "";
         private long first = 1;
         private long most = MOST_EVENTS;
 
@@ -139,7 +146,7 @@ public final class Report {
             return this;
         }
 
-        /** Traces besides, or folders of traces. They come first on the page. */
+        /** Sets traces, or folders of traces. The page shows only these, and the algorithms that are named. */
         public Builder traces(List<Path> files) {
             given = files;
             return this;
@@ -149,6 +156,12 @@ public final class Report {
         public Builder formats(TraceFormats how, SpecConfiguration what) {
             formats = how;
             configuration = what;
+            return this;
+        }
+
+        /** Sets the options of {@code synod replay} that say what {@link #formats} does, with a space before each. */
+        public Builder replayOptions(String options) {
+            replayOptions = options;
             return this;
         }
 
@@ -243,15 +256,16 @@ public final class Report {
         data.put("version", String.valueOf(Report.class.getPackage().getImplementationVersion()));
         ArrayNode algorithms = data.putArray("algorithms");
         data.putArray("traces");
-        for (Path trace : givenTraces()) {
+        for (Path trace : givenTraces(progress)) {
             progress.accept("replaying " + Words.path(trace));
             trace(trace, formats, null, null, false);
         }
-        if (Files.isDirectory(specs)) {
+        boolean tracesOnly = !given.isEmpty() && names.isEmpty();
+        if (!tracesOnly && Files.isDirectory(specs)) {
             List<Algorithm> all = Algorithm.all(specs, traces == null ? specs.resolveSibling("traces") : traces);
             Checker checker = new Checker(CheckSettings.defaults(work), CheckListener.NONE);
             if (all.isEmpty() && names.isEmpty()) {
-                withoutManifest(checker).ifPresent(algorithms::add);
+                algorithms.add(withoutManifest(checker));
             }
             for (Algorithm algorithm : chosen(all)) {
                 progress.accept("gathering " + algorithm.name());
@@ -262,7 +276,7 @@ public final class Report {
                 trace(trace, formats, null, hasExpectations(trace.getParent())
                         ? RecordedTraces.expectations(trace.getParent()).get(trace.getFileName().toString()) : null, false);
             }
-        } else if (given.isEmpty() || !names.isEmpty()) {
+        } else if (!tracesOnly) {
             throw new UnusableInputException(specs.toString(), "no such folder", "the folder with the specifications",
                     "change to the project's folder, or name it (--specs DIR)");
         }
@@ -284,10 +298,7 @@ public final class Report {
                         "one of " + String.join(", ", all.stream().map(Algorithm::name).toList()), "correct the name");
             }
         }
-        if (!names.isEmpty() || given.isEmpty()) {
-            return all.stream().filter(a -> names.isEmpty() || names.contains(a.name())).toList();
-        }
-        return all;
+        return all.stream().filter(a -> names.isEmpty() || names.contains(a.name())).toList();
     }
 
     /** Returns the traces that belong to no algorithm's recorded ones; used where no trace was asked for. */
@@ -305,7 +316,7 @@ public final class Report {
         return Files.isRegularFile(folder.resolve(RecordedTraces.EXPECTATIONS));
     }
 
-    private List<Path> givenTraces() throws IOException {
+    private List<Path> givenTraces(Consumer<String> warnings) throws IOException {
         List<Path> files = new ArrayList<>();
         for (Path path : given) {
             if (!Files.isDirectory(path)) {
@@ -316,12 +327,7 @@ public final class Report {
                 files.add(path);
                 continue;
             }
-            List<Path> found = tracesIn(path);
-            if (found.isEmpty()) {
-                throw new UnusableInputException(path.toString(), "a folder without traces",
-                        "files that end in " + TRACE_EXTENSION, "name a trace or another folder");
-            }
-            files.addAll(found);
+            files.addAll(formats.tracesIn(path, warnings));
         }
         return files;
     }
@@ -333,27 +339,19 @@ public final class Report {
     }
 
     /** Returns the models of a plain folder of modules and configurations, of which nothing else is known. */
-    private Optional<ObjectNode> withoutManifest(Checker checker) throws IOException {
-        List<Model> found;
-        try {
-            found = ModelFinder.models(specs);
-        } catch (UnusableInputException e) {
-            if (given.isEmpty()) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+    private ObjectNode withoutManifest(Checker checker) throws IOException {
+        List<Model> found = ModelFinder.models(specs);
         ObjectNode node = NODES.objectNode();
         node.put("name", specs.toAbsolutePath().normalize().getFileName().toString());
         node.put("machine", false);
-        node.put("proof", false);
+        proofs(node, specs);
         node.putArray("mutants");
         node.putArray("explorations");
         ArrayNode models = node.putArray("models");
         for (Model model : found) {
             models.add(model(model, checker));
         }
-        return Optional.of(node);
+        return node;
     }
 
     private ObjectNode algorithm(Algorithm algorithm, Checker checker) throws IOException {
@@ -361,7 +359,7 @@ public final class Report {
         node.put("name", algorithm.name());
         node.put("family", algorithm.family());
         node.put("machine", algorithm.machine());
-        node.put("proof", algorithm.proof());
+        proofs(node, algorithm.folder());
         algorithm.mutants().forEach(node.putArray("mutants")::add);
         AlgorithmProvider<?, ?> provider = Algorithms.all().stream()
                 .filter(a -> a.name().equals(algorithm.name())).findFirst().orElse(null);
@@ -401,6 +399,27 @@ public final class Report {
             }
         }
         return node;
+    }
+
+    /** Adds the recorded verdict of each proof module in a folder. */
+    private void proofs(ObjectNode node, Path folder) throws IOException {
+        Set<Path> files = new TreeSet<>();
+        try (var all = Files.walk(folder)) {
+            all.filter(file -> file.toString().endsWith("_proof.tla")).forEach(file -> files.add(file.toAbsolutePath().normalize()));
+        }
+        for (Path manifest : ModelFinder.manifests(folder)) {
+            ManifestReader.read(manifest).modules().stream().filter(Manifest.Module::proof)
+                    .forEach(module -> files.add(module.file().toAbsolutePath().normalize()));
+        }
+        ArrayNode proofs = node.putArray("proofs");
+        boolean proved = !files.isEmpty();
+        for (Path file : files) {
+            ProofResults.Result result = new ProofResults(work).of(file);
+            proofs.addObject().put("module", file.getFileName().toString()).put("result", result.name());
+            proved &= result == ProofResults.Result.PROVED;
+            statuses.add(result == ProofResults.Result.REFUTED ? 1 : result == ProofResults.Result.UNKNOWN ? 3 : 0);
+        }
+        node.put("proof", proved);
     }
 
     /** Adds what was kept of the last audit, mutation, measurement and explorations of an algorithm. */
@@ -614,7 +633,7 @@ public final class Report {
             }
             crashes(node.putArray("crashes"), header);
         }
-        String again = "synod replay " + Words.path(file);
+        String again = again(file, algorithm == null, result);
         node.set("result", modules.relative(ReplayJson.of(result)));
         node.withObject("/result").remove("coverage");
         node.put("again", again);
@@ -638,6 +657,14 @@ public final class Report {
         }
         data.withArray("traces").add(node);
         return id;
+    }
+
+    /** Returns the command that validates a trace as the report did. */
+    private String again(Path file, boolean isGiven, ReplayResult result) {
+        StringBuilder command = new StringBuilder("synod replay " + Words.shell(Words.path(file)) + (isGiven ? replayOptions : ""));
+        library.forEach(entry -> command.append(" --library ").append(Words.shell(entry)));
+        new TreeSet<>(java).forEach(module -> command.append(" --allow-java ").append(module));
+        return command + (result.exitCode() == 0 && !result.complete() ? " --incomplete" : "");
     }
 
     /** Returns what clients saw over time, where somebody has noted it beside their history; null if nobody has. */

@@ -170,7 +170,8 @@ function ModelPage({ model, algorithm, state }) {
       h("ul", { class: "properties" }, [...invariants.map((n) => [n, "invariant"]), ...properties.map((n) => [n, "property"])].map(([name, kind]) => {
         const found = definition(model.module, name);
         const text = violated.size > 1 && violated.has(name) ? ["open", "perhaps violated"] : violated.has(name) ? ["bad", "violated"]
-          : outcome && outcome.kind === "SUCCESS" ? ["ok", "holds"] : ["none", outcome ? "not decided" : "not run"];
+          : outcome && outcome.kind === "SUCCESS" && report.verdict !== "UNDECIDED" ? (model.run.current ? ["ok", "holds"] : ["open", "held, changed since"])
+          : ["none", outcome ? "not decided" : "not run"];
         return h("li", { key: name }, h(Badge, { kind: text[0] }, text[1]), " ", found ? h(Link, { to: "module/" + found.module + "/line/" + found.start }, name) : name,
           h("small", null, " ", kind), found && found.comment < found.start ? h("span", { class: "note" }, " ", prose(found)) : null);
       }))) : null,

@@ -26,7 +26,7 @@ function facts(algorithm) {
     schedules: !algorithm.machine ? { kind: "none", text: "no machine at hand" }
       : fromAudit(schedules, (r) => r.standing === "good" ? r.what.replace(" simulated schedules", "") + " ok" : r.verdict),
     explorer: own ? { kind: own.current ? EXPLORED[own.facts.outcome] : "open", text: own.facts.outcome === "equal" ? count(own.facts.specStates) + " states on both sides"
-      + (own.current ? "" : ", changed since") : words(own.facts.outcome), sort: own.facts.specStates }
+      + (own.current ? "" : ", changed since") : words(own.facts.outcome) + (own.current ? "" : ", changed since"), sort: own.facts.specStates }
       : { kind: "none", text: algorithm.pinned ? "not run; " + count(algorithm.pinned) + " pinned" : "not run", sort: algorithm.pinned || 0 },
     mutants: algorithm.mutants.length === 0 ? { kind: "none", text: "none" }
       : fromAudit(mutants, (r) => r.standing === "good" ? algorithm.mutants.length + " of " + algorithm.mutants.length + " rejected" : r.verdict),
@@ -35,8 +35,16 @@ function facts(algorithm) {
       text: wrong ? wrong + " of " + recorded.length + " wrong" : recorded.length + " as expected" },
     coverage: coverage ? { kind: coverage.taken === coverage.places ? "ok" : "open", text: coverage.taken + " of " + coverage.places, sort: coverage.percent,
       to: "coverage/" + algorithm.module } : { kind: "none", text: "no trace" },
-    proof: algorithm.proof ? { kind: "ok", text: "yes" } : { kind: "none", text: "none" },
+    proof: proofFact(algorithm),
   };
+}
+
+/** The results of proofs, the worst first. */
+const PROOFS = { REFUTED: ["bad", "refuted"], UNKNOWN: ["open", "not proved"], STALE: ["open", "changed since"], NOT_RUN: ["none", "not run"], PROVED: ["ok", "proved"] };
+
+function proofFact(algorithm) {
+  const worst = Object.keys(PROOFS).find((result) => algorithm.proofs.some((p) => p.result === result));
+  return worst ? { kind: PROOFS[worst][0], text: PROOFS[worst][1] } : { kind: "none", text: "none" };
 }
 
 /** Whether something notices a mutant, or it is known to be harmless. */
@@ -113,6 +121,7 @@ function problems() {
     for (const m of a.models.filter((x) => modelStatus(x).kind === "bad")) {
       all.push({ to: "model/" + m.id, what: "model " + m.name, why: modelStatus(m).text });
     }
+    a.proofs.filter((p) => p.result === "REFUTED").forEach((p) => all.push({ to: "algorithm/" + a.name, what: a.name + ": " + p.module, why: "the proof is refuted" }));
     if (a.audit) {
       a.audit.facts.rows.filter((r) => r.standing === "wrong" && !/^(model|trace) /.test(r.what))
         .forEach((r) => all.push({ to: "algorithm/" + a.name, what: a.name + ": " + r.what, why: r.verdict }));
@@ -187,7 +196,7 @@ function LastAudit({ algorithm }) {
   return h("section", null, h("h2", null, "Last audit ", h("small", null, when(audit.when), audit.current ? "" : ", the specification has changed since")),
     h("div", { class: "scroll", tabIndex: 0, role: "region", "aria-label": "Last audit" }, h("table", { class: "list" },
       h("thead", null, h("tr", null, ["what", "verdict", "states", "events", "actions"].map((t) => h("th", { scope: "col", key: t }, t)))),
-      h("tbody", null, rows.map((r) => h("tr", { key: r.what }, h("th", { scope: "row" }, r.what), h("td", null, h(Badge, { kind: STANDING[r.standing] }, r.verdict)),
+      h("tbody", null, rows.map((r) => h("tr", { key: r.what }, h("th", { scope: "row" }, r.what), h("td", null, h(Badge, { kind: !audit.current && r.standing === "good" ? "open" : STANDING[r.standing] }, r.verdict)),
         h("td", { class: "number" }, r.states === null ? "" : count(r.states)), h("td", { class: "number" }, r.events === null ? "" : count(r.events)), h("td", null, r.actions || "")))))),
     algorithm.mutants.length ? h("p", { class: "note" }, "Mutants of the machine: " + algorithm.mutants.join(", ") + ".") : null,
     audit.facts.stories.length ? h("pre", { class: "scroll", tabIndex: 0 }, audit.facts.stories.join("\n")) : null);

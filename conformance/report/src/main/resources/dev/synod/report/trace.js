@@ -82,7 +82,8 @@ function TraceHead({ trace }) {
   const v = verdictOf(trace);
   const source = trace.header ? trace.header.source : {};
   return h("header", { class: "head" },
-    h("p", { class: "kicker" }, "Trace", trace.algorithm ? [" of ", h(Link, { to: "algorithm/" + trace.algorithm }, trace.algorithm)] : null),
+    h("p", { class: "kicker" }, "Trace", trace.algorithm ? [" of ", DATA.algorithms.some((a) => a.name === trace.algorithm)
+      ? h(Link, { to: "algorithm/" + trace.algorithm }, trace.algorithm) : trace.algorithm] : null),
     h("h1", null, trace.name, " ", h(Badge, { kind: v.kind }, v.text)),
     h("p", { class: "facts" }, [
       trace.rows ? plural(trace.result.events, "event") + " explained by the specification" : null,

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,16 @@ class MachineSourcesTest {
             }
         }
         assertThat(without).isEmpty();
+    }
+
+    @Test
+    void findsTheSourcesOfAProjectWhoseFolderIsCalledSrc(@TempDir Path home) throws IOException {
+        Path file = Path.of("impl/algorithms/src/main/java/dev/synod/algorithms/election/changroberts/ChangRoberts.java");
+        Path copy = home.resolve("src").resolve(file);
+        Files.createDirectories(copy.getParent());
+        Files.copy(Path.of("..", "..").resolve(file), copy);
+        ObjectNode methods = new MachineSources(home.resolve("src/specs")).of(Algorithms.named("chang-roberts"));
+        assertThat(methods.at("/Start/text").asText()).contains(" start(");
     }
 
     @Test

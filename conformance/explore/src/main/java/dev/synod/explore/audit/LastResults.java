@@ -12,9 +12,11 @@ import dev.synod.explore.mutation.MutationJson;
 import dev.synod.explore.mutation.MutationReport;
 import dev.synod.files.OutputFile;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.runtime.Algorithms;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.SharedModules;
+import dev.synod.tlc.TlaTools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +44,7 @@ public class LastResults {
     private final Path messages;
     private final Path valences;
     private final Path specs;
+    private final Map<String, Optional<String>> machines = new ConcurrentHashMap<>();
 
     /**
      * @param work  the folder for recorded results
@@ -60,8 +64,8 @@ public class LastResults {
      *
      * @param facts   what came of it
      * @param when    when it was recorded
-     * @param current whether the specification's folder, the shared modules and the kit's own code are still the same;
-     *                nothing is said of the machine
+     * @param current whether the specification's folder, the shared modules, the kit's own code and the classes in the
+     *                machine's package are still the same
      * @param trace   for an exploration in which the code left the specification, the trace; else null
      */
     public record Kept(JsonNode facts, Instant when, boolean current, Path trace) {}
@@ -153,6 +157,7 @@ public class LastResults {
         ObjectNode node = JSON.createObjectNode();
         node.put("when", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
         node.put("inputs", inputs(algorithm));
+        machine(algorithm).ifPresent(hash -> node.put("machine", hash));
         node.set("facts", facts);
         try {
             OutputFile.write(folder.resolve(name + ENDING), JSON.writeValueAsBytes(node));
@@ -171,10 +176,24 @@ public class LastResults {
             Path trace = file.resolveSibling(file.getFileName().toString().replaceFirst("\\.json$", ".ndjson"));
             return node == null || !node.path("facts").isObject() ? Optional.empty()
                     : Optional.of(new Kept(node.get("facts"), Instant.parse(node.path("when").asText()),
-                            inputs(algorithm).equals(node.path("inputs").asText()), Files.isRegularFile(trace) ? trace : null));
+                            isCurrent(node, algorithm), Files.isRegularFile(trace) ? trace : null));
         } catch (IOException | RuntimeException e) {
             return Optional.empty();
         }
+    }
+
+    private boolean isCurrent(JsonNode recorded, String algorithm) {
+        return inputs(algorithm).equals(recorded.path("inputs").asText())
+                && machine(algorithm).map(recorded.path("machine").asText()::equals).orElse(true);
+    }
+
+    /** Returns a hash of the classes in the package of an algorithm's machine; empty if that is not on the class path. */
+    private Optional<String> machine(String algorithm) {
+        return machines.computeIfAbsent(algorithm, name -> Algorithms.all().stream().filter(a -> a.name().equals(name)).findFirst()
+                .map(provider -> {
+                    String classes = provider.getClass().getPackageName().replace('.', '/');
+                    return ContentHash.ofClasses(TlaTools.codeSource(provider.getClass()), n -> n.startsWith(classes) && n.endsWith(".class"));
+                }));
     }
 
     private String inputs(String algorithm) {

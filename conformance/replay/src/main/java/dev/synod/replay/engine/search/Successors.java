@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import tla2sany.semantic.OpDeclNode;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.ReplayTool;
 import tlc2.tool.impl.ReplayTool.Item;
 import tlc2.util.Context;
 import tlc2.value.impl.Value;
@@ -196,6 +197,8 @@ public final class Successors {
             specification.tool().nextStates(body.items(), from, body.question().given(), next -> found(body, next, false));
         } catch (Exhausted e) {
             body.notes().miss(e.getMessage());
+        } catch (ReplayTool.UndeterminedChoice e) {
+            noteIfEvaluation(body.plan(), e, body.notes());
         } catch (RuntimeException | StackOverflowError e) {
             if (e instanceof SearchEnd || !Evaluation.isEvaluationError(e)) {
                 throw e;

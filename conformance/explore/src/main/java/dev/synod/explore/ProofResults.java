@@ -1,0 +1,112 @@
+package dev.synod.explore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.files.OutputFile;
+import dev.synod.tlc.ContentHash;
+import dev.synod.tlc.KitFingerprint;
+import dev.synod.tlc.SharedModules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Records the verdict of the last proof of each module, for tools that show results and prove nothing. */
+@NullMarked
+public final class ProofResults {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path folder;
+
+    /** What is known of the proof of a module. */
+    public enum Result {
+        /** Every theorem was proved. */
+        PROVED,
+        /** A step does not follow, or the invariant is not inductive. */
+        REFUTED,
+        /** Something was neither proved nor refuted. */
+        UNKNOWN,
+        /** A module or Synod has changed since the last proof. */
+        STALE,
+        /** No proof was recorded. */
+        NOT_RUN
+    }
+
+    /** A proof that has begun. Its verdict is about the modules as they were then. */
+    public final class Attempt {
+        private final Path file;
+        private final ObjectNode record;
+
+        private Attempt(Path file, ObjectNode record) {
+            this.file = file;
+            this.record = record;
+        }
+
+        /**
+         * Records the verdict.
+         *
+         * @throws IOException if the folder for recorded results cannot be written
+         */
+        public void record(Result verdict) throws IOException {
+            Files.createDirectories(folder);
+            OutputFile.write(file, JSON.writeValueAsBytes(record.put("verdict", verdict.name().toLowerCase(Locale.ROOT))));
+        }
+    }
+
+    /** Uses the given folder for recorded results. */
+    public ProofResults(Path work) {
+        folder = work.resolve("proof-results");
+    }
+
+    /**
+     * Notes the modules on which a proof depends. Call it before the proof reads them.
+     *
+     * @param library the folders with other modules that the proof is given
+     * @throws IOException if a module cannot be read
+     */
+    public Attempt begin(Path module, List<Path> library) throws IOException {
+        List<Path> absolute = library.stream().map(entry -> entry.toAbsolutePath().normalize()).toList();
+        ObjectNode record = JSON.createObjectNode().put("inputs", inputs(module, absolute));
+        ArrayNode entries = record.putArray("library");
+        absolute.forEach(entry -> entries.add(entry.toString()));
+        return new Attempt(file(module), record);
+    }
+
+    /** Returns the result for a module as it is now. A record that cannot be read counts as missing. */
+    public Result of(Path module) {
+        try {
+            JsonNode record = JSON.readTree(file(module).toFile());
+            List<Path> library = new ArrayList<>();
+            record.path("library").forEach(entry -> library.add(Path.of(entry.asText())));
+            Result verdict = Result.valueOf(record.path("verdict").asText().toUpperCase(Locale.ROOT));
+            return inputs(module, library).equals(record.path("inputs").asText()) ? verdict : Result.STALE;
+        } catch (IOException | IllegalArgumentException e) {
+            return Result.NOT_RUN;
+        }
+    }
+
+    private Path file(Path module) throws IOException {
+        return folder.resolve(new ContentHash().add("module", module.toRealPath().toString()).hex() + ".json");
+    }
+
+    private static String inputs(Path module, List<Path> library) throws IOException {
+        Path real = module.toRealPath();
+        List<Path> folders = new ArrayList<>(List.of(real.resolveSibling("")));
+        folders.addAll(SharedModules.library(real, library));
+        ContentHash hash = new ContentHash().add("kit", KitFingerprint.value());
+        for (Path each : folders.stream().filter(Files::isDirectory).toList()) {
+            try (Stream<Path> files = Files.list(each)) {
+                for (Path file : files.filter(f -> f.toString().endsWith(".tla") && Files.isRegularFile(f)).sorted().toList()) {
+                    hash.add(file.toString(), Files.readAllBytes(file));
+                }
+            }
+        }
+        return hash.hex();
+    }
+}
