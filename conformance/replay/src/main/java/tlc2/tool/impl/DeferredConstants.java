@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import tla2sany.semantic.OpApplNode;
@@ -42,7 +41,7 @@ final class DeferredConstants {
 
     /** Evaluates the definitions that some expressions or definitions reach, and stores their values where TLC looks them up. */
     synchronized void evaluate(ReplayTool tool, int toolId, List<? extends SemanticNode> roots) {
-        Map<SemanticNode, List<OpDefNode>> reached = reached(tool, roots);
+        IdentityHashMap<SemanticNode, List<OpDefNode>> reached = reached(tool, roots);
         for (SemanticNode body : reached.isEmpty() ? List.<SemanticNode>of() : bodies) {
             List<OpDefNode> definitions = reached.get(body);
             if (definitions != null) {
@@ -52,14 +51,13 @@ final class DeferredConstants {
                     definitions.forEach(definition -> definition.setToolObject(toolId, value));
                 } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
                     // As in TLC: the definition stays as it is, and fails where its value is needed.
-                    continue;
                 }
             }
         }
     }
 
-    private Map<SemanticNode, List<OpDefNode>> reached(ReplayTool tool, List<? extends SemanticNode> roots) {
-        Map<SemanticNode, List<OpDefNode>> reached = new IdentityHashMap<>();
+    private IdentityHashMap<SemanticNode, List<OpDefNode>> reached(ReplayTool tool, List<? extends SemanticNode> roots) {
+        IdentityHashMap<SemanticNode, List<OpDefNode>> reached = new IdentityHashMap<>();
         Deque<SemanticNode> open = new ArrayDeque<>(roots);
         while (!open.isEmpty()) {
             SemanticNode node = open.pop();
