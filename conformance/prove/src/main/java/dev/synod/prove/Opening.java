@@ -120,10 +120,10 @@ final class Opening {
         } else if (formula instanceof Formula.Apply apply && apply.operator() == Builtin.PRIME) {
             Formula inner = exposed(claim, apply.arguments().get(0));
             if (inner instanceof Formula.Apply a && (a.operator() == Builtin.IMPLIES || a.operator() == Builtin.AND)) {
-                return new Formula.Apply(a.operator(), a.arguments().stream().map(Opening::primed).toList(), formula.origin());
+                return new Formula.Apply(a.operator(), a.arguments().stream().map(Priming::primed).toList(), formula.origin());
             } else if (inner instanceof Formula.Bind b && b.binder() == Binder.FOR_ALL) {
                 return new Formula.Bind(b.binder(), b.bindings().stream()
-                        .map(x -> new Binding(x.names(), x.tuple(), x.set().map(Opening::primed))).toList(), primed(b.body()),
+                        .map(x -> new Binding(x.names(), x.tuple(), x.set().map(Priming::primed))).toList(), Priming.primed(b.body()),
                         formula.origin());
             }
             return formula;
@@ -132,14 +132,6 @@ final class Opening {
             return definition(claim, apply).map(body -> exposed(claim, body)).orElse(formula);
         }
         return formula;
-    }
-
-    /** Returns the same formula of the next state. */
-    static Formula primed(Formula formula) {
-        Origin at = formula.origin();
-        return new Formula.Apply(Builtin.PRIME, List.of(formula), new Origin(at.module(), at.beginLine(), at.beginColumn(), at.endLine(),
-                at.endColumn(), at.level() == Origin.Level.CONSTANT ? Origin.Level.CONSTANT
-                        : at.level() == Origin.Level.UNKNOWN ? Origin.Level.UNKNOWN : Origin.Level.ACTION, null));
     }
 
     /** Returns what an operator's application is equal to, if all names in that mean the same here as where it is defined. */

@@ -8,11 +8,12 @@ import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Decides whether an operator may evaluate an argument in another state. Such an operator is not a function of the current values of its
+ * Primes formulas, and decides whether an operator may prime an argument. Such an operator is not a function of the current values of its
  * arguments, so it cannot be translated as an uninterpreted function.
  */
 @NullMarked
@@ -30,6 +31,14 @@ final class Priming {
     /** Returns false only if no definition or instance substitution that the operator reaches contains a prime or a temporal operator. */
     static boolean isPossible(Specification specification, Specification.Meaning operator) {
         return new Priming(specification).in(operator);
+    }
+
+    /** Returns the same formula of the next state. */
+    static Formula primed(Formula formula) {
+        Origin at = formula.origin();
+        return new Formula.Apply(Builtin.PRIME, List.of(formula), new Origin(at.module(), at.beginLine(), at.beginColumn(), at.endLine(),
+                at.endColumn(), at.level() == Origin.Level.CONSTANT ? Origin.Level.CONSTANT
+                        : at.level() == Origin.Level.UNKNOWN ? Origin.Level.UNKNOWN : Origin.Level.ACTION, null));
     }
 
     private boolean in(Specification.Meaning meaning) {

@@ -126,7 +126,7 @@ record ProofModule(Formula init, Formula next, List<String> variables, List<Conj
         specification.module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems).forEach(others::add);
         for (Formula constraint : constraints) {
             init = and(init, constraint);
-            next = and(next, Opening.primed(constraint));
+            next = and(next, Priming.primed(constraint));
         }
         return new ProofModule(init, next, List.copyOf(variables(specification, root, new LinkedHashSet<>())),
                 conjuncts(invariant).map(f -> new Conjunct(f == invariant ? name : name(f), f, root)).toList(),

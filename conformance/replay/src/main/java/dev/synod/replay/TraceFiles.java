@@ -33,18 +33,23 @@ final class TraceFiles {
 
     private TraceFiles() {}
 
-    /** Does the work of {@link TraceFormats#tracesIn}. */
-    static List<Path> in(Path folder, TraceFormats formats, Consumer<String> warnings) throws IOException {
+    /**
+     * Returns the traces in and below a folder.
+     *
+     * @param mapped whether they are read by a mapping
+     * @param states whether that mapping is for files of states
+     */
+    static List<Path> in(Path folder, boolean mapped, boolean states, Consumer<String> warnings) throws IOException {
         List<Path> traces = new ArrayList<>();
         List<String> others = new ArrayList<>();
         try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             for (Path file : all.filter(f -> !Files.isDirectory(f)).sorted().toList()) {
                 String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
-                if (TRACE.matcher(name).matches() || formats.isMapped() && LOG.matcher(name).matches()) {
+                if (TRACE.matcher(name).matches() || mapped && LOG.matcher(name).matches()) {
                     traces.add(file);
                 } else if (!NO_TRACE.matcher(name).matches()) {
                     List<String> lines = firstLines(file);
-                    if (isTrace(file, lines, formats)) {
+                    if (isTrace(lines, mapped, states)) {
                         traces.add(file);
                     } else if (lines.stream().noneMatch(line -> line.contains("\"synod-mapping/"))) {
                         others.add(folder.relativize(file).toString());
@@ -73,13 +78,13 @@ final class TraceFiles {
         }
     }
 
-    private static boolean isTrace(Path file, List<String> lines, TraceFormats formats) {
+    private static boolean isTrace(List<String> lines, boolean mapped, boolean states) {
         String format = lines.isEmpty() ? "" : parsed(lines.get(0)).path("format").asText();
         if (format.startsWith("synod-")) {
             return format.startsWith("synod-trace/");
-        } else if (!formats.isMapped() || lines.stream().anyMatch(line -> line.contains("\"synod-mapping/"))) {
+        } else if (!mapped || lines.stream().anyMatch(line -> line.contains("\"synod-mapping/"))) {
             return false;
-        } else if (formats.hasStates(file)) {
+        } else if (states) {
             return lines.stream().anyMatch(line -> line.contains("\"states\""));
         }
         // A log may begin with a banner. A JSON document that is spread over lines has no whole object at the start of one.

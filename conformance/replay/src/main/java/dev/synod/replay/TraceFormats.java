@@ -69,7 +69,7 @@ public final class TraceFormats {
      * @throws IOException                          if the folder cannot be read
      */
     public List<Path> tracesIn(Path folder, Consumer<String> warnings) throws IOException {
-        return TraceFiles.in(folder, this, warnings);
+        return TraceFiles.in(folder, isMapped(), isMapped() && mapping.hasStates(), warnings);
     }
 
     /**

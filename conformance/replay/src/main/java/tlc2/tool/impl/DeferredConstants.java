@@ -13,7 +13,9 @@ import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
+import tlc2.tool.EvalControl;
 import tlc2.tool.TLCState;
+import tlc2.tool.coverage.CostModel;
 import tlc2.util.Context;
 import tlc2.value.impl.Value;
 
@@ -40,13 +42,14 @@ final class DeferredConstants {
     }
 
     /** Evaluates the definitions that some expressions or definitions reach, and stores their values where TLC looks them up. */
-    synchronized void evaluate(ReplayTool tool, int toolId, List<? extends SemanticNode> roots) {
+    synchronized void evaluate(Tool tool, int toolId, List<? extends SemanticNode> roots) {
         IdentityHashMap<SemanticNode, List<OpDefNode>> reached = reached(tool, roots);
         for (SemanticNode body : reached.isEmpty() ? List.<SemanticNode>of() : bodies) {
             List<OpDefNode> definitions = reached.get(body);
             if (definitions != null) {
                 try {
-                    Value value = tool.value(body, Context.Empty, TLCState.Empty, TLCState.Empty);
+                    Value value = tool.eval(body, Context.Empty, TLCState.Empty, TLCState.Empty, EvalControl.Clear,
+                            CostModel.DO_NOT_RECORD);
                     value.deepNormalize();
                     definitions.forEach(definition -> definition.setToolObject(toolId, value));
                 } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
@@ -56,7 +59,7 @@ final class DeferredConstants {
         }
     }
 
-    private IdentityHashMap<SemanticNode, List<OpDefNode>> reached(ReplayTool tool, List<? extends SemanticNode> roots) {
+    private IdentityHashMap<SemanticNode, List<OpDefNode>> reached(Tool tool, List<? extends SemanticNode> roots) {
         IdentityHashMap<SemanticNode, List<OpDefNode>> reached = new IdentityHashMap<>();
         Deque<SemanticNode> open = new ArrayDeque<>(roots);
         while (!open.isEmpty()) {
@@ -69,7 +72,7 @@ final class DeferredConstants {
             }
             SymbolNode used = node instanceof OpApplNode application ? application.getOperator()
                     : node instanceof OpArgNode argument ? argument.getOp() : null;
-            if (used != null && tool.meaning(used, Context.Empty) instanceof OpDefNode definition) {
+            if (used != null && tool.lookup(used, Context.Empty, false) instanceof OpDefNode definition) {
                 open.push(definition);
             }
             SemanticNode[] children = node.getChildren();
