@@ -7,9 +7,11 @@ import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -41,7 +43,7 @@ final class PointsTable {
         this.csv = csv;
         this.headerRow = headerRow;
         rows = new ArrayList<>(csv.rows());
-        header = rows.get(headerRow).stream().map(String::strip).toList();
+        header = rows.get(headerRow).stream().map(PointsTable::title).toList();
     }
 
     /**
@@ -64,13 +66,13 @@ final class PointsTable {
         }
         for (Csv csv : readings) {
             for (int row = 0; row < csv.rows().size(); row++) {
-                List<String> cells = csv.rows().get(row).stream().map(String::strip).toList();
-                if (cells.containsAll(columns)) {
+                List<String> cells = csv.rows().get(row).stream().map(PointsTable::title).toList();
+                if (columns.stream().map(PointsTable::title).allMatch(cells::contains)) {
                     return new PointsTable(file, lab, csv, row);
                 }
                 if (cells.contains(SUBMISSION)) {
                     throw refusal(file + ":" + (row + 1), "a table without the columns "
-                            + String.join(", ", columns.stream().filter(column -> !cells.contains(column)).toList()),
+                            + String.join(", ", columns.stream().filter(column -> !cells.contains(title(column))).toList()),
                             "the points of the lab " + lab.name());
                 }
             }
@@ -114,7 +116,7 @@ final class PointsTable {
         row.set(header.indexOf(SUBMISSION), name);
         row.set(header.indexOf(POINTS), Integer.toString(grade.points()));
         for (int i = 0; i < grade.marks().size(); i++) {
-            row.set(header.indexOf(lab.criteria().get(i).id()), Integer.toString(grade.marks().get(i).points()));
+            row.set(header.indexOf(title(lab.criteria().get(i).id())), Integer.toString(grade.marks().get(i).points()));
         }
         String undecided = grade.decided() ? "" : UNDECIDED;
         row.set(header.indexOf(REMARK), cell(grade.refused().isEmpty() ? undecided : grade.refused().get(0).replaceAll("\\p{Cntrl}", " ")));
@@ -143,7 +145,13 @@ final class PointsTable {
     }
 
     private Optional<Integer> rowOf(String name) {
-        return body().filter(row -> value(row, SUBMISSION).equals(name)).boxed().findFirst();
+        // File systems and spreadsheets differ in how they compose accented letters.
+        String composed = Normalizer.normalize(name, Normalizer.Form.NFC);
+        return body().filter(row -> Normalizer.normalize(value(row, SUBMISSION), Normalizer.Form.NFC).equals(composed)).boxed().findFirst();
+    }
+
+    private static String title(String cell) {
+        return cell.strip().toLowerCase(Locale.ROOT);
     }
 
     private String value(int row, String column) {

@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,13 @@ class PointsTableTest {
 
         assertThat(PointsTable.open(file, lab).missing(List.of("=cmd", "O'Neil", "O\"Neil", "d\"Arc")))
                 .containsExactly("O\"Neil", "O'Neil");
+    }
+
+    @Test
+    void theCaseOfTitlesAndTheCompositionOfAccentsDoNotMatter() throws IOException {
+        Files.writeString(file, HEADER.toUpperCase(Locale.ROOT) + "Zoe\u0308,9,4,2,3,\n");
+
+        assertThat(PointsTable.open(file, lab).missing(List.of("Zoë", "ada"))).containsExactly("ada");
     }
 
     @Test
