@@ -109,6 +109,14 @@ class ConfigurationTest {
     }
 
     @Test
+    void emptySectionsAndDeclaredModelValuesAreAccepted() throws IOException {
+        Files.writeString(folder.resolve("Doors.tla"), "---- MODULE Doors ----\nEXTENDS Gate\nCONSTANT Door\n====\n");
+        String config = "\uFEFFSPECIFICATION Spec\r\nCONSTANTS N = 3 front = front Door = {front}\r\nPROPERTIES\r\n";
+        assertThat(result("Doors.tla", config, "{\"v\":3}\n").verdict()).isInstanceOf(Verdict.Ok.class);
+        assertThat(configuration("CONSTANT back = back Door = {front}").declaresModelValue("back")).isFalse();
+    }
+
+    @Test
     void aDefinitionTakesThePlaceOfAnother() throws IOException {
         assertThat(gate("CONSTANT Limit <- Two")).isInstanceOfSatisfying(Verdict.Diverged.class,
                 d -> assertThat(d.divergence().event().n()).isEqualTo(2));

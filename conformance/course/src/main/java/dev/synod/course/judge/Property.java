@@ -83,6 +83,8 @@ final class Property implements Judge {
     static Finding finding(CheckResult result) {
         if (result instanceof CheckResult.SpecError error) {
             return Finding.wrong(error.message().lines().limit(LINES).map(Printable::line).toList());
+        } else if (result instanceof CheckResult.Unsupported unsupported) {
+            return Finding.wrong(List.of(Printable.line(unsupported.reason())));
         } else if (result instanceof CheckResult.AssumptionFailed failed) {
             return Finding.wrong(List.of("An assumption is false: " + Printable.line(failed.message())));
         } else if (result instanceof CheckResult.LimitReached) {

@@ -150,7 +150,8 @@ public final class Liveness {
 
     private Detector.Finding finding(ModelReport report) {
         String name = report.model().shortName();
-        if (report.verdict() == ModelVerdict.UNEXPECTED) {
+        // A mutant can make the property a tautology, which TLC refuses.
+        if (report.verdict() == ModelVerdict.UNEXPECTED || report.verdict() == ModelVerdict.UNSUPPORTED && report.outcome().isPresent()) {
             return Detector.Finding.noticed(name + ": " + ModelDetector.detail(report));
         } else if (report.verdict() == ModelVerdict.UNDECIDED && isToFail(report.model()) && report.outcome().isPresent()) {
             // Its states may be endless, where no failure ends the search.

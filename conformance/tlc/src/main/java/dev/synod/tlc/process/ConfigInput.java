@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -53,7 +54,7 @@ final class ConfigInput {
      */
     static String argument(ModelRun run, Path work) throws IOException {
         Path config = run.config();
-        Path folder = run.module().getParent();
+        Path folder = Objects.requireNonNull(run.module().getParent());
         if (Files.isRegularFile(config) && Files.isDirectory(folder)) {
             Path copy = Files.createDirectories(work.resolve("config")).resolve(config.getFileName().toString());
             config = OutputFile.writeString(copy, ConfigParser.parse(SourceText.read(config)).text()).toRealPath();
