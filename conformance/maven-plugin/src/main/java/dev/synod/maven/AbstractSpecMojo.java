@@ -191,7 +191,7 @@ abstract class AbstractSpecMojo extends AbstractMojo {
     }
 
     /** Warns of properties that have no effect on this goal if it was called by hand. In a phase they may be meant for others. */
-    final void refuse(String why, String... properties) {
+    final void warnIfSet(String why, String... properties) {
         for (String name : properties) {
             if (isByHand() && givenByHand(name) != null) {
                 getLog().warn(name + " has no effect on " + goal() + " and is ignored: " + why + ".");

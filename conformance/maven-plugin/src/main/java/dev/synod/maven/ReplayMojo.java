@@ -164,10 +164,10 @@ public final class ReplayMojo extends AbstractWorkMojo {
 
     @Override
     void run() throws IOException, MojoFailureException {
-        refuse("a replay's time limit is synod.timeLimit, and it runs in the evaluator that comes with the plugin",
+        warnIfSet("a replay's time limit is synod.timeLimit, and it runs in the evaluator that comes with the plugin",
                 AbstractToolMojo.TIMEOUT, AbstractToolMojo.JAR);
         if (!minimise) {
-            refuse("a replay keeps nothing but the smaller traces of synod.minimise", AbstractWorkMojo.WORK);
+            warnIfSet("a replay keeps nothing but the smaller traces of synod.minimise", AbstractWorkMojo.WORK);
         }
         ReplayExamination examination = new ReplayExamination(new ReplayExamination.Wanted(model, names(invariant),
                 names(property), coverage, coverageThreshold, allow == null ? null : allow.toPath(), incomplete,

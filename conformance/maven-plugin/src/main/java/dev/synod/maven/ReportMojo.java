@@ -56,7 +56,7 @@ public final class ReportMojo extends AbstractWorkMojo {
 
     @Override
     void run() throws IOException {
-        refuse("it runs no tool", AbstractToolMojo.TIMEOUT, AbstractToolMojo.JAR);
+        warnIfSet("it runs no tool", AbstractToolMojo.TIMEOUT, AbstractToolMojo.JAR);
         if (first < 1 || events < 1) {
             throw new UnusableInputException("synod.report.first and synod.report.events", first + " and " + events,
                     "numbers, 1 or more", "ask for more");

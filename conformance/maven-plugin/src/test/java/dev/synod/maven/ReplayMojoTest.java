@@ -59,6 +59,16 @@ class ReplayMojoTest {
     }
 
     @Test
+    void propertiesThatTheFirstReleaseIgnoredOnlyCauseAWarning() throws Exception {
+        logged("{\"event\":\"switch\",\"on\":true}\n");
+        mojo.session().getUserProperties().setProperty("synod.timeout", "5m");
+        mojo.session().getUserProperties().setProperty("tla2tools.jar", "other.jar");
+        mojo.execute();
+        assertThat(log.lines).anyMatch(line -> line.startsWith("WARN synod.timeout has no effect"))
+                .anyMatch(line -> line.startsWith("WARN tla2tools.jar has no effect"));
+    }
+
+    @Test
     void aMappingThatSkipsAllFailsTheBuild() throws Exception {
         logged("{\"event\":\"toggle\"}\n");
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
