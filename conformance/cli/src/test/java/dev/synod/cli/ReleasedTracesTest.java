@@ -54,7 +54,7 @@ class ReleasedTracesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {"module": "1/C.tla", "lacks": ["Step"]}            | {}         | 1 | 0 | ok
+            {"module": "1/C.tla", "lacks": ["Step"]}            | {}         | 1 | 0 | an earlier version
             {"module": "1/C.tla", "lacks": ["Step"]}            | {}         | 2 | 1 | n' = n + 1
             {"module": "1/C.tla", "lacks": ["Step"]}            | {"Step":2} | 2 | 0 | ok
             {"module": "1/C.tla", "lacks": ["Step"]}            | {"Step":2} | 1 | 1 | n' = n + Step

@@ -67,6 +67,8 @@ public final class Replayer implements Closeable {
     private final Map<Key, SecondOpinion> opinions = new HashMap<>();
     /** Who else judges the trace at hand; null for nobody. */
     private SecondOpinion opinion;
+    /** The earlier version of its module that the trace at hand selects; null if it selects none. */
+    private Path earlier;
 
     /** The order of the constants counts: it decides what CHOOSE takes. */
     private record Key(Path module, List<Map.Entry<String, Value>> constants, String nullConstant) {}
@@ -333,6 +335,9 @@ public final class Replayer implements Closeable {
         Duration duration = Duration.ofNanos(System.nanoTime() - start);
         Verdict verdict = followed.verdict();
         List<String> warnings = new ArrayList<>(checker.notes());
+        if (earlier != null) {
+            warnings.add("the header fits an earlier version of the specification, which was used: " + earlier);
+        }
         warnings.addAll(TypeHints.of(verdict, reader.names()));
         String besides = verdict instanceof Verdict.Diverged diverged ? known.besides(header, diverged.divergence()) : null;
         if (besides != null) {
@@ -509,6 +514,7 @@ public final class Replayer implements Closeable {
 
     private SpecChecker checker(TraceHeader header, Watchdog watchdog) {
         Path file = module != null ? module : folders.moduleFor(header);
+        earlier = module == null && file.resolve("../..").normalize().endsWith("earlier") ? file : null;
         Key key = new Key(file, header.constants().entrySet().stream().map(e -> Map.entry(e.getKey(), e.getValue())).toList(),
                 header.nullConstant());
         IsolatedEngine engine = loaded.get(key);

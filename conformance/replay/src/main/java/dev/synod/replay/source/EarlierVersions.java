@@ -67,7 +67,7 @@ final class EarlierVersions {
     }
 
     private static Path file(Path list, LocatedJson name) {
-        if (name.text().matches("(\\w[\\w.-]*/)+\\w+\\.tla") && Files.isRegularFile(list.resolveSibling(name.text()))) {
+        if (name.text().matches("\\w[\\w.-]*/\\w+\\.tla") && Files.isRegularFile(list.resolveSibling(name.text()))) {
             return list.resolveSibling(name.text());
         }
         throw name.wrong('"' + name.text() + '"', "a module in a directory beside this file, such as \"1/Lock.tla\"", "correct the path");
