@@ -75,7 +75,7 @@ final class FairBehaviors {
             return true;
         }
         // The steps of this search must not be counted in the model's coverage.
-        Map<Action, CostModel> costs = new IdentityHashMap<>();
+        IdentityHashMap<Action, CostModel> costs = new IdentityHashMap<>();
         Arrays.stream(tool.getActions()).forEach(action -> costs.put(action, action.cm));
         for (int at = 0; at < tool.getInitStateSpec().size(); at++) {
             Action init = tool.getInitStateSpec().elementAt(at);
