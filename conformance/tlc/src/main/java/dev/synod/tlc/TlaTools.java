@@ -24,7 +24,7 @@ public final class TlaTools {
     private static final String MAIN_CLASS = "tlc2.TLC";
     private static final List<String> PACKAGES = List.of("tlc2/", "tla2sany/", "util/", "pcal/");
     /** The kit's own classes in TLC's packages, which stand beside the tools' in the command line's jar and in no other. */
-    private static final Pattern OWN = Pattern.compile("tlc2/(tool/impl/(ReplayTool|Recording)"
+    private static final Pattern OWN = Pattern.compile("tlc2/(tool/impl/(DeferredConstants|LateStrings|ReplayTool|Recording)"
             + "|value/impl/(ElementSet|ElementHash|HoleValue|Internals|PackedValues|LargeSetValue|RepairedValues|Symptoms)"
             + "|tool/repair/.*|tool/liveness/(RepairedLiveness|FairBehaviors|package-info)"
             + "|(tool|value)/impl/package-info)(\\$.*)?\\.class");
