@@ -38,7 +38,7 @@ public final class MappedReader implements TraceSource {
 
     private MappedReader(InputStream in, String name, Mapping mapping, Map<String, Value> constants, boolean part,
             boolean live) {
-        this.in = new BufferedInputStream(in, 1 << 16);
+        this.in = new BufferedInputStream(new Utf8Input(in), 1 << 16);
         this.name = name;
         this.mapping = mapping;
         this.mapper = new EventMapper(mapping, name);

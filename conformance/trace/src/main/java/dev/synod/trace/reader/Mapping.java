@@ -16,6 +16,7 @@ import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.MappedName.Kind;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -141,8 +142,9 @@ public final class Mapping implements dev.synod.trace.Mapping {
      *
      * @param name what errors call it
      */
-    public static Mapping of(byte[] text, String name) {
+    public static Mapping of(byte[] bytes, String name) {
         try {
+            byte[] text = new Utf8Input(new ByteArrayInputStream(bytes)).readAllBytes();
             TraceFormatException encoding = TraceLimits.encoding(name, 1, text, 0, text.length);
             if (encoding != null) {
                 throw encoding;

@@ -19,7 +19,7 @@ import java.util.Map;
 
 /**
  * The limits for traces and logs, which keep the time and memory for reading one in proportion to its length, and the rules for
- * its text: UTF-8 in its one form, without a byte order mark, and no halves of surrogate pairs.
+ * its text: UTF-8 in its one form, a byte order mark only at the start, and no halves of surrogate pairs.
  *
  * <p>No run of an algorithm comes near these limits; what passes them was made to, or is broken.
  */
@@ -78,7 +78,7 @@ public final class TraceLimits {
             throw new TraceFormatException(file.toString(), 1, 0, Files.isDirectory(file) ? "a folder"
                     : "a pipe or a device", "a file", "Name a file, or let the standard input be read (-)");
         }
-        return Files.newInputStream(file);
+        return new Utf8Input(Files.newInputStream(file));
     }
 
     /**
@@ -112,7 +112,7 @@ public final class TraceLimits {
     }
 
     private static TraceFormatException notUtf8(String name, long line, int column, String found) {
-        return new TraceFormatException(name, line, column, found, "UTF-8 without a byte order mark",
+        return new TraceFormatException(name, line, column, found, "UTF-8, or UTF-16 that begins with a byte order mark",
                 "Write the file in UTF-8");
     }
 

@@ -801,7 +801,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
 
         /** @param size of the buffer, to begin with, in bytes */
         Lines(InputStream in, int size) {
-            this.in = in;
+            this.in = new Utf8Input(in);
             this.buffer = new byte[size];
         }
 

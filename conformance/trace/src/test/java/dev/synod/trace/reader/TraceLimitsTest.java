@@ -103,8 +103,7 @@ class TraceLimitsTest {
     }
 
     @Test
-    void aByteOrderMarkIsRefusedInEveryLine() {
-        assertThat(refused("\ufeff" + event("1"))).hasMessageContaining("t:1:1: found a byte order mark");
+    void aByteOrderMarkIsRefusedAfterTheStart() {
         assertThat(refused(HEADER + "\ufeff{\"n\":1,\"node\":\"p\"}\n")).hasMessageContaining("t:2:1: found a byte order mark");
     }
 
