@@ -49,6 +49,12 @@ public final class ModelFinder {
         return files(folder, ManifestReader.FILE_NAME);
     }
 
+    /** Returns whether {@link ModelConfig#file} wrote the folder, in a work folder that lies among the specifications. */
+    private static boolean isGenerated(Path folder) {
+        return folder.getParent() != null && folder.getParent().endsWith("configurations")
+                && folder.getFileName().toString().matches("[0-9a-f]{8}");
+    }
+
     private static List<Path> files(Path folder, String ending) {
         List<Path> found = new ArrayList<>();
         try {
@@ -58,7 +64,7 @@ public final class ModelFinder {
                 @Override
                 public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes) throws IOException {
                     String name = visited.getFileName() == null ? "" : visited.getFileName().toString();
-                    boolean skip = !visited.equals(folder) && (NOT_SOURCES.contains(name) || name.startsWith(".")
+                    boolean skip = !visited.equals(folder) && (NOT_SOURCES.contains(name) || isGenerated(visited) || name.startsWith(".")
                             || Files.isSymbolicLink(visited) && isSeenElsewhere(visited.toRealPath()));
                     return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
                 }
