@@ -150,7 +150,7 @@ class ConformsTest {
                 .anySatisfy(f -> assertThat(f).hasMessageContaining("2 of 3 actions never occurred: Hear, Tell.")
                         .hasMessageContaining("@Conforms(unseen = {\"Hear\", \"Tell\"})"))
                 .anySatisfy(f -> assertThat(f).hasMessageContaining("1 of 3 actions never occurred: Tell."))
-                .anySatisfy(f -> assertThat(f).hasMessageContaining("no action of the specification: Sleep")
+                .anySatisfy(f -> assertThat(f).hasMessageContaining("the specification does not have: Sleep")
                         .hasMessageContaining("Tick, Tell, Hear"));
     }
 

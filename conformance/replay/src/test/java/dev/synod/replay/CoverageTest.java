@@ -195,7 +195,7 @@ class CoverageTest {
     void theStoryNamesWhatNoTraceTook() {
         Coverage coverage = coverage(arms().event("n", "Branch", null, "{'x':10}"));
         assertThat(ReplayStory.of(coverage, 1)).hasSize(1 + coverage.never().size())
-                .first().asString().contains("3 of " + coverage.places().size() + " places").contains("1 accepted trace,");
+                .first().asString().contains("3 of " + coverage.places().size() + " coverage points").contains("1 accepted trace,");
         assertThat(ReplayStory.of(coverage, 1)).anySatisfy(l -> assertThat(l).startsWith("  never     Branch: OTHER 12 (")
                 .endsWith("Arms.tla:16:33)"));
     }
