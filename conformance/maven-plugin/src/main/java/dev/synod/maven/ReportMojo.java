@@ -27,7 +27,7 @@ public final class ReportMojo extends AbstractWorkMojo {
     @Parameter(property = "synod.traces")
     private File traces;
 
-    /** Traces, or folders of traces, separated by commas. If set, the page shows only these and the algorithms that are named. */
+    /** Traces, or folders of traces, separated by commas. The page shows only these and the named algorithms. If not set: all. */
     @Parameter(property = "synod.trace")
     private String trace;
 

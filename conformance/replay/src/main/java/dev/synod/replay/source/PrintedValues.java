@@ -12,6 +12,8 @@ import java.util.stream.LongStream;
 /** Turns values as TLC prints them, or as a configuration has them, into those of a trace. */
 public final class PrintedValues {
 
+    private static final int LARGEST_INTERVAL = 1_000_000;
+
     private PrintedValues() {}
 
     /** Returns the value of a trace for a printed value; empty if TLC has printed it without evaluating it. */
@@ -34,7 +36,7 @@ public final class PrintedValues {
             return new Value.Model(m.name());
         } else if (value instanceof TlaValue.SetOf s) {
             return Value.set(all(s.elements()));
-        } else if (value instanceof TlaValue.Interval i) {
+        } else if (value instanceof TlaValue.Interval i && (double) i.high() - i.low() < LARGEST_INTERVAL) {
             return Value.set(LongStream.rangeClosed(i.low(), i.high()).mapToObj(Value::of).toList());
         } else if (value instanceof TlaValue.Tuple t) {
             return Value.tup(all(t.elements()));

@@ -104,7 +104,8 @@ public record SpecConfiguration(String file, Map<String, Value> constants, Map<S
 
     private static Value value(TlaValue value) {
         return PrintedValues.read(value).orElseThrow(() -> new SpecException("the constant's value " + value
-                + " in the configuration, which is no number, string, model value or set of such. Correct the configuration"));
+                + " in the configuration, which is no number, string, model value or set of such, or has more than a million "
+                + "elements. Correct the configuration"));
     }
 
     /**
