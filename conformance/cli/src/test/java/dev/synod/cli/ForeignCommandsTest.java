@@ -175,7 +175,7 @@ class ForeignCommandsTest {
     @Test
     void whatCannotBeReadIsReported() throws IOException {
         Path none = folder.resolve("none");
-        assertThat(CommandRun.of("replay", "t", "--mapping", none.toString()).all()).contains("--mapping").contains("no file");
+        assertThat(CommandRun.of("replay", "t", "--mapping", none.toString()).all()).contains("--mapping").contains("no such file");
         Path config = Files.writeString(folder.resolve("c.cfg"), "CONSTANT RM = [a -> b");
         CommandRun result = CommandRun.of("replay", MAPPED + "/updates.log", "--cfg", config.toString());
         assertThat(result.status()).isEqualTo(2);
@@ -231,7 +231,7 @@ class ForeignCommandsTest {
         assertThat(misspelt.all()).contains("Limmit").contains("Limit, Two");
         Files.writeString(config, "CONSTANT N = 3\nCONSTRAINED Up");
         assertThat(CommandRun.of(replay).status()).isEqualTo(2);
-        assertThat(CommandRun.of(replay).all()).contains("Gate.cfg:1").contains("CONSTRAINED");
+        assertThat(CommandRun.of(replay).all()).contains("Gate.cfg:2").contains("CONSTRAINED");
 
         Files.writeString(config, "CONSTANT N = 3\nCONSTANT Limit <- Two\nINIT Start\nNEXT Step");
         assertThat(CommandRun.of(replay).status()).isEqualTo(1);
