@@ -179,7 +179,7 @@ class ForeignCommandsTest {
         Path config = Files.writeString(folder.resolve("c.cfg"), "CONSTANT RM = [a -> b");
         CommandRun result = CommandRun.of("replay", MAPPED + "/updates.log", "--cfg", config.toString());
         assertThat(result.status()).isEqualTo(2);
-        assertThat(result.all()).contains("RM = ").contains("a value");
+        assertThat(result.all()).contains("the value of RM").contains("a value");
         Path mapping = Files.writeString(folder.resolve("m.json"), "{\"format\":\"x\"}");
         assertThat(CommandRun.of("replay", "t", "--mapping", mapping.toString()).all()).contains("m.json:1").contains("synod-mapping/1");
         assertThat(CommandRun.of("replay").all()).contains("no trace");
