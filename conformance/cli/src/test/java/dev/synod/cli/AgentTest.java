@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.bytebuddy.agent.builder.AgentBuilder;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +135,7 @@ class AgentTest {
     }
 
     @Test
+    @Tag("sweep")
     void aCommitWithoutEveryVoteIsFoundInAProgramThatIsNotTouched() throws Exception {
         assertThat(run(3)).isEmpty();
         assertThat(replay(0)).contains("run.ndjson: ok, 10 events");
@@ -156,6 +158,7 @@ class AgentTest {
             Untouched$Manager.obeys,   Untouched$Manager declares no method obeys, 3
             Untouched.Manager.obey,    no class Untouched.Manager was loaded, 2
             """)
+    @Tag("sweep")
     void aStepWhoseMethodIsNotThereLeavesTheTraceUnfinished(String method, String why, int status) throws Exception {
         Files.writeString(folder.resolve("steps.txt"), STEPS.replace("Untouched$Manager.obey", method));
         assertThat(run(3)).contains(why, "Outer$Inner").hasLineCount(1);

@@ -77,6 +77,7 @@ class ClusterCommandTest {
     }
 
     @Test
+    @Tag("sweep")
     void whatProcessesDoThatAreKilledIsABehaviour() throws IOException {
         assertThat(cluster("synod --nodes 3 --for 4s --seed 2 --nemesis kill=700ms,pause,loss,duplication,delay,reordering"))
                 .as(() -> out + err).isZero();
@@ -144,12 +145,14 @@ class ClusterCommandTest {
     }
 
     @Test
+    @Tag("sweep")
     void anElectionInRoundsRunsOnProcessesAboveASynchronizer() throws IOException {
         electsAboveASynchronizer(4, "time-slice --synchronizer gamma --nodes 4 --seed 3 --option identities=ascending");
     }
 
     /** One general lies, with real signatures: both traces are behaviours, and the loyal lieutenants agree. */
     @Test
+    @Tag("sweep")
     void aTraitorInRoundsMakesNobodyDisagreeOnProcesses() throws IOException {
         clusterUntil(() -> loyalDecisions().stream().allMatch(order -> order.matches("attack|retreat")), 4,
                 "signed-messages --synchronizer alpha --nodes 4 --seed 3 --nemesis treason,delay");

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class InstalledTest {
     }
 
     @Test
+    @Tag("sweep")
     void commandsTakeTheNameOfABundledAlgorithm() {
         assertThat(CommandRun.of("check", "tarry", "--model", "MCTarry").ending(0)).contains("tarry/MCTarry");
         assertThat(CommandRun.of("explore", "two-locks", "--no-tlc").ending(0)).contains("two-locks");

@@ -51,6 +51,7 @@ class KvTrialCommandTest {
 
     /** Then a history that has lost an acknowledged write is made of it: that one must be seen. */
     @Test
+    @Tag("sweep")
     void whatClientsSeeUnderFireIsAMap() throws IOException {
         assertThat(trial("--nodes 3 --for 3s --seed 2 --nemesis kill=1200ms --clients 3 --keys 2 --pause 5ms"))
                 .as(() -> out + err).isZero();
@@ -67,6 +68,7 @@ class KvTrialCommandTest {
 
     /** The others refuse it as long as it takes itself for a new one; then it comes back as one that has lost its ledger. */
     @Test
+    @Tag("sweep")
     void aNodeThatLosesItsLedgerIsRefusedAndComesBack() throws IOException {
         assertThat(trial("--nodes 3 --for 3s --seed 1 --nemesis wipe=300ms --clients 2 --keys 2 --pause 20ms")).as(() -> out + err)
                 .isZero();
@@ -89,6 +91,7 @@ class KvTrialCommandTest {
     }
 
     @Test
+    @Tag("sweep")
     void aStoreThatDoesNotAnswerInTimeHasFailed() {
         assertThat(trial("--nodes 3 --for 1s --seed 1 --clients 1 --keys 1 --longest-gap 1ms --longest-calm-gap 2ms"
                 + " --least-calls 1000000")).as(() -> out + err).isEqualTo(1);
@@ -98,6 +101,7 @@ class KvTrialCommandTest {
 
     /** Events are added while the traces are written, one node after another. */
     @Test
+    @Tag("sweep")
     void aStoreIsAuditedWhileItRuns() throws Exception {
         try (KvServer server = KvServer.start(3, folder.resolve("store"), 0, s -> s)) {
             KvClient client = new KvClient(server.places(), Duration.ofMinutes(5));

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class NewCommandTest {
     }
 
     @Test
+    @Tag("sweep")
     void theModelsComeOutAsTheManifestSays() throws Exception {
         make("lock");
         CheckReport report = ForeignAlgorithm.assertModels(folder.resolve("lock/specs"), folder.resolve("work"), 3);
@@ -65,6 +67,7 @@ class NewCommandTest {
     }
 
     @Test
+    @Tag("sweep")
     void theMachineObeysTheSpecificationAndItsMutantDoesNot() throws Exception {
         make("my-lock");
         Path project = folder.resolve("my-lock");

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,11 +54,13 @@ class RecipeTest {
     }
 
     @Test
+    @Tag("sweep")
     void itsModelsComeOutAsItsManifestSays() throws Exception {
         ForeignAlgorithm.assertModels(folder.resolve("specs"), folder.resolve("work"), 3);
     }
 
     @Test
+    @Tag("sweep")
     void itsMachineObeysItAndItsMutantDoesNotAndItsTestPasses() throws Exception {
         Path algorithms = folder.resolve(ALGORITHMS);
         try (ForeignAlgorithm flooding = new ForeignAlgorithm("flooding", folder.resolve("specs"),

@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ class ReleasedProgramsTest {
     Path folder;
 
     @Test
+    @Tag("sweep")
     void aProgramOfTheFirstReleaseRunsUnchanged() throws Exception {
         assertThat(compile(Map.of("FirstReleaseProgram", Files.readString(PROGRAM)), UnaryOperator.identity())).doesNotContain("error");
 

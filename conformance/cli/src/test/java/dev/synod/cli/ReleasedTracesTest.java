@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class ReleasedTracesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("sweep")
     void everyTraceKeepsItsVerdict(Release release) throws Exception {
         Path traces = release.extract(folder, "traces");
 

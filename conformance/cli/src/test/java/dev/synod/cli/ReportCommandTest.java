@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class ReportCommandTest {
         "paxos/synod/forged-message.ndjson, 1, diverged",
         "paxos/synod/unknown-action.ndjson, 2, malformed",
     })
+    @Tag("sweep")
     void writesThePageAndTellsOfTheVerdict(String trace, int status, String verdict) throws IOException {
         assertThat(report("--algorithm", "chang-roberts", TRACES + "/" + trace)).isEqualTo(status);
         assertThat(out.toString()).startsWith("report: ").endsWith("index.html, 1 trace" + System.lineSeparator());
@@ -107,6 +109,7 @@ class ReportCommandTest {
 
     /** A trace that lies among the others and that no algorithm knows is part of all that is known. */
     @Test
+    @Tag("sweep")
     void withoutArgumentsItShowsEveryTraceThereIs() throws IOException {
         Path mine = Files.createDirectories(folder.resolve("paxos").resolve("mine"));
         Files.copy(Path.of(TRACES, "paxos", "synod", "forged-message.ndjson"), mine.resolve("first.ndjson"));

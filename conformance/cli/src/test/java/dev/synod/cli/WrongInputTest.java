@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,6 +101,7 @@ class WrongInputTest {
         "prove @/Lease.tla                                  | no definition of Invariant",
         "mutate nope --specs @/nothing                      | Unknown algorithm \"nope\"",
         "record nope                                        | no recordings of \"nope\""})
+    @Tag("sweep")
     void isAnsweredInAFewLines(String command, String expected) {
         String out = CommandRun.of(Stream.of(command.split(" +")).map(word -> word.replace("@", folder.toString())).toList())
                 .ending(ExitCode.UNUSABLE.status());

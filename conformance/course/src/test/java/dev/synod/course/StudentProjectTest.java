@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class StudentProjectTest {
     }
 
     @Test
+    @Tag("sweep")
     void theTestOfTheProjectSpeaksInTheWordsOfTheHandout(@TempDir Path folder) throws Exception {
         Path project = made("mutual-exclusion", folder);
         Path solution = project.resolve("src/main/java/mutex/RicartAgrawala.java");
@@ -103,6 +105,7 @@ class StudentProjectTest {
     }
 
     @Test
+    @Tag("sweep")
     void whoWatchesGetsAGradeAfterEachChange(@TempDir Path folder) throws Exception {
         Path project = made("mutual-exclusion", folder);
         Path solution = project.resolve("src/main/java/mutex/RicartAgrawala.java");

@@ -23,6 +23,7 @@ class ConformanceTest {
     }
 
     @Test
+    @Tag("sweep")
     void everyStepOfEveryScheduleIsAllowed() {
         AlgorithmProvider<?, ?> example = Algorithms.named("chang-roberts");
         holds(example, Schedule.sweep(example, 200, 1, 300));

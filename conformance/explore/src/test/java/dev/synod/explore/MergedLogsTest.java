@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class MergedLogsTest {
      */
     @ParameterizedTest
     @MethodSource("multiPaxosMutants")
+    @Tag("sweep")
     void aMutantIsFoundOutAmongFiveNodes(Mutant mutant) throws IOException {
         byte[] longest = null;
         long events = 0;
@@ -86,6 +88,7 @@ class MergedLogsTest {
     /** The order of the thousands of events before one that is wrong does not matter, and is not tried. */
     @ParameterizedTest
     @CsvSource({"multi-paxos, maxBal", "paxos, round", "synod, nextBal"})
+    @Tag("sweep")
     void aLateWrongEventIsFoundOutAmongFiveNodes(String algorithm, String variable) throws IOException {
         byte[] trace = SplitLogs.record(Simulation.of(Algorithms.named(algorithm)).nodes(5),
                 "crash=0.005,loss=0.1,delay=1..30", 3, 3000);

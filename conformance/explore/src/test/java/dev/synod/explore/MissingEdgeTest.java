@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -60,6 +61,7 @@ class MissingEdgeTest {
 
     @ParameterizedTest
     @MethodSource("sends")
+    @Tag("sweep")
     void isAnErrorInAModelAndInAReplay(String network, String along, String against) throws Exception {
         Path module = astray(network, along, against);
         Path config = Files.writeString(module.resolveSibling("Astray.cfg"), "INIT Init\nNEXT Next\n");

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,6 +54,7 @@ class QuietEndTest {
 
     @ParameterizedTest
     @MethodSource("actions")
+    @Tag("sweep")
     void whatIsDueIsMissedAtTheQuietEnd(String name, String withheld) {
         AlgorithmProvider<?, ?> algorithm = Algorithms.named(name);
         ByteArrayOutputStream out = new ByteArrayOutputStream();

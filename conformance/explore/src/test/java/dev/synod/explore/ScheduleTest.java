@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class ScheduleTest {
 
     /** Numbers that are compared as objects are equal up to 127, which a short run does not leave. */
     @Test
+    @Tag("sweep")
     void equalNumbersThatAreNotTheSameObjectAreFoundByTheSchedulesOfEveryBuild() {
         AlgorithmProvider<?, ?> boxed = BoxedNumbers.provider();
         List<Conformance.Failure> failures = new Conformance(boxed, SPECS)

@@ -26,6 +26,7 @@ class OurAlgorithmsTest {
     }
 
     @Property(tries = 20)
+    @net.jqwik.api.Tag("sweep")
     void everyStepOfEveryRunOfChandyAndLamportIsAllowed(
             @ForAll @Runs(value = "chandy-lamport", topologyOption = "channels", maxSteps = 300) SimulatedRun run) {
         run.assertConforms();

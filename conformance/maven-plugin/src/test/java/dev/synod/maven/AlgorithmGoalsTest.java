@@ -9,6 +9,7 @@ import java.util.List;
 import org.apache.maven.model.Build;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class AlgorithmGoalsTest {
     }
 
     @Test
+    @Tag("sweep")
     void explorePassesTheAlgorithmAndFailsItsMutant() throws Exception {
         ExploreMojo goal = bound(new ExploreMojo(), "explore");
         GoalKit.set(goal, "algorithm", "chang-roberts");

@@ -10,6 +10,7 @@ import java.util.List;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class CheckMojoTest {
     }
 
     @Test
+    @Tag("sweep")
     void aSiblingIsChosenByItsNameAndReportedAsTheModelThatItIs() throws Exception {
         Path siblings = folder.resolve("specs/light/siblings.json");
         String text = """

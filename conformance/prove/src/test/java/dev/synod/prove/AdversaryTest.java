@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -180,6 +181,7 @@ class AdversaryTest {
 
     @ParameterizedTest
     @MethodSource("untrue")
+    @Tag("sweep")
     void provesNoneOfThese(String claim) {
         ProofResult result = prove(claim);
 

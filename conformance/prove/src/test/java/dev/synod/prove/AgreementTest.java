@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,7 @@ class AgreementTest {
      */
     @ParameterizedTest
     @MethodSource("modelled")
+    @Tag("sweep")
     void tlcFindsTheAssumptionsAndTheInvariantTrue(Path proof) throws IOException, InterruptedException {
         String name = proof.getFileName().toString().replace(".tla", "");
         String model = model(proof).getFileName().toString().replace(".cfg", "");
@@ -112,6 +114,7 @@ class AgreementTest {
     /** TLC begins in all states of a small world in which the invariant holds, and takes a step: the prover must agree. */
     @ParameterizedTest
     @CsvSource({"VotesAreSafe, false", "NoOther, true"})
+    @Tag("sweep")
     void tlcFindsTheSameOfTheSameInduction(String without, boolean inductive) throws IOException, InterruptedException {
         String rest = String.join(" /\\ ", Stream.of("OneValuePerBallot", "VotesAreSafe", "VotesBelowMaxBal")
                 .filter(c -> !c.equals(without)).toList());

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class AppendixTest {
 
     /** {@code synod prove synod --invariant Printed --refute}. */
     @Test
+    @Tag("sweep")
     void thePrintedInvariantsAreNotInductive() {
         ProofResult result = new Prover().of("Printed").within(Duration.ofMinutes(1)).refute(SYNOD.resolve("Synod_proof.tla"), List.of());
 

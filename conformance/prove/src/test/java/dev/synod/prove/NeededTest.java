@@ -40,6 +40,7 @@ class NeededTest {
         "f' = [f EXCEPT ![1] = 0];                  f[x] >= 0; REFUTED; f[x] >= 0 has no meaning there",
         "f' = [f EXCEPT ![1] = 0];                  f[1] >= 0; PROVED;",
         "f' = [f EXCEPT ![1] = CHOOSE n \\in Nat : n = 99]; f[1] >= 0; PROVED;"})
+    @Tag("sweep")
     void tellsThatAConjunctIsNeededForAMeaning(String step, String other, ProofVerdict without, String said) throws IOException {
         Path module = Files.writeString(folder.resolve("Meaning.tla"), """
                 ---- MODULE Meaning ----
@@ -138,6 +139,7 @@ class NeededTest {
         "AllHaveHighest(msgs);                     false; UNKNOWN",
         "\\A p \\in P : HasFewer(s[p]);             false; REFUTED",
         "\\A V \\in P : IsEmpty(s[V]);              false; REFUTED"})
+    @Tag("sweep")
     void tellsWhatIsTrueOfFiniteSets(String conjunct, boolean infinite, ProofVerdict without) throws IOException {
         Path module = Files.writeString(folder.resolve("Sets.tla"), """
                 ---- MODULE Sets ----

@@ -37,6 +37,7 @@ class ProofsTest {
     @ParameterizedTest
     @ValueSource(strings = {"lib/Voting", "mutex/ricart-agrawala/RicartAgrawala", "mutex/lamport-mutex/LamportMutex",
         "mutex/raymond/Raymond", "election/chang-roberts/ChangRoberts", "paxos/synod/Synod"})
+    @Tag("sweep")
     void holdsInSeconds(String module) {
         holds(SPECS.resolve(module + "_proof.tla"));
     }
@@ -59,6 +60,7 @@ class ProofsTest {
 
     /** A mistake that TLC finds must not be proved right, and the evaluator must take the step that shows it. */
     @Test
+    @Tag("sweep")
     void refutesThatAProcessNeedNotWaitForAllReplies() throws IOException {
         refutesAMistake("Enter", "waitsForOneReplyTooFew_Enter", "Enter", "OnlyWhoAsksWaits");
     }

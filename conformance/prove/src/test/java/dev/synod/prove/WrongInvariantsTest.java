@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class WrongInvariantsTest {
         "x' = (CHOOSE n \\in {1, 2} : TRUE) /\\ UNCHANGED f; x # 1",
         "UNCHANGED x /\\ f' \\in [{1, 2} -> {0, 1}]; f[1] = f[2]",
     })
+    @Tag("sweep")
     void isNotProved(String next, String conjunct) throws IOException {
         Path file = folder.resolve("Wrong.tla");
         Files.writeString(file, MODULE.formatted(next, conjunct));

@@ -3,6 +3,7 @@ package dev.synod.replay;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -201,6 +202,7 @@ class AdversaryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 32})
+    @Tag("sweep")
     void nothingElseThanTheStepIsAccepted(int sharingFrom) {
         SoftAssertions all = new SoftAssertions();
         for (String line : CASES.lines().toList()) {

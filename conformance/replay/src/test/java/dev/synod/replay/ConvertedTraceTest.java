@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ class ConvertedTraceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"duel", "lossy", "all-faults"})
+    @Tag("sweep")
     void theStatesOfATraceAreABehaviour(String name) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (Replayer replayer = Replayer.of(SPECS);

@@ -339,6 +339,7 @@ class DifferentialTest {
     }
 
     @Test
+    @Tag("sweep")
     void bothEvaluatorsGiveRandomFormulasTheSameValues() {
         Tally tally = compared(both, asked, StandardOperators.DEFINED, ALL);
         assertThat(tally.disagreements).isEmpty();
@@ -368,6 +369,7 @@ class DifferentialTest {
 
     /** Every operator of the language and of the standard modules is drawn, with arguments that fit and with others. */
     @Test
+    @Tag("sweep")
     void everyOperatorIsDrawn() {
         Map<String, long[]> drawn = new TreeMap<>();
         RandomFormulas formulas = new RandomFormulas(SEED);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.replay.result.Divergence;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,6 +82,7 @@ class FixtureSpecsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 32, Integer.MAX_VALUE})
+    @Tag("sweep")
     void theRepresentationOfSetsChangesNoVerdict(int sharingFrom) {
         manyMessages(sharingFrom).isOk();
         manyMessages(sharingFrom).event("p1", null, null, "{'nextBal':154}").isOk();

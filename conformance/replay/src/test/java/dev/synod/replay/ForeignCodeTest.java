@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -172,6 +173,7 @@ class ForeignCodeTest {
     }
 
     @Test
+    @Tag("sweep")
     void operatorsThatDoMoreThanComputeAreRefusedUnlessTheyAreAllowedByName() throws IOException {
         Path library = Files.createDirectories(folder.resolve("library"));
         for (String harm : List.of("System.getenv(\"HOME\");", "new java.io.File(\"x\").delete();", TELLS,

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,7 @@ class ForeignTraceTest {
             Int -> Int ; {1, 2} ; {"#map":[[1,1],[2,{"#bigint":"0"}]]} ; 1 ; ok
             Int -> Str ; {1, 2} ; {"1":1,"2":0} ; 1 ; malformed
             """)
+    @Tag("sweep")
     void aValueIsOfTheTypeThatTheMappingSays(String type, String set, String value, String node, String verdict)
             throws IOException {
         Path module = Files.writeString(folder.resolve("M.tla"), """
@@ -262,6 +264,7 @@ class ForeignTraceTest {
             AddElement ; [] ; [3] ; Any ; <<1>> ; not applicable
             AppendElement ; [] ; ["b"] ; Any ; "a" ; not applicable
             """)
+    @Tag("sweep")
     void anOperationMeansWhatItsNameSays(String op, String path, String args, String type, String before, String after)
             throws IOException {
         boolean applicable = !after.equals("not applicable");
@@ -461,6 +464,7 @@ class ForeignTraceTest {
             {"a":"Note","x":1} ; diverged
             {"a":"Fill","n":9,"x":9}, {"a":"Note","x":9} ; diverged
             """)
+    @Tag("sweep")
     void someLinesGiveWhatWasThereBefore(String log, String verdict) throws IOException {
         Verdict found = tank(",\"absent\":\"any\",\"before\":[\"Note\"]", log);
         assertThat(found.word()).as(found.toString()).isEqualTo(verdict);
@@ -481,6 +485,7 @@ class ForeignTraceTest {
             {"a":"Fill","n":3,"x":3}, {"a":"Pour","part":6,"x":2,"y":5} ; diverged
             {"a":"Fill","n":3,"x":3}, {"a":"Pour","part":3,"x":2,"y":5} ; diverged
             """)
+    @Tag("sweep")
     void anArgumentMayBeWhatAQuantifierInsideBinds(String log, String verdict) throws IOException {
         Verdict found = tank("", log);
         assertThat(found.word()).as(found.toString()).isEqualTo(verdict);
@@ -499,6 +504,7 @@ class ForeignTraceTest {
             {"a":"Fill","v":3}, {"a":"Pour","x":2,"y":4} ; diverged
             {"a":"Fill","x":3} ; malformed
             """)
+    @Tag("sweep")
     void oneFieldMayBeAnotherVariableInTheLinesOfEachAction(String log, String verdict) throws IOException {
         Path module = Files.writeString(folder.resolve("Tank.tla"), TANK);
         Mapping mapping = Mapping.of("""
@@ -710,6 +716,7 @@ class ForeignTraceTest {
             "hidden":["Leak"]     | "self":"s"                        | m: the mapping says that s is the acting node | n
             "hidden":["Leak"]     | "null":"Nil"                      | m: the mapping says that null stands for Nil | constant
             """)
+    @Tag("sweep")
     void everyNameOfAMappingIsOneOfTheSpecification(String good, String bad, String error, String known) throws IOException {
         Path module = Files.writeString(folder.resolve("Tank.tla"), TANK);
         String mapping = """

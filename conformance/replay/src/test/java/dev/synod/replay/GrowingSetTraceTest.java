@@ -3,6 +3,7 @@ package dev.synod.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,7 @@ class GrowingSetTraceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4, 32, 1000})
+    @Tag("sweep")
     void isFollowedAndNothingElseIs(int sharingFrom) {
         for (int events : new int[] {0, 3, 90, 1000}) {
             grown(events, sharingFrom).event("a", "Add", "{'p':'a','k':5000}", "{'s':{'#plus':[5000]},'last':5000}").isOk();

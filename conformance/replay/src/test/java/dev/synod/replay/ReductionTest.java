@@ -271,6 +271,7 @@ class ReductionTest {
     }
 
     @Test
+    @Tag("sweep")
     void theVerdictIsThatOfAllBehaviours() {
         theVerdictIsThatOfAllBehaviours(1, 30);
     }

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,6 +150,7 @@ class SpecStepperTest {
     }
 
     @Test
+    @Tag("sweep")
     void tlcFindsAsManyStatesAndSteps() throws IOException, InterruptedException {
         for (SpecBounds bounds : List.of(BOUNDS, new SpecBounds(BOUNDS.sets(), List.of("Crash")),
                 new SpecBounds(BOUNDS.sets(), List.of(), Map.of("Crash", 1), null, List.of()),

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +94,7 @@ class StateChangesTest {
     @ParameterizedTest
     @ValueSource(strings = {"paxos/synod/all-faults.ndjson", "paxos/synod/crashes.ndjson", "time/chandy-lamport/two-loops.ndjson",
         "mutex/ricart-agrawala/calm.ndjson", "election/chang-roberts/worst.ndjson"})
+    @Tag("sweep")
     void addUpToTheState(String trace) {
         // Sets that share structure are compared in another way; the reports must be the same.
         assertThat(follow(trace, 4).cells).isEqualTo(follow(trace, Integer.MAX_VALUE).cells);

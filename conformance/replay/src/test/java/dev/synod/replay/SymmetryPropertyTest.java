@@ -26,6 +26,7 @@ class SymmetryPropertyTest {
     private record Step(String action, String manager, Map<String, String> before, Map<String, String> after) {}
 
     @Property(tries = 100, shrinking = ShrinkingMode.OFF)
+    @net.jqwik.api.Tag("sweep")
     void theSameVerdictWithAndWithoutSymmetry(@ForAll long seed) {
         Random random = new Random(seed);
         List<String> managers = List.of("r1", "r2", "r3", "r4").subList(0, 2 + random.nextInt(3));
@@ -48,6 +49,7 @@ class SymmetryPropertyTest {
     }
 
     @Property(tries = 60, shrinking = ShrinkingMode.OFF)
+    @net.jqwik.api.Tag("sweep")
     void theSameVerdictWherePairsMatter(@ForAll long seed) {
         Random random = new Random(seed);
         List<String> nodes = List.of("n1", "n2", "n3", "n4").subList(0, 2 + random.nextInt(3));

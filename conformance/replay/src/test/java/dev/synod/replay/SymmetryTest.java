@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,7 @@ class SymmetryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("sweep")
     void ninetyEventsOfWhichOnlyOneVariableIsLogged(boolean mixed) {
         TestTrace good = silent(mixed, 58);
         for (int i = 1; i <= 16; i++) {
@@ -103,6 +105,7 @@ class SymmetryTest {
     /** The managers' fates differ and nothing says whose is whose: as many as 37 thousand million states. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
+    @Tag("sweep")
     void manyFatesInAnyOrder(long seed) {
         List<String> actions = new ArrayList<>(Collections.nCopies(12, "RMPrepare"));
         actions.addAll(Collections.nCopies(3, "RMChooseToAbort"));
@@ -178,6 +181,7 @@ class SymmetryTest {
 
     @ParameterizedTest
     @MethodSource("asymmetric")
+    @Tag("sweep")
     void whatTellsNamesApart(String guard, String definitions) throws IOException {
         Files.writeString(folder.resolve("Equal.tla"), "---- MODULE Equal ----\nCONSTANT K\nIs(x) == x = K\n"
                 + "Two(x) == x = \"node2x\"\n====\n");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class RoundTripTest {
     Path folder;
 
     @Test
+    @Tag("sweep")
     void everyModuleOfThisProjectIsEqualToItsPrint() throws IOException {
         List<Path> modules;
         try (Stream<Path> files = Files.walk(SPECS)) {

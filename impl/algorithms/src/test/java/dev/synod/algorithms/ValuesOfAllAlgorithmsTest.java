@@ -16,6 +16,7 @@ import dev.synod.trace.Value;
 import dev.synod.trace.ValueJson;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,6 +32,7 @@ class ValuesOfAllAlgorithmsTest {
 
     @ParameterizedTest
     @MethodSource("algorithms")
+    @Tag("sweep")
     void comeBackAsTheyWere(AlgorithmProvider<?, ?> algorithm) {
         for (int seed = 0; seed < SEEDS; seed++) {
             run(algorithm, seed);

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -217,6 +218,7 @@ class SignaturesTest {
 
     /** The same with processes: who starts them makes the keys, and picks the traitor. */
     @Test
+    @Tag("sweep")
     void aProcessIsMadeATraitor() throws Exception {
         Ensemble<?, ?> ensemble = Ensemble.of(new Served(), 3, Map.of());
         List<Path> liars = new ArrayList<>();

@@ -45,6 +45,7 @@ class SnapshotTest {
     }
 
     @Test
+    @Tag("sweep")
     void whoWasAwayGetsTheSnapshotAndARestartBeginsWithIt() throws Exception {
         int last = 0;
         // The snapshot is larger than a frame, and leaves in parts.

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ class CourseTest {
     private static final String FILE = "src/main/java/token/Token.java";
 
     @Test
+    @Tag("sweep")
     void aTableHasAllAndARunThatWasCutShortGoesOn(@TempDir Path folder) throws Exception {
         LabSkeleton.write(folder.resolve("token"));
         Lab lab = Lab.read(folder.resolve("token"));

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,7 @@ class HostileSubmissionTest {
     }
 
     @Test
+    @Tag("sweep")
     void oneThatNeverAnswersIsEnded() throws Exception {
         Grade grade = grader.grade(new Submission("loop", Map.of(FILE, entering("while (p.ourNumber() >= 0) { }"))));
 

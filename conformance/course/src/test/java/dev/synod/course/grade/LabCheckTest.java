@@ -6,6 +6,7 @@ import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.LabSkeleton;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ class LabCheckTest {
     private static final Path SPECS = Path.of("..", "..", "specs");
 
     @Test
+    @Tag("sweep")
     void theSkeletonIsALabAndWhatIsMissingIsNamed(@TempDir Path folder) throws Exception {
         Path lab = folder.resolve("token");
         LabSkeleton.write(lab);

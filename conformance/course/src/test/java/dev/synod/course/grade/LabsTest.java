@@ -25,6 +25,7 @@ class LabsTest {
     private static final int FIRST = 1;
 
     @TestFactory
+    @Tag("sweep")
     Stream<DynamicTest> solutionsGetWhatTheyDeserve() {
         return tests(FIRST);
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class SpecificationProcessTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("attempts")
+    @Tag("sweep")
     void getsASentence(String attempt, String module, String sentence, @TempDir Path folder) {
         assertThatThrownBy(() -> states(folder, module)).isInstanceOf(SpecificationProcess.NoAnswerException.class)
                 .hasMessageContaining(sentence);

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,6 +105,7 @@ class AuditTest {
     }
 
     @Test
+    @Tag("sweep")
     void theExplorerIsHeldToTheCountOfTheModelThatIsIts() throws IOException, InterruptedException {
         String own = "\"explorer\": {\"distinctStates\": %d%s}";
         String deep = ", \"deep\": true";

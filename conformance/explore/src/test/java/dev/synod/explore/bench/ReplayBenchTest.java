@@ -25,6 +25,7 @@ class ReplayBenchTest {
     }
 
     @Test
+    @Tag("sweep")
     void replaysAreMeasured() throws Exception {
         List<String> progress = new ArrayList<>();
         ReplayFigures figures = small().growth(List.of(400L)).tlc(false).run(progress::add);

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class DrivenRoundsTest {
     }
 
     @Test
+    @Tag("sweep")
     void theBehaviourInWhichARoundIsMissingIsRefusedAndPerformedByTheMutant() throws Exception {
         Model model = ModelFinder.filter(ModelFinder.models(SPECS), List.of("decidesARoundTooSoon")).get(0);
         ModelRun run = ModelRun.of(model.module(), model.config().file(folder))

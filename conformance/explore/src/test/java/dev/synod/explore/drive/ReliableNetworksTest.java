@@ -204,6 +204,7 @@ class ReliableNetworksTest {
 
     @ParameterizedTest
     @EnumSource(value = Sibling.class, names = {"HighestForgotten", "WinsTooSoon", "RecordsBehind", "NotFifo"})
+    @Tag("sweep")
     void aCounterexampleIsRefusedWhereItIsBroken(Sibling sibling) throws Exception {
         isRefusedByTheCodeAndPerformedByTheMutant(sibling);
     }

@@ -159,6 +159,7 @@ class SpecBehaviourTest {
     }
 
     @Test
+    @Tag("sweep")
     void whatTlcSimulatesTheCodePerforms() throws Exception {
         for (Path module : ModuleScan.files(SPECS.resolve("MCSynod.tla"), List.of())) {
             Files.copy(module, folder.resolve(module.getFileName()));

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class AgreementTest {
 
     @ParameterizedTest
     @EnumSource(Mistake.class)
+    @Tag("sweep")
     void whoeverLeavesWithoutTheRepliesThatItKeptBackIsFoundWithTheShortestBehaviour(Mistake mistake)
             throws InterruptedException {
         Exploration e = explorer(new PlantedSend("Exit", "Reply", mistake).in(Algorithms.named("ricart-agrawala"))).run();

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class ExplorerOutcomesTest {
         "1; count[\"n1\"] < 2;                   20",
         // Nothing is reached from 1, 0: only n2 counts on.
         "-; count[\"n1\"] = 0;                   5"})
+    @Tag("sweep")
     void theStatesAreThoseOfTheModelAndTlcFindsAsMany(Integer crashes, String constraint, long states)
             throws IOException, InterruptedException {
         SmallModel model = TWO.constrainedTo(constraint);

@@ -50,6 +50,7 @@ class ExplorerTest {
 
     @ParameterizedTest
     @CsvSource({"1", "3"})
+    @Tag("sweep")
     void theSynodReachesTheStatesOfItsSpecificationAndTlcFindsAsMany(int workers) throws InterruptedException {
         Exploration e = explorer(SYNOD, ONE_BALLOT).workers(workers).run();
 
@@ -81,6 +82,7 @@ class ExplorerTest {
         "votesBelowItsPromise, ReceiveBeginBallot, m.bal = nextBal[p], 14",
         "acceptsAQuorumOfOneTooFew, StartPollingMajoritySet, Q \\in Majority, 6",
         "reusesABallotNumber, TryNewBallot, b > lastTried[p], 2"})
+    @Tag("sweep")
     void aMutantThatDoesMoreIsShownWithItsShortestTrace(String name, String action, String conjunct, int events)
             throws InterruptedException {
         Exploration e = explorer(Mutants.named("synod", name).algorithm(), SYNOD.smallModel()).run();
@@ -160,6 +162,7 @@ class ExplorerTest {
     }
 
     @Test
+    @Tag("sweep")
     void aBudgetOfOneCrashHasTheStatesThatTlcFindsWithAVariableThatCounts() throws InterruptedException {
         Exploration e = explorer(SYNOD, ONE_BALLOT.atMost("LoseSlip", 1)).run();
 

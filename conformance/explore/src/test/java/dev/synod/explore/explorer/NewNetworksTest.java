@@ -35,6 +35,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -260,6 +261,7 @@ class NewNetworksTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELIABLE", "FIFO", "CAUSAL"})
+    @Tag("sweep")
     void machinesReachTheStatesOfTheirSpecificationOverEachNetworkAndTlcFindsAsMany(NetworkKind kind) throws Exception {
         Exploration e = explored(new Gossips(kind), Gossip.MODULE, kind.module());
 
@@ -269,6 +271,7 @@ class NewNetworksTest {
 
     /** Over FIFO links a comment may overtake the news; with causal delivery that behaviour is not there. */
     @Test
+    @Tag("sweep")
     void causalDeliveryForbidsWhatFifoLinksAllowAndTheOtherWayRoundIsFound() throws Exception {
         assertThat(explored(new Gossips(NetworkKind.FIFO), Gossip.MODULE, "CausalNetwork").outcome())
                 .isNotEqualTo(Outcome.EQUAL);

@@ -31,6 +31,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +137,7 @@ class PossibilityTest {
 
     /** In random graphs, where a plain search from each vertex tells the same. */
     @Test
+    @Tag("sweep")
     void theStatesWithoutAWayAreThoseThatAPlainSearchFinds() throws InterruptedException {
         int lost = 0;
         for (int seed = 0; seed < 8; seed++) {

@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class SignaturesTest {
 
     @ParameterizedTest
     @CsvSource({"RELIABLE, 1", "RELIABLE, 2", "LOSSY, 1"})
+    @Tag("sweep")
     void traitorsSayWhatTheyCanSignAndWhatTheyKnowAndNothingElse(NetworkKind kind, int traitors) throws Exception {
         relay(kind);
         Exploration e = explored(new SignedRelay.Provider(kind, traitors));

@@ -35,6 +35,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -208,6 +209,7 @@ class SweepTest {
 
     /** The audit's row, the model that TLC checks and the explorer have the same one number. */
     @Test
+    @Tag("sweep")
     void theAuditExaminesTheSweepAsOneModel() throws Exception {
         Path specs = Spread.specs(folder, "Graph");
         long states = explorer(new Spread.Provider(), "Graph").tlc(false).run().specStates();
@@ -235,6 +237,7 @@ class SweepTest {
 
     /** Graph by graph, in TLC's evaluator. */
     @Test
+    @Tag("sweep")
     void theFamiliesInJavaAreThoseOfTheModule() throws Exception {
         Path specs = Spread.specs(folder, "Graph");
         StringBuilder module = new StringBuilder("---- MODULE Families ----\nEXTENDS Graphs\nS == " + HERE

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class TraitorsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RELIABLE", "FIFO"})
+    @Tag("sweep")
     void allThatTraitorsCanDoInTheCodeTheyCanDoInTheSpecificationAndTlcFindsAsMany(NetworkKind kind) throws Exception {
         specified(kind);
         Exploration e = explored(new EchoBroadcast.Provider(kind, 1, null, 1, 0, 1));

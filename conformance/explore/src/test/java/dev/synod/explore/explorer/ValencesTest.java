@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -385,6 +386,7 @@ class ValencesTest {
     // -- algorithms ------------------------------------------------------------------------------------------------------
 
     @Test
+    @Tag("sweep")
     void paxosCanAlwaysBeKeptFromChoosing() throws Exception {
         AlgorithmProvider<?, ?> paxos = Algorithms.named("paxos");
 

@@ -65,6 +65,7 @@ class LinearizabilityTest {
 
     @ParameterizedTest
     @MethodSource("known")
+    @Tag("sweep")
     void knownHistoriesAreJudgedAsTheyMustBe(KnownHistory known) throws IOException {
         byte[] trace = known.trace();
         String expected = known.linearizable() ? "ok" : "diverged";
@@ -78,6 +79,7 @@ class LinearizabilityTest {
     }
 
     @Test
+    @Tag("sweep")
     void theReplayAgreesWithAnExhaustiveSearch() {
         compare(20_261_122, 1_000);
     }
@@ -145,6 +147,7 @@ class LinearizabilityTest {
     /** The last get answers what nobody ever put, or what was overwritten long ago and nobody puts again. */
     @ParameterizedTest
     @CsvSource({"50, 1000, 10, true", "50, 1000, 10, false", "5, 150, 1, true", "5, 150, 1, false"})
+    @Tag("sweep")
     void oneWrongAnswerAmongManyCallsAtOnceIsNeverOk(int clients, int calls, int keys, boolean neverPut) {
         List<History.Event> events = new ArrayList<>(
                 new History.Plan(clients, keys, 1_000_000, calls, 0, 0).random(new SplittableRandom(2)).events());

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ class ExplorerDetectorTest {
         "Next: never Reset(p)             | event 1, Reset, is not allowed",
         "Step: 1 to 2 in @ + 1            | event 1, Step, is not allowed",
     })
+    @Tag("sweep")
     void aChangedSpecificationIsNoticed(String key, String detail) throws Exception {
         Path specs = specs();
         Mutation mutation = new Mutation(specs, "tally/Tally", line -> { });

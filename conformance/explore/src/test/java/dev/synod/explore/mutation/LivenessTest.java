@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,7 @@ class LivenessTest {
     }
 
     @Test
+    @Tag("sweep")
     void whatASharedModulePromisesIsMutatedInItsPlace() throws IOException, InterruptedException {
         siblings(SIBLING);
         String promise = "Lights == \\A p \\in Node : TRUE ~> p \\in lit\n";
@@ -134,6 +136,7 @@ class LivenessTest {
 
     /** What is assumed twice is assumed in vain; without a model that is meant to fail nobody sees that too much is assumed. */
     @Test
+    @Tag("sweep")
     void whoNoticesIsReported() throws IOException, InterruptedException {
         siblings(SIBLING);
         List<Row> with = rows();
@@ -151,6 +154,7 @@ class LivenessTest {
 
     /** Its figures are another specification's, so that it is never as expected: that notices nothing. */
     @Test
+    @Tag("sweep")
     void aModelThatIsWrongWithoutTheChangeNoticesNone() throws IOException, InterruptedException {
         siblings("");
         Path manifest = folder.resolve("manifest.json");

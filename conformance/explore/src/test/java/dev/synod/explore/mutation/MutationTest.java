@@ -80,6 +80,7 @@ class MutationTest {
     }
 
     @Test
+    @Tag("sweep")
     void theModelNoticesWhatTheReplayDoesNot() throws InterruptedException {
         Row counts = row("Tell: = to >= in count[p] = 2", new ReplayDetector(fixture.traces()), model());
         Row property = row("Step: < to =< in count[p] < 2", model());
@@ -106,6 +107,7 @@ class MutationTest {
     }
 
     @Test
+    @Tag("sweep")
     void aSearchWithoutEndIsOverWhenItHasTooManyStates() throws Exception {
         Files.writeString(fixture.module(),
                 Files.readString(fixture.module()).replaceFirst("Low == .*", "Low == TRUE"));

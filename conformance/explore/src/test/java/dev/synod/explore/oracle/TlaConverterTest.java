@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -175,6 +176,7 @@ class TlaConverterTest {
 
     /** What the events give is asked for membership, whatever the set; that is exact. */
     @Test
+    @Tag("sweep")
     void valuesThatEventsGiveAreAskedForMembershipOfAnySet() throws IOException {
         Path spec = endless(folder);
         List<SpecTrace> good = new ArrayList<>();

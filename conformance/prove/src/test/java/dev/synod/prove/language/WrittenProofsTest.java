@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class WrittenProofsTest {
     /** The proofs in steps that stand beside the specifications, and one of a whole theorem. */
     @ParameterizedTest
     @MethodSource("inSteps")
+    @Tag("sweep")
     void holds(Path module) {
         CheckedProof proof = new ProofChecker().remembering(Path.of("target", "proofs"))
                 .check(module, List.of(SPECS.resolve("lib")), leaf -> { });

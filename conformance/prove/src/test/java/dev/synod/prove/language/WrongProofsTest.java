@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -382,6 +383,7 @@ class WrongProofsTest {
 
     @ParameterizedTest
     @MethodSource("table")
+    @Tag("sweep")
     void onlyWhatIsProvedPasses(Attempt attempt) throws IOException {
         CheckedProof proof;
         try {

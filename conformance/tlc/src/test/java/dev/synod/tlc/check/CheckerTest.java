@@ -24,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -177,6 +178,7 @@ class CheckerTest {
 
     /** One scenario, because every run of TLC costs: unchanged, then each kind of input changed in turn. */
     @Test
+    @Tag("sweep")
     void onlyWhatChangedIsRunAgain() throws IOException {
         Path spec = Files.createDirectories(folder.resolve("spec"));
         Path root = write(spec, "Root.tla", """
@@ -279,6 +281,7 @@ class CheckerTest {
 
     /** A manifest may have been written on a busy machine: few states are few, and a search of few states is brief. */
     @Test
+    @Tag("sweep")
     void checksThatAreLentMachinesStartNoneForSmallModels() throws InterruptedException, IOException {
         try (SharedMachines machines = new SharedMachines(TlaTools.bundled())) {
             String first = processOf(machines, pinned(8, 9, 8));
@@ -301,6 +304,7 @@ class CheckerTest {
 
     /** Enough models to share virtual machines, among them one that crashes its own: the others do not notice. */
     @Test
+    @Tag("sweep")
     void modelsThatShareVirtualMachinesGetTheirVerdicts() throws InterruptedException {
         List<Model> models = List.of(counter("Counter", pinned(8, 9, 8)), counter("CounterSmall", Expectation.success()),
                 counter("CounterMissingConstant", Expectation.success()),

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ class CollectionTest {
     /** A jar of the user's has a virtual machine for each model, with an archive of its classes. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("sweep")
     void everyModelGetsAVerdictOrAReason(boolean bundled) throws Exception {
         Path collection = Path.of(CollectionTest.class.getResource("/collection").toURI());
         TlaTools tools = bundled ? TlaTools.bundled()

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class LivenessFaultsTest {
 
     /** tlaplus/tlaplus#742: each condition of strong fairness doubles the cases, and 2^31 are more than TLC can count. */
     @Test
+    @Tag("sweep")
     void moreConditionsOfStrongFairnessThanTlcCanTellApartAreNoSuccess() throws IOException, InterruptedException {
         String many = "Spec == Init /\\ [][Next]_x /\\ \\A i \\in 1..31 : SF_x(Next)\n";
         assertThat(check(FLIPS + many + "Stays == <>[](x = FALSE)", "PROPERTY Stays\n").verdict())
@@ -71,6 +73,7 @@ class LivenessFaultsTest {
 
     /** Weak fairness makes no cases; each of many conditions is heeded, and one that is missing is missed. */
     @Test
+    @Tag("sweep")
     void manyConditionsOfWeakFairnessAreAllHeeded() throws IOException, InterruptedException {
         String steps = """
                 Init == x = 0

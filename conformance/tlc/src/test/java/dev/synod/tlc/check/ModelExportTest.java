@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class ModelExportTest {
     }
 
     @Test
+    @Tag("sweep")
     void stockTlcFindsTheSameInAnExportedSibling() throws Exception {
         List<Model> models = models();
         List<Path> configs = ModelExport.write(models, List.of(), folder);
@@ -57,6 +59,7 @@ class ModelExportTest {
     }
 
     @Test
+    @Tag("sweep")
     void theExportIsACollectionOfItsOwn() throws Exception {
         ModelExport.write(models(), List.of(), folder);
         List<Model> again = ModelFinder.models(folder);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ class PinningTest {
     }
 
     @Test
+    @Tag("sweep")
     void figuresAreWrittenAndAllElseStaysAsItIs() throws Exception {
         Pinning.Result result = pin();
         assertThat(folder.resolve("manifest.json")).content().matches(Pattern.quote(MANIFEST)
@@ -112,6 +114,7 @@ class PinningTest {
     }
 
     @Test
+    @Tag("sweep")
     void anotherPropertyIsNotPinned() throws Exception {
         Files.writeString(folder.resolve("siblings.json"), SIBLINGS.replace("[\"Small\"]", "[\"Small\", \"Few\"]")
                 .replace("\"violates\": \"Small\"", "\"violates\": \"Few\""));

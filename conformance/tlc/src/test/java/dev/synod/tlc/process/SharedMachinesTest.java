@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class SharedMachinesTest {
 
     /** Each before and after another, with the same modules and constants and with others: nothing may be left behind. */
     @Test
+    @Tag("sweep")
     void everyKindOfResultIsThatOfAVirtualMachineOfItsOwn() throws IOException, InterruptedException {
         List<ModelRun.Builder> runs = List.of(brief("Counter", "Counter"), brief("Counter", "CounterSmall"),
                 brief("Deadlock", "Deadlock"), brief("ParseError", "ParseError"),
@@ -97,6 +99,7 @@ class SharedMachinesTest {
     }
 
     @Test
+    @Tag("sweep")
     void aLimitEndsTheMachineAndTheNextModelGetsAnother() throws IOException, InterruptedException {
         Children children = new Children();
         try (SharedMachines machines = new SharedMachines(TlaTools.bundled())) {

@@ -30,6 +30,7 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -289,6 +290,7 @@ class TlcTest {
     }
 
     @Test
+    @Tag("sweep")
     void memoryLimitIsReportedFromAnError() {
         CheckResult.LimitReached limit = expect(CheckResult.LimitReached.class,
                 alone(Specs.run("Large", "Large").heapMegabytes(32).timeLimit(Duration.ofMinutes(10))));
@@ -343,6 +345,7 @@ class TlcTest {
     }
 
     @Test
+    @Tag("sweep")
     void archiveOfClassesAndBriefStartChangeNoResult() throws Exception {
         Path archive = ClassDataArchive.make(TlaTools.bundled(), folder.resolve("classes")).orElseThrow();
         assertThat(ClassDataArchive.find(TlaTools.bundled(), folder.resolve("classes"))).contains(archive);

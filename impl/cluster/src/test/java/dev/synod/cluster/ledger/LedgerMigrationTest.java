@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +110,7 @@ class LedgerMigrationTest {
 
     @ParameterizedTest
     @MethodSource("steps")
+    @Tag("sweep")
     void survivesAKillAtEachStep(int format, LedgerMigration.Step step, @TempDir Path temporary) throws Exception {
         install(format);
         Ledger.Copy before = Ledger.copy(folder);

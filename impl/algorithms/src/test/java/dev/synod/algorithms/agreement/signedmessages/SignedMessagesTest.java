@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class SignedMessagesTest {
     /** Any number of generals will do, also fewer than three times as many as there are traitors. */
     @ParameterizedTest
     @CsvSource({"3, 1, 2, 500", "4, 2, 2, 500", "5, 3, 3, 300", "7, 3, 3, 100", "10, 8, 2, 20"})
+    @Tag("sweep")
     void theLoyalAgreeAndObeyALoyalCommander(int generals, int f, int orders, int runs) {
         int[] obeyed = {0};
         simulation(generals, f, orders, "delay=1..9,traitors=" + f).forEachSeed(runs, result -> {

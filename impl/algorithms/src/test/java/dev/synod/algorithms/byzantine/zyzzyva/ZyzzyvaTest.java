@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the papers claim, over simulated runs; and the case in which the published view change differs from the repaired one. */
@@ -55,6 +56,7 @@ class ZyzzyvaTest {
 
     /** Whatever one replica does: clients that have had an answer have seen one order. */
     @Test
+    @Tag("sweep")
     void clientsSeeOneOrder() {
         int completed = 0;
         for (long seed = 1; seed <= 150; seed++) {

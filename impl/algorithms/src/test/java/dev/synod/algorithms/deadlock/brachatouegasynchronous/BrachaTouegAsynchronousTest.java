@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,7 @@ class BrachaTouegAsynchronousTest {
 
     @ParameterizedTest
     @CsvSource({"2, calm", "3, calm", "4, calm", "6, calm"})
+    @Tag("sweep")
     void whoeverAsksLearnsTheTruthWithSixMessagesOverAnEdgeAtMost(int processes, String policy) {
         Map<List<NodeId>, Integer> most = new HashMap<>();
         Map<Finding, Integer> verdicts = verdicts(processes, policy, most);

@@ -9,6 +9,7 @@ import dev.synod.algorithms.election.afekgafni.AfekGafni.Member;
 import dev.synod.runtime.simulation.SimulationResult;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ class AfekGafniTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 8, 13, 40})
+    @Tag("sweep")
     void takesNoMoreMessagesThanTheBoundWhoeverStarts(int nodes) {
         for (long seed = 0; seed < 40; seed++) {
             for (String faults : new String[] {ALL_START, STAGGERED, "delay=1"}) {

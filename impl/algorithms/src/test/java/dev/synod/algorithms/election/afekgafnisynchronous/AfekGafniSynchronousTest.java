@@ -14,6 +14,7 @@ import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.runtime.simulation.SimulationResult.Ending;
 import dev.synod.runtime.system.Graphs;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +63,7 @@ class AfekGafniSynchronousTest {
 
     @ParameterizedTest
     @ValueSource(ints = {8, 9, 16, 17, 33})
+    @Tag("sweep")
     void theLargestOfManyThatStartTogetherWins(int nodes) {
         together(nodes, "ascending", "around");
         together(nodes, "descending", "same");
@@ -72,6 +74,7 @@ class AfekGafniSynchronousTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 5, 8, 20})
+    @Tag("sweep")
     void holdsAlsoIfTheyStartWhenTheyLike(int nodes) {
         for (long seed = 0; seed < 50; seed++) {
             holds(Elections.run(new AfekGafniSynchronousProvider(), nodes, "shuffled " + seed, STAGGERED, seed), nodes,

@@ -18,6 +18,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class ItaiRodehTest {
      */
     @ParameterizedTest
     @CsvSource({"3, 2", "5, 2", "5, 5", "8, 3"})
+    @Tag("sweep")
     void itTakesAsManyRoundsAndMessagesAsTheTheorySays(int nodes, int most) {
         int runs = 600;
         double[] rounds = new double[runs];

@@ -10,6 +10,7 @@ import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.runtime.system.Graphs;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ class TimeSliceTest {
         "7   | 40,30,20,15,25,35,1000000 | 15",
         "100 | shuffled 1                | 1",
     })
+    @Tag("sweep")
     void theTimeIsNTimesTheSmallestIdentityAndHasNoBoundInN(int nodes, String identities, int smallest) {
         for (long seed = 0; seed < 5; seed++) {
             holds(nodes, identities, smallest, seed);

@@ -7,6 +7,7 @@ import dev.synod.algorithms.election.Elections;
 import dev.synod.algorithms.election.variablespeeds.VariableSpeeds.Member;
 import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.runtime.system.Graphs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,7 @@ class VariableSpeedsTest {
         "5   | 4,3,2,1,0       | 0",
         "60  | shuffled 1      | 1",
     })
+    @Tag("sweep")
     void theTimeIsNTimesTwoToThePowerOfTheSmallestIdentity(int nodes, String identities, int smallest) {
         for (long seed = 0; seed < 3; seed++) {
             assertThat(tokens(nodes, identities, smallest, seed)).isBetween((long) nodes, 2L * nodes - 1);

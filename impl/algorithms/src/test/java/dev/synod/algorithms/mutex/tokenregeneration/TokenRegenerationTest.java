@@ -13,6 +13,7 @@ import dev.synod.runtime.simulation.SimulationResult.Ending;
 import dev.synod.runtime.trace.EventSink;
 import dev.synod.runtime.trace.StepEvent;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ class TokenRegenerationTest {
     @ParameterizedTest
     @CsvSource({"1, 3, ping, nodes, busy", "2, 3, ping, nodes, busy", "3, 5, ping, nodes, random", "3, 5, pong, nodes, busy",
         "5, 4, ping, 0, bursty", "8, 2, ping, nodes, busy", "8, 2, pong, nodes, quiet"})
+    @Tag("sweep")
     void everyoneEntersAloneThoughTokensAreLost(int processes, int entries, String loses, String modulus, String load) {
         for (long seed = 0; seed < 10; seed++) {
             Watch seen = new Watch();

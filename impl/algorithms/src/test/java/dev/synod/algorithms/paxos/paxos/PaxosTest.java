@@ -26,6 +26,7 @@ import dev.synod.runtime.values.Sets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -128,6 +129,7 @@ class PaxosTest {
         "4; all; all; all; p4",
         "2; all; all; all; all",
         "1; all; all; all; all"})
+    @Tag("sweep")
     void noTwoLearnersLearnDifferentValues(
             int nodes, String faults, String proposers, String acceptors, String learners) {
         int decided = 0;
@@ -170,6 +172,7 @@ class PaxosTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"eager; none; 200; 0", "backoff; none; 2000; 1000", "elected; none; 2000; 1000",
         "elected; crash=0.002,downtime=200..400,loss=0.1,delay=1..20; 2000; 1000"})
+    @Tag("sweep")
     void anElectionEndsTheDuel(String policy, String faults, int steps, int decided) {
         long[] found = new long[2];
         simulation().policy(policy).option("proposers", "p1,p2").faults(FaultPlan.parse(faults)).steps(steps).untilDone()

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -44,6 +45,7 @@ class SynodMutantsTest {
 
     @ParameterizedTest
     @MethodSource("mutants")
+    @Tag("sweep")
     void leavesTheOriginalAtItsActionAndForItsReason(Mutant mutant) {
         int rejected = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -75,6 +77,7 @@ class SynodMutantsTest {
     @ParameterizedTest
     @ValueSource(strings = {"picksAnyDecree", "acceptsAQuorumOfOneTooFew",
             "succeedsBeforeTheWholeQuorumVoted"})
+    @Tag("sweep")
     void breaksConsistencyInSomeSeed(String name) {
         Mutant mutant = mutants().stream().filter(m -> m.name().equals(name)).findFirst().orElseThrow();
         int disagreements = 0;

@@ -32,6 +32,7 @@ class SynodSchedulesTest {
     private static final int HIGHEST_BALLOT = 8;
 
     @Property(tries = 300)
+    @net.jqwik.api.Tag("sweep")
     void stayConsistent(@ForAll long seed, @ForAll @IntRange(min = 2, max = 5) int priests) {
         Chance chance = new Chance(seed);
         List<Machine<Priest, Message>> machines = Ensemble.of(new SynodProvider(), priests, Map.of()).machines();

@@ -75,6 +75,7 @@ class SynodSimulationTest {
         "7; all",
         "2; all",
         "1; all"})
+    @Tag("sweep")
     void noTwoPriestsEverWriteDifferentDecrees(int nodes, String faults) {
         int decided = 0;
         for (long seed = 0; seed < 30; seed++) {
@@ -174,6 +175,7 @@ class SynodSimulationTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"eager; none; 200; 0", "backoff; none; 2000; 1000", "elected; none; 2000; 1000",
         "elected; crash=0.002,downtime=200..400,loss=0.1,delay=1..20; 2000; 1000"})
+    @Tag("sweep")
     void anElectionEndsTheDuel(String policy, String faults, int steps, int decided) {
         long[] found = new long[2];
         synod().policy(policy).option("proposers", "2").faults(FaultPlan.parse(faults)).steps(steps).untilDone()
