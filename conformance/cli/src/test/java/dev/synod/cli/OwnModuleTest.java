@@ -79,7 +79,7 @@ class OwnModuleTest {
         synod(0, "new", "commit", "--spec", own.toString(), "--in", folder.toString());
         assertThat(synod(0, "replay", folder.resolve("commit/traces/example-1.ndjson").toString(),
                 folder.resolve("commit/traces/example-2.ndjson").toString(), "--specs", folder.resolve("commit/specs").toString(), "--coverage"))
-                .contains("2 traces: 2 ok", "7 of 7 places")
+                .contains("2 traces: 2 ok", "7 of 7 coverage points")
                 // What is under way belongs to no node that could log it.
                 .contains("it does not log msgs,").doesNotContain("it does not record");
     }
