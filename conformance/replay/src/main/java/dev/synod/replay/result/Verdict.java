@@ -48,7 +48,7 @@ public sealed interface Verdict extends dev.synod.replay.Verdict {
     }
 
     /**
-     * Undecided: a limit was reached, or something could not be evaluated. Never to be taken for {@link Ok}.
+     * Undecided: a limit was reached, or something could not be evaluated. Never to be taken for {@link Verdict.Ok}.
      *
      * @param reason    what stood in the way
      * @param variables the variables that the trace does not log and that are to blame; may be empty

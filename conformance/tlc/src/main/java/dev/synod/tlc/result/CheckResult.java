@@ -41,7 +41,7 @@ public sealed interface CheckResult extends dev.synod.tlc.CheckResult {
      * Every reachable state was visited and no property is violated.
      *
      * <p>TLC exited with 0, said so under its own message code, and printed its statistics; anything less is a
-     * {@link ToolCrash}.
+     * {@link CheckResult.ToolCrash}.
      *
      * @param details the facts of the run
      */
@@ -49,7 +49,7 @@ public sealed interface CheckResult extends dev.synod.tlc.CheckResult {
     }
 
     /**
-     * None of the behaviours that were looked at violates a property. Only some were: this is no {@link Success}.
+     * None of the behaviours that were looked at violates a property. Only some were: this is no {@link CheckResult.Success}.
      *
      * @param details the facts of the run
      */
