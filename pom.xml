@@ -102,6 +102,7 @@
 
     <!-- Tests over many algorithms or seeds carry the tag "sweep", and those too slow for CI the tag "deep". See the profiles. -->
     <tests.groups/>
+    <tests.timeout>15m</tests.timeout>
     <tests.skipCompile>false</tests.skipCompile>
     <tests.excludedGroups>sweep,deep</tests.excludedGroups>
     <!-- Whether to check the models that are meant to fail, and whether the audit is the short one. -->
@@ -244,6 +245,9 @@
             <forkCount>${tests.forks}</forkCount>
             <argLine>${tests.jvm}</argLine>
             <systemPropertyVariables>
+              <!-- A test that hangs fails with its name and a thread dump. -->
+              <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <!-- Where tests tell the processor time of each algorithm, for the table of costs. -->
               <synod.cost>${maven.multiModuleProjectDirectory}/specs/target/synod/cost/tests</synod.cost>
               <!-- Compiled actions are compared with TLC's evaluator at every step. -->
@@ -323,6 +327,7 @@
         <audit.quick>false</audit.quick>
         <synod.deep>true</synod.deep>
         <synod.explore>true</synod.explore>
+        <tests.timeout>24h</tests.timeout>
       </properties>
     </profile>
     <profile>

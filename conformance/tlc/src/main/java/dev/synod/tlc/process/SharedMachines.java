@@ -210,7 +210,7 @@ public final class SharedMachines implements AutoCloseable {
             heap.ifPresent(megabytes -> line.add("-Xmx" + megabytes + "m"));
             line.addAll(TlcCommand.virtualMachine(true, Optional.empty()));
             // Classes come and go with each model; a collection every few megabytes of them would be most of the work.
-            line.addAll(List.of("-XX:MetaspaceSize=256m", "-XX:ReservedCodeCacheSize=256m", "-XX:+DisplayVMOutputToStderr"));
+            line.addAll(List.of("-XX:MetaspaceSize=256m", "-XX:ReservedCodeCacheSize=256m"));
             line.addAll(ToolProcess.environment(work));
             line.addAll(List.of("-cp", TlaTools.codeSource(host).toString(), host.getName()));
             ProcessBuilder builder = new ProcessBuilder(line).directory(folder("cwd").toFile())

@@ -76,6 +76,8 @@ final class TlcCommand {
     static List<String> virtualMachine(boolean brief, Optional<Path> classData) {
         List<String> options = new ArrayList<>(brief
                 ? List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1") : List.of("-XX:+UseParallelGC"));
+        // TLC cannot recover from an exhausted heap, and its attempt to exit can fail for lack of memory.
+        options.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr"));
         // An archive that does not fit is passed over in silence: it never changes what a run finds.
         classData.ifPresent(archive -> options.addAll(List.of("-Xshare:auto", "-XX:SharedArchiveFile=" + archive,
                 "-Xlog:disable", "-Xlog:all=error:stderr")));

@@ -27,6 +27,7 @@ final class ToolProcess {
 
     static final int LONGEST_ERROR_OUTPUT = 64 * 1024;
     static final long WATCH_MILLIS = 500;
+    private static final String MAIN_THREAD_DIED = "Exception in thread \"main\"";
     /** Environment variables that are removed, because they could change the Java options of a run. */
     static final Set<String> JAVA_OPTIONS = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
@@ -141,12 +142,19 @@ final class ToolProcess {
     private Stop await(Process process, Path work, ProcessorTime processor)
             throws IOException, InterruptedException {
         long start = System.nanoTime();
+        boolean mainThreadDied = false;
         while (true) {
             long left = timeLimit.isEmpty() ? Long.MAX_VALUE
                     : timeLimit.get().toMillis() - (System.nanoTime() - start) / 1_000_000;
             if (ended(process, Math.max(0, Math.min(left, WATCH_MILLIS)), processor)) {
                 return Stop.NONE;
             }
+            // Threads that the tool left behind would keep its virtual machine running forever.
+            if (mainThreadDied) {
+                kill(process);
+                return Stop.NONE;
+            }
+            mainThreadDied = errorOutput(work.resolve("stderr")).contains(MAIN_THREAD_DIED);
             Stop stop = left <= WATCH_MILLIS ? Stop.TIME : diskIsFull(work) ? Stop.DISK : Stop.NONE;
             if (stop != Stop.NONE) {
                 kill(process);
@@ -205,14 +213,17 @@ final class ToolProcess {
         }
     }
 
+    private static String errorOutput(Path errors) throws IOException {
+        try (var in = Files.newInputStream(errors)) {
+            return new String(in.readNBytes(LONGEST_ERROR_OUTPUT), StandardCharsets.UTF_8);
+        }
+    }
+
     private String keepErrors(Path errors) throws IOException {
         if (Files.size(errors) == 0) {
             return "";
         }
-        String text;
-        try (var in = Files.newInputStream(errors)) {
-            text = new String(in.readNBytes(LONGEST_ERROR_OUTPUT), StandardCharsets.UTF_8);
-        }
+        String text = errorOutput(errors);
         OutputFile.append(log, System.lineSeparator() + "--- standard error ---" + System.lineSeparator() + text);
         return text;
     }

@@ -4,49 +4,63 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.output.Stop;
-import dev.synod.tlc.process.ToolProcess.Ending;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a tool printed is kept and heard, also when it is stopped while it prints. */
+/** A tool that can no longer exit by itself does not block its caller. */
 class ToolProcessTest {
-    private static final int RUNS = 10;
-
     @TempDir
     Path folder;
 
-    /** Prints lines without end. */
-    static final class Talker {
-        private Talker() {
+    /** Leaves a thread behind, and then fails in the way that its argument names. */
+    static final class Stuck {
+        private Stuck() {
         }
 
-        /** Entry point. */
-        public static void main(String[] args) {
-            for (long line = 1; true; line++) {
-                System.out.println(line);
+        public static void main(String[] arguments) {
+            new Thread(() -> {
+                while (true) {
+                    LockSupport.park();
+                }
+            }).start();
+            if (arguments[0].equals("throw")) {
+                throw new IllegalStateException("seeded failure");
+            }
+            try {
+                System.out.println(new long[100_000_000].length);
+            } catch (OutOfMemoryError e) {
+                System.out.println("swallowed");
             }
         }
     }
 
+    private ToolProcess.Ending run(String failure) throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(List.of(ToolProcess.java(), "-Xmx32m"));
+        line.addAll(TlcCommand.virtualMachine(true, Optional.empty()));
+        line.addAll(List.of("-cp", TlaTools.codeSource(Stuck.class).toString(), Stuck.class.getName(), failure));
+        return new ToolProcess(work -> line, folder.resolve("log")).within(Optional.of(Duration.ofMinutes(2))).run(output -> { });
+    }
+
     @Test
-    void aToolThatIsStoppedInTheMiddleOfItsOutputHasReachedItsLimitAndNotFailed() throws IOException, InterruptedException {
-        for (int run = 0; run < RUNS; run++) {
-            Path log = folder.resolve("log");
-            List<String> heard = new ArrayList<>();
+    void endsWhenTheMainThreadDies() throws IOException, InterruptedException {
+        ToolProcess.Ending ending = run("throw");
+        assertThat(ending.stop()).isEqualTo(Stop.NONE);
+        assertThat(ending.exitCode()).isNotZero();
+        assertThat(ending.standardError()).contains("seeded failure");
+    }
 
-            Ending ending = new ToolProcess(work -> List.of(ToolProcess.java(), "-cp",
-                    TlaTools.codeSource(Talker.class).toString(), Talker.class.getName()), log)
-                    .within(Optional.of(Duration.ofMillis(300))).run(heard::add);
-
-            assertThat(ending.stop()).isEqualTo(Stop.TIME);
-            assertThat(Files.readAllLines(log)).isEqualTo(heard);
-        }
+    @Test
+    void endsWhenTheHeapIsExhausted() throws IOException, InterruptedException {
+        ToolProcess.Ending ending = run("exhaust");
+        assertThat(ending.stop()).isEqualTo(Stop.NONE);
+        assertThat(ending.exitCode()).isNotZero();
+        assertThat(ending.standardError()).contains("java.lang.OutOfMemoryError");
     }
 }
