@@ -389,6 +389,7 @@ public final class Replayer implements Closeable {
                 if (opinion != null) {
                     opinion.expect(event);
                 }
+                UnsupportedFeatures.check(event);
                 verdict = session.accept(event, reader.line());
                 watchdog.start();
                 if (verdict == null) {
@@ -473,6 +474,7 @@ public final class Replayer implements Closeable {
                 return List.of();
             }
             for (TraceEvent event : events) {
+                UnsupportedFeatures.check(event);
                 Verdict verdict = session.advance(event, event.n());
                 if (verdict == null) {
                     taken.add(event);
@@ -513,6 +515,7 @@ public final class Replayer implements Closeable {
     }
 
     private SpecChecker checker(TraceHeader header, Watchdog watchdog) {
+        UnsupportedFeatures.check(header);
         Path file = module != null ? module : folders.moduleFor(header);
         earlier = module == null && file.resolve("../..").normalize().endsWith("earlier") ? file : null;
         Key key = new Key(file, header.constants().entrySet().stream().map(e -> Map.entry(e.getKey(), e.getValue())).toList(),

@@ -83,6 +83,15 @@ public final class ObjectValues {
                 + " truth values, strings, constants of enums, records, lists, sets, maps and Optional, or a Value.");
     }
 
+    /**
+     * Returns a record or function of which only the given fields or keys are known.
+     *
+     * @throws IllegalArgumentException if a key or value is of a class that {@link #of} does not take
+     */
+    public static Value partial(Map<?, ?> known) {
+        return new Value.Partial(((Value.Fun) of(known)).entries());
+    }
+
     private static Value record(Record record) {
         Map<String, Value> fields = new LinkedHashMap<>();
         for (Method accessor : ACCESSORS.get(record.getClass())) {

@@ -15,9 +15,11 @@ import java.util.stream.Collectors;
  * @param action the specification's action, or null where it was not logged
  * @param args   the action's arguments by name, or null where they were not logged; some may be missing
  * @param state  the variables of this node that changed, with their new values; empty where nothing did
+ * @param details what else the event says; {@link EventDetails#NONE} for nothing
  */
 public record TraceEvent(
-        long n, String node, Map<String, Long> clock, String action, Map<String, Value> args, Map<String, Value> state) {
+        long n, String node, Map<String, Long> clock, String action, Map<String, Value> args, Map<String, Value> state,
+        EventDetails details) {
 
     /** The name of the node for steps that belong to no node, or of which that is not known. */
     public static final String NOBODY = "(no node)";
@@ -26,6 +28,22 @@ public record TraceEvent(
     public TraceEvent {
         Objects.requireNonNull(node, "node");
         Objects.requireNonNull(state, "state");
+        Objects.requireNonNull(details, "details");
+    }
+
+    /** Creates an event without details. */
+    public TraceEvent(long n, String node, Map<String, Long> clock, String action, Map<String, Value> args, Map<String, Value> state) {
+        this(n, node, clock, action, args, state, EventDetails.NONE);
+    }
+
+    /** Returns this event with other details. */
+    public TraceEvent withDetails(EventDetails other) {
+        return new TraceEvent(n, node, clock, action, args, state, other);
+    }
+
+    /** Returns this event with another vector clock; null for none. */
+    public TraceEvent withClock(Map<String, Long> other) {
+        return new TraceEvent(n, node, other, action, args, state, details);
     }
 
     /** Returns whether the step is known to be one node's. */
@@ -35,17 +53,17 @@ public record TraceEvent(
 
     /** Returns this event with another number. */
     public TraceEvent withN(long number) {
-        return new TraceEvent(number, node, clock, action, args, state);
+        return new TraceEvent(number, node, clock, action, args, state, details);
     }
 
     /** Returns this event with another state, of which a copy is kept. */
     public TraceEvent withState(Map<String, Value> other) {
-        return new TraceEvent(n, node, clock, action, args, Collections.unmodifiableMap(new LinkedHashMap<>(other)));
+        return new TraceEvent(n, node, clock, action, args, Collections.unmodifiableMap(new LinkedHashMap<>(other)), details);
     }
 
     /** Returns the event as a person would say it, {@code ReceiveVoted(p = "p1", m = [...])}. */
     public String describe() {
-        String what = action == null ? "(action not logged)" : action;
+        String what = details.stutter() ? "(stuttering step)" : action == null ? "(action not logged)" : action;
         if (args == null) {
             return what;
         }

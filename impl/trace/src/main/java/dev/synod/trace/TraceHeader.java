@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param source       where the trace comes from (algorithm, runtime, seed, faults, ...); free, for people and tools
  * @param sampled      whether nothing is known of a logged variable that an event does not give: it may have changed, also by
  *                     hidden actions. An event's {@code state} has {@link Value#UNLOGGED} for such a variable
+ * @param options      where the trace starts, what its events leave open, and the skew of their times
  */
 public record TraceHeader(
         String spec,
@@ -40,7 +41,8 @@ public record TraceHeader(
         List<String> optional,
         Map<String, Value> initial,
         Map<String, Value> source,
-        boolean sampled) {
+        boolean sampled,
+        HeaderOptions options) {
 
     /** The format's name and version, the value of the header's {@code format}. */
     public static final String FORMAT = "synod-trace/1";
@@ -48,6 +50,7 @@ public record TraceHeader(
     /** Copies the collections; keeps their order. */
     public TraceHeader {
         Objects.requireNonNull(spec, "spec");
+        Objects.requireNonNull(options, "options");
         constants = Collections.unmodifiableMap(new LinkedHashMap<>(constants));
         observed = List.copyOf(observed);
         shared = List.copyOf(shared);
@@ -55,6 +58,23 @@ public record TraceHeader(
         optional = List.copyOf(optional);
         initial = Collections.unmodifiableMap(new LinkedHashMap<>(initial));
         source = Collections.unmodifiableMap(new LinkedHashMap<>(source));
+    }
+
+    /** Creates a header with the default options. */
+    public TraceHeader(String spec, Map<String, Value> constants, String nullConstant, String self, List<String> observed,
+            List<String> shared, List<String> hidden, List<String> optional, Map<String, Value> initial, Map<String, Value> source,
+            boolean sampled) {
+        this(spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, source, sampled, HeaderOptions.DEFAULT);
+    }
+
+    /** Returns this header with other options. */
+    public TraceHeader withOptions(HeaderOptions other) {
+        return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, source, sampled, other);
+    }
+
+    /** Returns whether an event of this trace says nothing of the other nodes' entries of observed variables. */
+    public boolean leavesOthersOpen(TraceEvent event) {
+        return sampled || options.othersOpen() || event.details().othersOpen();
     }
 
     /**
@@ -78,57 +98,57 @@ public record TraceHeader(
 
     /** Returns this header with other constants. */
     public TraceHeader withConstants(Map<String, Value> values) {
-        return new TraceHeader(spec, values, nullConstant, self, observed, shared, hidden, optional, initial, source, sampled);
+        return new TraceHeader(spec, values, nullConstant, self, observed, shared, hidden, optional, initial, source, sampled, options);
     }
 
     /** Returns this header with another constant for JSON {@code null}; null if there is none. */
     public TraceHeader withNullConstant(String constant) {
-        return new TraceHeader(spec, constants, constant, self, observed, shared, hidden, optional, initial, source, sampled);
+        return new TraceHeader(spec, constants, constant, self, observed, shared, hidden, optional, initial, source, sampled, options);
     }
 
     /** Returns this header with another argument that is the acting node in every action; null if there is none. */
     public TraceHeader withSelf(String argument) {
         return new TraceHeader(
-                spec, constants, nullConstant, argument, observed, shared, hidden, optional, initial, source, sampled);
+                spec, constants, nullConstant, argument, observed, shared, hidden, optional, initial, source, sampled, options);
     }
 
     /** Returns this header for events that give these variables, each at its node. */
     public TraceHeader withObserved(List<String> variables) {
         return new TraceHeader(
-                spec, constants, nullConstant, self, variables, shared, hidden, optional, initial, source, sampled);
+                spec, constants, nullConstant, self, variables, shared, hidden, optional, initial, source, sampled, options);
     }
 
     /** Returns this header with these variables logged whole. */
     public TraceHeader withShared(List<String> variables) {
         return new TraceHeader(
-                spec, constants, nullConstant, self, observed, variables, hidden, optional, initial, source, sampled);
+                spec, constants, nullConstant, self, observed, variables, hidden, optional, initial, source, sampled, options);
     }
 
     /** Returns this header for a program that does not log these actions. */
     public TraceHeader withHidden(List<String> actions) {
         return new TraceHeader(
-                spec, constants, nullConstant, self, observed, shared, actions, optional, initial, source, sampled);
+                spec, constants, nullConstant, self, observed, shared, actions, optional, initial, source, sampled, options);
     }
 
     /** Returns this header with these actions as those that may stay undone for ever. */
     public TraceHeader withOptional(List<String> actions) {
-        return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, actions, initial, source, sampled);
+        return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, actions, initial, source, sampled, options);
     }
 
     /** Returns this header with these values in the initial state. */
     public TraceHeader withInitial(Map<String, Value> values) {
-        return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, values, source, sampled);
+        return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, values, source, sampled, options);
     }
 
     /** Returns this header with another account of where the trace comes from. */
     public TraceHeader withSource(Map<String, Value> account) {
         return new TraceHeader(
-                spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, account, sampled);
+                spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, account, sampled, options);
     }
 
     /** Returns this header for events of which each says nothing of the variables that it does not give. */
     public TraceHeader asSampled() {
-        return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, source, true);
+        return new TraceHeader(spec, constants, nullConstant, self, observed, shared, hidden, optional, initial, source, true, options);
     }
 
     /** Returns the state of an event with all variables that the header lists: those that the event does not give may have any value. */

@@ -88,7 +88,14 @@ public final class TraceWriter implements Closeable {
             ValueJson.writeFields(json, event.args());
         }
         json.field("state");
-        ValueJson.writeFields(json, sampled ? given(event.state()) : event.state());
+        boolean unlogged = event.state().containsValue(Value.UNLOGGED);
+        ValueJson.writeFields(json, unlogged ? given(event.state()) : event.state());
+        if (unlogged && !sampled) {
+            names("unlogged", event.state().keySet().stream().filter(v -> event.state().get(v) == Value.UNLOGGED).toList());
+        }
+        if (event.details() != EventDetails.NONE) {
+            event.details().writeTo(json);
+        }
         endEvent();
     }
 
@@ -105,18 +112,25 @@ public final class TraceWriter implements Closeable {
      * @throws UncheckedIOException     if the stream cannot be written
      */
     public void writeJson(long n, String node, String clock, String action, String args, String state) {
+        writeJson(n, node, clock, action, args, state, EventDetails.NONE);
+    }
+
+    void writeJson(long n, String node, String clock, String action, String args, String state, EventDetails details) {
         if (n != events + 1) {
             throw new IllegalArgumentException("event number " + n + " after " + events);
         }
         startEvent(n, node);
         json.field("clock");
         json.json(clock);
-        json.field("action");
-        json.string(action);
-        json.field("args");
-        json.json(args);
+        if (!details.stutter()) {
+            json.field("action");
+            json.string(action);
+            json.field("args");
+            json.json(args);
+        }
         json.field("state");
         json.json(state);
+        details.writeTo(json);
         endEvent();
     }
 
@@ -232,6 +246,7 @@ public final class TraceWriter implements Closeable {
         if (header.sampled()) {
             text("absent", "any");
         }
+        header.options().writeTo(json);
         values("source", header.source());
         json.endObject();
         endLine();

@@ -64,7 +64,10 @@ public final class Tracer implements Closeable {
     /** How many milliseconds to wait at the end for steps that other threads have begun. */
     private static final int GRACE = 1_000;
 
-    private record Pending(long n, String node, String clock, String action, String args, String state) {
+    /** What messages call a step that has no action. */
+    private static final String STUTTER = "(stuttering step)";
+
+    private record Pending(long n, String node, String clock, String action, String args, String state, EventDetails details) {
     }
 
     private final Durability durability;
@@ -164,6 +167,21 @@ public final class Tracer implements Closeable {
             return with(header.withInitial(plus(header.initial(), variable, value)));
         }
 
+        /** Says that the trace starts in the middle of a run, in the state that {@link #initially} gives for every variable. */
+        public Description midRun() {
+            return with(header.withOptions(new HeaderOptions(true, header.options().othersOpen(), header.options().skew())));
+        }
+
+        /** Says that each step logs its own node only, and may have changed the other nodes' entries of observed variables. */
+        public Description othersOpen() {
+            return with(header.withOptions(new HeaderOptions(header.options().midRun(), true, header.options().skew())));
+        }
+
+        /** Sets the most by which the clocks of two nodes differ, in the unit of {@link Step#time}; by default 0. */
+        public Description skew(long most) {
+            return with(header.withOptions(new HeaderOptions(header.options().midRun(), header.options().othersOpen(), most)));
+        }
+
         /** Notes where the trace comes from, for people and tools, such as a seed or a version. */
         public Description source(String name, Object value) {
             return with(header.withSource(plus(header.source(), name, value)));
@@ -241,6 +259,11 @@ public final class Tracer implements Closeable {
         return new Step(action, count);
     }
 
+    /** Begins a stuttering step: it changes nothing, and what it logs is compared with the current state. */
+    public Step stutter() {
+        return step(STUTTER);
+    }
+
     /** A step of one node. Not safe for use by several threads at once. */
     public final class Step {
         private final String action;
@@ -250,10 +273,12 @@ public final class Tracer implements Closeable {
         private final LongAdder open;
         private boolean isOpen = true;
         private String node;
+        private EventDetails details;
 
         private Step(String action, LongAdder open) {
             this.action = action;
             this.open = open;
+            details = action.equals(STUTTER) ? new EventDetails(List.of(), Map.of(), false, true, null) : EventDetails.NONE;
         }
 
         /** Returns the value of an object. Whoever catches the exception and goes on has lost the step all the same. */
@@ -276,8 +301,14 @@ public final class Tracer implements Closeable {
             return this;
         }
 
-        /** Gives an argument of the action. Those that are not given are looked for by the replay. */
+        /**
+         * Gives an argument of the action. Those that are not given are looked for by the replay. To give only some fields of a
+         * record, pass {@link ObjectValues#partial}.
+         */
         public Step arg(String name, Object value) {
+            if (details.stutter()) {
+                throw refusing("it has an argument", new IllegalStateException("A stuttering step has no arguments. Use let()."));
+            }
             args.put(name, value(name, value));
             return this;
         }
@@ -285,6 +316,58 @@ public final class Tracer implements Closeable {
         /** Gives the value that a variable has after the step: at this node if it is observed, all of it if it is shared. */
         public Step set(String variable, Object value) {
             state.put(variable, value(variable, value));
+            return this;
+        }
+
+        /**
+         * Gives the value that a TLA+ expression, such as {@code Len(log[node])}, has after the step. It may use the action's
+         * parameters, {@code node}, and the names of {@link #let}.
+         */
+        public Step check(String expression, Object value) {
+            return check(expression, value, false);
+        }
+
+        private Step check(String expression, Object value, boolean isBefore) {
+            List<EventDetails.Check> checks = new ArrayList<>(details.checks());
+            checks.add(new EventDetails.Check(expression, writable(expression, value), isBefore));
+            details = new EventDetails(checks, details.bindings(), details.othersOpen(), details.stutter(), details.time());
+            return this;
+        }
+
+        /** Gives the value that a TLA+ expression has before the step; otherwise like {@link #check}. */
+        public Step checkBefore(String expression, Object value) {
+            return check(expression, value, true);
+        }
+
+        /** Binds a name for the expressions of this step. */
+        public Step let(String name, Object value) {
+            Map<String, Value> bindings = new LinkedHashMap<>(details.bindings());
+            bindings.put(name, writable(name, value));
+            details = new EventDetails(details.checks(), bindings, details.othersOpen(), details.stutter(), details.time());
+            return this;
+        }
+
+        /** Returns the value of an object, and fails here, not on the tracer's thread, if it or its name cannot be written. */
+        private Value writable(String name, Object object) {
+            Value value = value(name, object);
+            ValueJson.text(Map.of(name, value));
+            return value;
+        }
+
+        /** Says that this step may have changed the other nodes' entries of observed variables. */
+        public Step othersOpen() {
+            details = new EventDetails(details.checks(), details.bindings(), true, details.stutter(), details.time());
+            return this;
+        }
+
+        /** Gives the time of the step, by which the traces of several programs are merged. */
+        public Step time(long instant) {
+            return time(instant, instant);
+        }
+
+        /** Gives the times between which the step took effect. */
+        public Step time(long start, long end) {
+            details = details.withTime(new EventDetails.Time(start, end));
             return this;
         }
 
@@ -306,7 +389,7 @@ public final class Tracer implements Closeable {
                         new IllegalStateException("The step " + action + " has no node. Say which one takes it: .at(\"p1\")."));
             }
             // Until it is among the others, the step is under way: whoever closes the tracer meanwhile must not take the trace for whole.
-            Stamp stamp = append(node, action, ValueJson.text(args), ValueJson.text(state), before);
+            Stamp stamp = append(node, action, ValueJson.text(args), ValueJson.text(state), before, details);
             if (isOpen) {
                 isOpen = false;
                 open.decrement();
@@ -315,7 +398,7 @@ public final class Tracer implements Closeable {
         }
     }
 
-    private synchronized Stamp append(String node, String action, String args, String state, List<Stamp> before) {
+    private synchronized Stamp append(String node, String action, String args, String state, List<Stamp> before, EventDetails details) {
         await(() -> waiting.size() >= MOST_WAITING);
         if (closed) {
             throw new IllegalStateException("The trace is closed. Log the step " + action + " before, or keep the tracer open.");
@@ -326,7 +409,7 @@ public final class Tracer implements Closeable {
         Stamp stamp = new Stamp(Collections.unmodifiableMap(new LinkedHashMap<>(clock)));
         long n = ++logged;
         if (failure == null) {
-            waiting.add(new Pending(n, node, stamp.json(), action, args, state));
+            waiting.add(new Pending(n, node, stamp.json(), action, args, state, details));
             notifyAll();
         }
         if (durability != Durability.SOON) {
@@ -355,7 +438,7 @@ public final class Tracer implements Closeable {
         try {
             for (Queue<Pending> batch = next(); !batch.isEmpty(); batch = next()) {
                 for (Pending event : batch) {
-                    writer.writeJson(event.n, event.node, event.clock, event.action, event.args, event.state);
+                    writer.writeJson(event.n, event.node, event.clock, event.action, event.args, event.state, event.details);
                 }
                 writer.flush();
                 if (durability == Durability.DISK) {

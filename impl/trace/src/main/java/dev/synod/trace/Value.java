@@ -129,6 +129,29 @@ public sealed interface Value {
     }
 
     /**
+     * A record or function of which only some entries are known: it has these keys with these values, and may have others.
+     * {@code {"#partial": {"field": value, ...}}}, or {@code {"#partial": [[key, value], ...]}}. The keys of a record's fields are
+     * strings. It may stand for an argument, a variable or a logged expression, and for an entry of another partial value.
+     */
+    record Partial(List<Entry> entries) implements Value {
+        /** Copies the entries. */
+        public Partial {
+            entries = List.copyOf(entries);
+        }
+
+        /** Returns whether all keys are strings, as those of a record are. */
+        public boolean isRecord() {
+            return entries.stream().allMatch(e -> e.key() instanceof Str);
+        }
+
+        @Override
+        public String toString() {
+            return isRecord() ? entries.stream().map(e -> ((Str) e.key()).value() + " |-> " + e.value() + ", ")
+                    .collect(Collectors.joining("", "[", "...]")) : joined(entries, "(", " @@ ...)", " @@ ");
+        }
+    }
+
+    /**
      * The change of a function: new values of some keys, and keys that left the domain;
      * {@code {"#except": [[key, value], ...], "#gone": [key, ...]}}. It stands for a whole value only in an event's
      * {@code state}, relative to the value before.
@@ -223,8 +246,8 @@ public sealed interface Value {
     }
 
     /**
-     * Says that an event does not tell what becomes of a variable. It stands only in an event's {@code state}; traces of
-     * {@link TraceHeader#FORMAT} do not have it, since there a variable that the header lists always has a value.
+     * Says that an event does not tell what becomes of a variable. It stands only in an event's {@code state}; a trace of
+     * {@link TraceHeader#FORMAT} lists such variables under the event's key {@code unlogged}.
      */
     enum Unlogged implements Value {
         /** The one instance. */

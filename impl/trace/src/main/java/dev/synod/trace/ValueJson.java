@@ -79,6 +79,8 @@ public final class ValueJson {
             json.startObject();
             writeEntries(json, "#map", v.entries());
             json.endObject();
+        } else if (value instanceof Value.Partial v) {
+            writePartial(json, v);
         } else if (value instanceof Value.Except v) {
             json.startObject();
             writeEntries(json, "#except", v.changed());
@@ -97,6 +99,22 @@ public final class ValueJson {
         } else {
             throw new IllegalArgumentException("a value that " + TraceHeader.FORMAT + " does not have: " + value);
         }
+    }
+
+    private static void writePartial(JsonText json, Value.Partial partial) {
+        json.startObject();
+        if (partial.entries().stream().allMatch(e -> e.key() instanceof Value.Str key && !key.value().startsWith("#"))) {
+            json.field("#partial");
+            json.startObject();
+            for (Value.Entry e : partial.entries()) {
+                json.field(((Value.Str) e.key()).value());
+                write(json, e.value());
+            }
+            json.endObject();
+        } else {
+            writeEntries(json, "#partial", partial.entries());
+        }
+        json.endObject();
     }
 
     /** Returns the elements that came, if that is all that the updates say. */

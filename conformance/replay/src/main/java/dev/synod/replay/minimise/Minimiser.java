@@ -357,8 +357,7 @@ public final class Minimiser {
                     }
                 }
             }
-            renumbered.add(new TraceEvent(
-                    renumbered.size() + 1, event.node(), clock, event.action(), event.args(), event.state()));
+            renumbered.add(event.withN(renumbered.size() + 1).withClock(clock));
         }
         return renumbered;
     }

@@ -49,6 +49,7 @@ public class CausalMerge implements Closeable {
             differs(source, "hidden", first.hidden(), source.header().hidden());
             differs(source, "optional", first.optional(), source.header().optional());
             differs(source, "absent", first.sampled(), source.header().sampled());
+            differs(source, "start, others or skew", first.options(), source.header().options());
             beginning(source, initial);
             Log log = new Log(source);
             logs.add(log);

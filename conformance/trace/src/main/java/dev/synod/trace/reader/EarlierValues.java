@@ -62,7 +62,7 @@ final class EarlierValues extends ForwardingTrace {
         line = nextLine;
         Map<String, Value> own = mapping.logsEarlierValues(event) ? header.sampled(Map.of()) : event.state();
         read();
-        return new TraceEvent(event.n(), event.node(), event.clock(), event.action(), event.args(), with(own));
+        return event.withState(with(own));
     }
 
     @Override

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
+import dev.synod.trace.HeaderOptions;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -219,8 +220,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
         if (order != null) {
             order.check(event, lines.number);
         }
-        return !header.sampled() ? event : new TraceEvent(event.n(), event.node(), event.clock(), event.action(), event.args(),
-                header.sampled(event.state()));
+        return header.sampled() ? event.withState(header.sampled(event.state())) : event;
     }
 
     @Override
@@ -307,6 +307,9 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
         Map<String, Value> initial = Map.of();
         Map<String, Value> source = Map.of();
         boolean sampled = false;
+        boolean midRun = false;
+        boolean othersOpen = false;
+        long skew = 0;
         Set<String> seen = new HashSet<>();
         while (json.nextToken() != JsonToken.END_OBJECT) {
             String key = key();
@@ -339,17 +342,29 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
                                 + "every change");
                     }
                 }
+                case "start" -> midRun = word(key, "mid-run");
+                case "others" -> othersOpen = word(key, "any");
+                case "skew" -> skew = number(key);
                 case "n", "node" -> throw error(column(), "an event", "the header first",
                         "The first line must be {\"format\":\"" + TraceHeader.FORMAT + "\",\"spec\":...}. " + FOREIGN);
                 default -> throw error(column(), "the key " + quote(key),
-                        "one of format, spec, constants, null, self, observed, shared, hidden, optional, initial, absent, source",
+                        "one of format, spec, constants, null, self, observed, shared, hidden, optional, initial, absent, start, others, skew, "
+                                + "source",
                         format == null ? FOREIGN : "Correct the key; what only people read belongs under source");
             }
         }
         checkHeader(format, spec, observed, shared);
         return new TraceHeader(
                 spec, constants == null ? Map.of() : constants, nullConstant, self, observed,
-                shared, hidden, optional, initial, source, sampled);
+                shared, hidden, optional, initial, source, sampled, new HeaderOptions(midRun, othersOpen, skew));
+    }
+
+    /** Reads the only value that a key may have. */
+    private boolean word(String key, String only) throws IOException {
+        if (!string(key).equals(only)) {
+            throw error(column(), "another value of " + quote(key), quote(only), "Correct it, or leave the key out");
+        }
+        return true;
     }
 
     /** Checks that a header has what it must have, each null if it is missing, and no variable in two places. */
@@ -385,6 +400,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
         long count = -1;
         TraceEnding.How ended = null;
         TraceEnding.Failure failure = null;
+        Map<String, Value> details = new LinkedHashMap<>();
         while (json.nextToken() != JsonToken.END_OBJECT) {
             String key = key();
             json.nextToken();
@@ -436,20 +452,28 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
                     unique(failure == null, key);
                     failure = failure();
                 }
+                case "checks", "let", "others", "stutter", "time", "unlogged" -> unique(details.put(key, value()) == null, key);
                 case "format" -> throw error(column(), "a second header", "an event or the footer",
                         "One file holds one trace");
                 default -> throw error(column(), "the key " + quote(key),
-                        "one of n, node, clock, action, args, state (or end, events, ended, failure in the footer)",
+                        "one of n, node, clock, action, args, state, checks, let, others, stutter, time, unlogged "
+                                + "(or end, events, ended, failure in the footer)",
                         "Correct the key: nothing of an event is skipped");
             }
         }
         if (end != null || count >= 0 || ended != null || failure != null) {
             ending = ending(ended, failure);
-            footer(end, count, n >= 0 || node != null || clock != null || action != null || args != null || state != null);
+            footer(end, count, n >= 0 || node != null || clock != null || action != null || args != null || state != null
+                    || !details.isEmpty());
             return null;
         }
         checkNumbered(n, node);
-        return new TraceEvent(n, node, clock, action, args, state == null ? Map.of() : state);
+        TraceEvent event = new TraceEvent(n, node, clock, action, args, state == null ? Map.of() : state);
+        try {
+            return details.isEmpty() ? event : DetailKeys.applied(event, details, loggable);
+        } catch (ValueType.Mismatch e) {
+            throw error(0, e.found(), e.expected(), "Correct the line, or record the trace again");
+        }
     }
 
     /** Returns how the run ended; null if the footer does not tell. */
@@ -616,6 +640,8 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
             case "#set" -> result = new Value.SetOf(array(key));
             case "#tup" -> result = new Value.Tup(array(key));
             case "#map" -> result = new Value.Fun(entries(key));
+            case "#partial" -> result = new Value.Partial(json.currentToken() != JsonToken.START_OBJECT ? entries(key)
+                    : fields(key).entrySet().stream().map(e -> new Value.Entry(Value.of(e.getKey()), e.getValue())).toList());
             case "#plus" -> result = Value.plus(array(key));
             case "#bigint" -> result = new Value.BigInt(bigInteger());
             case "#model" -> result = new Value.Model(string(key));
@@ -623,7 +649,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
                 return except(key);
             }
             default -> throw error(column(), "the key " + quote(key),
-                    "#set, #map, #tup, #bigint, #model, #except, #gone or #plus",
+                    "#set, #map, #tup, #bigint, #model, #partial, #except, #gone or #plus",
                     "Encode the value as the Informal Trace Format says");
         }
         if (json.nextToken() != JsonToken.END_OBJECT) {

@@ -1,0 +1,116 @@
+package dev.synod.trace;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an event says besides its action, arguments and variables.
+ *
+ * @param checks     TLA+ expressions and the values that they must have
+ * @param bindings   names that the expressions may use, besides the action's parameters and {@code node}, with their values
+ * @param othersOpen whether the event says nothing of the other nodes' entries of observed variables
+ * @param stutter    whether the event is a stuttering step: it has no action and changes no variable
+ * @param time       when the step happened, or null if that was not logged
+ */
+@NullMarked
+public record EventDetails(List<Check> checks, Map<String, Value> bindings, boolean othersOpen, boolean stutter, @Nullable Time time) {
+
+    /** The details of an event that has none. */
+    public static final EventDetails NONE = new EventDetails(List.of(), Map.of(), false, false, null);
+
+    /** Copies the collections and keeps their order. */
+    public EventDetails {
+        checks = List.copyOf(checks);
+        bindings = bindings.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
+    }
+
+    /**
+     * A TLA+ expression and its logged value.
+     *
+     * @param expression its text, in the scope of the specification's module
+     * @param value      what it must equal; may be a {@link Value.Partial}
+     * @param before     whether it is evaluated in the state before the step, and not in the state after it
+     */
+    public record Check(String expression, Value value, boolean before) {
+        /** Rejects null. */
+        public Check {
+            Objects.requireNonNull(expression, "expression");
+            Objects.requireNonNull(value, "value");
+        }
+
+        @Override
+        public String toString() {
+            return expression + " = " + value + (before ? " before the step" : "");
+        }
+    }
+
+    /** The interval in which a step took effect, in any unit that the whole run shares. A timestamp has the same start and end. */
+    public record Time(long start, long end) {
+        /** Rejects an end before the start. */
+        public Time {
+            if (end < start) {
+                throw new IllegalArgumentException("the end time " + end + " is before the start time " + start);
+            }
+        }
+
+        /** Returns whether this step certainly came before another one, if two nodes' clocks differ by at most the skew. */
+        public boolean isBefore(Time other, long skew) {
+            return end < other.start && Long.compareUnsigned(other.start - end, skew) > 0;
+        }
+    }
+
+    /** Returns these details with another time; null for none. */
+    public EventDetails withTime(@Nullable Time other) {
+        return new EventDetails(checks, bindings, othersOpen, stutter, other);
+    }
+
+    /** Writes the keys of an event's line that differ from their defaults. */
+    void writeTo(JsonText json) {
+        if (!checks.isEmpty()) {
+            json.field("checks");
+            json.startArray();
+            checks.forEach(check -> write(json, check));
+            json.endArray();
+        }
+        if (!bindings.isEmpty()) {
+            json.field("let");
+            ValueJson.writeFields(json, bindings);
+        }
+        if (othersOpen) {
+            json.field("others");
+            json.string("any");
+        }
+        if (stutter) {
+            json.field("stutter");
+            json.bool(true);
+        }
+        if (time != null && time.start == time.end) {
+            json.field("time");
+            json.number(time.start);
+        } else if (time != null) {
+            json.field("time");
+            json.startArray();
+            json.number(time.start);
+            json.number(time.end);
+            json.endArray();
+        }
+    }
+
+    private static void write(JsonText json, Check check) {
+        json.startObject();
+        json.field("expr");
+        json.string(check.expression);
+        json.field("value");
+        ValueJson.write(json, check.value);
+        if (check.before) {
+            json.field("before");
+            json.bool(true);
+        }
+        json.endObject();
+    }
+}
