@@ -24,6 +24,7 @@ final class UnsupportedFeatures {
     static void check(TraceEvent event) {
         refuse(!event.details().checks().isEmpty(), "logged expressions");
         refuse(event.details().othersOpen(), "\"others\":\"any\"");
+        refuse(event.details().optional(), "optional steps");
         refuse(event.details().stutter(), "stuttering steps");
         refuse(hasPartial(event.args()) || hasPartial(event.state()), "partial values");
     }

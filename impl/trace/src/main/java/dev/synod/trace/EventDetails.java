@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param othersOpen whether the event says nothing of the other nodes' entries of observed variables
  * @param stutter    whether the event is a stuttering step: it has no action and changes no variable
  * @param time       when the step happened, or null if that was not logged
+ * @param optional   whether the step may not have happened; in that case nothing else that the event says applies
  */
 @NullMarked
-public record EventDetails(List<Check> checks, Map<String, Value> bindings, boolean othersOpen, boolean stutter, @Nullable Time time) {
+public record EventDetails(List<Check> checks, Map<String, Value> bindings, boolean othersOpen, boolean stutter, @Nullable Time time,
+        boolean optional) {
 
     /** The details of an event that has none. */
     public static final EventDetails NONE = new EventDetails(List.of(), Map.of(), false, false, null);
@@ -27,6 +29,11 @@ public record EventDetails(List<Check> checks, Map<String, Value> bindings, bool
     public EventDetails {
         checks = List.copyOf(checks);
         bindings = bindings.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
+    }
+
+    /** Creates the details of a step that did happen. */
+    public EventDetails(List<Check> checks, Map<String, Value> bindings, boolean othersOpen, boolean stutter, @Nullable Time time) {
+        this(checks, bindings, othersOpen, stutter, time, false);
     }
 
     /**
@@ -66,7 +73,7 @@ public record EventDetails(List<Check> checks, Map<String, Value> bindings, bool
 
     /** Returns these details with another time; null for none. */
     public EventDetails withTime(@Nullable Time other) {
-        return new EventDetails(checks, bindings, othersOpen, stutter, other);
+        return new EventDetails(checks, bindings, othersOpen, stutter, other, optional);
     }
 
     /** Writes the keys of an event's line that differ from their defaults. */
@@ -87,6 +94,10 @@ public record EventDetails(List<Check> checks, Map<String, Value> bindings, bool
         }
         if (stutter) {
             json.field("stutter");
+            json.bool(true);
+        }
+        if (optional) {
+            json.field("optional");
             json.bool(true);
         }
         if (time != null && time.start == time.end) {

@@ -40,8 +40,8 @@ final class DetailKeys {
         for (Value check : elements(keys, "checks")) {
             checks.add(check(check));
         }
-        return event.withState(state).withDetails(
-                new EventDetails(checks, bindings.fields(), flag(keys, "others", Value.of("any")), stutter, time(keys.get("time"))));
+        return event.withState(state).withDetails(new EventDetails(checks, bindings.fields(), flag(keys, "others", Value.of("any")),
+                stutter, time(keys.get("time")), flag(keys, "optional", Value.of(true))));
     }
 
     private static boolean flag(Map<String, Value> keys, String key, Value set) throws ValueType.Mismatch {

@@ -452,11 +452,12 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
                     unique(failure == null, key);
                     failure = failure();
                 }
-                case "checks", "let", "others", "stutter", "time", "unlogged" -> unique(details.put(key, value()) == null, key);
+                case "checks", "let", "others", "stutter", "optional", "time", "unlogged" ->
+                        unique(details.put(key, value()) == null, key);
                 case "format" -> throw error(column(), "a second header", "an event or the footer",
                         "One file holds one trace");
                 default -> throw error(column(), "the key " + quote(key),
-                        "one of n, node, clock, action, args, state, checks, let, others, stutter, time, unlogged "
+                        "one of n, node, clock, action, args, state, checks, let, others, stutter, optional, time, unlogged "
                                 + "(or end, events, ended, failure in the footer)",
                         "Correct the key: nothing of an event is skipped");
             }
