@@ -2,6 +2,7 @@ package dev.synod.spec.sany;
 
 import dev.synod.files.OutputFile;
 import dev.synod.tlc.Folders;
+import dev.synod.tlc.library.BundledModules;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -17,13 +18,14 @@ import java.util.function.Function;
 import util.FilenameToStream;
 
 /**
- * Finds modules: the standard ones in tla2tools, the others in folders.
+ * Finds modules: the standard ones in tla2tools, the others in folders, and last among the {@link BundledModules}.
  *
  * <p>TLC's own way unpacks the standard modules under fixed names into the one folder for temporary files, where two
  * processes can read each other's half-written ones. Here each specification has a folder of its own.
  */
 public final class ModuleFiles implements FilenameToStream, Closeable {
     private static final String STANDARD = "tla2sany/StandardModules/";
+    private static final String BUNDLED = "synod-library";
 
     private final Path unpacked;
     private final List<Path> folders;
@@ -124,11 +126,29 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
             return new TLAFile(written(content, own), false, this);
         }
         // Module collections on the class path.
-        return new TLAFile(own.toString(), unpack(file, own), this);
+        if (unpack(file, own)) {
+            return new TLAFile(own.toString(), true, this);
+        }
+        // Bundled modules have a folder of their own, so that a user's module that appears later still wins.
+        Path bundled = unpacked.resolve(BUNDLED).resolve(file);
+        if (isModule && !Files.isRegularFile(bundled)) {
+            BundledModules.bytes(file).ifPresent(text -> written(text, bundled));
+        }
+        return new TLAFile((Files.isRegularFile(bundled) ? bundled : own).toString(), false, this);
+    }
+
+    /**
+     * Returns whether a module's name leads to the copy in {@link BundledModules}, and not to a file of the user's.
+     *
+     * @param name the module's name
+     */
+    public boolean isBundled(String name) {
+        return BundledModules.has(name) && find(name, true).toPath().startsWith(unpacked.resolve(BUNDLED));
     }
 
     private static String written(byte[] module, Path target) {
         try {
+            Files.createDirectories(target.getParent());
             return OutputFile.write(target, module).toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -5,9 +5,6 @@ import dev.synod.spec.Module;
 import dev.synod.spec.Specification;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +24,6 @@ import tla2sany.semantic.ModuleNode;
  */
 public final class SpecificationReader {
     private static final String EXTENSION = ".tla";
-    private static final String PRAGMAS = "TLAPS.tla";
 
     private SpecificationReader() {}
 
@@ -68,24 +64,12 @@ public final class SpecificationReader {
         return parse(module, library, parsed -> parsed.root() != null);
     }
 
-    /** Returns the words that proofs have for the TLA+ proof system, where that is not installed; null for any other module. */
-    private static byte[] pragmas(String file) {
-        if (!file.equals(PRAGMAS)) {
-            return null;
-        }
-        try (InputStream words = SpecificationReader.class.getResourceAsStream(PRAGMAS)) {
-            return words.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     private static <T> T parse(Path module, List<Path> library, Function<SanyParser.Parsed, T> use) {
         String file = module.getFileName().toString();
         String name = file.endsWith(EXTENSION) ? file.substring(0, file.length() - EXTENSION.length()) : file;
         List<Path> folders = new ArrayList<>(List.of(module.toAbsolutePath().normalize().getParent()));
         SharedModules.library(module, library).stream().filter(Files::isDirectory).forEach(folders::add);
-        try (ModuleFiles files = ModuleFiles.unpacking(folders, SpecificationReader::pragmas)) {
+        try (ModuleFiles files = ModuleFiles.unpacking(folders, packed -> null)) {
             return SanyParser.parse(name, files, use);
         }
     }

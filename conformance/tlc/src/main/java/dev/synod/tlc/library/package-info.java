@@ -1,0 +1,5 @@
+/** The library modules that come with Synod. */
+@API(status = API.Status.INTERNAL)
+package dev.synod.tlc.library;
+
+import org.apiguardian.api.API;

@@ -1,0 +1,38 @@
+--------------------------------- MODULE SVG --------------------------------
+(* SVG elements as records, for pictures of states. attrs is a record of further attributes, all strings. *)
+LOCAL INSTANCE Integers
+LOCAL INSTANCE Sequences
+LOCAL INSTANCE TLC
+
+SVGElem(tag, attrs, nested, text) == [name |-> tag, attrs |-> attrs, children |-> nested, innerText |-> text]
+LOCAL Numerals(numbers) == [key \in DOMAIN numbers |-> ToString(numbers[key])]
+
+Line(x1, y1, x2, y2, attrs) == SVGElem("line", Numerals([x1 |-> x1, y1 |-> y1, x2 |-> x2, y2 |-> y2]) @@ attrs, <<>>, "")
+Circle(cx, cy, r, attrs) == SVGElem("circle", Numerals([cx |-> cx, cy |-> cy, r |-> r]) @@ attrs, <<>>, "")
+Rect(x, y, w, h, attrs) == SVGElem("rect", Numerals([x |-> x, y |-> y, width |-> w, height |-> h]) @@ attrs, <<>>, "")
+Text(x, y, text, attrs) == SVGElem("text", Numerals([x |-> x, y |-> y]) @@ attrs, <<>>, text)
+Image(x, y, w, h, link, attrs) ==
+  SVGElem("image", ("xlink:href" :> link) @@ Numerals([x |-> x, y |-> y, width |-> w, height |-> h]) @@ attrs, <<>>, "")
+Group(nested, attrs) == SVGElem("g", attrs, nested, "")
+Svg(nested, attrs) == SVGElem("svg", attrs, nested, "")
+\* A whole document around one element, with a view box.
+SVGDoc(element, x, y, w, h, attrs) ==
+  LET box == ToString(x) \o " " \o ToString(y) \o " " \o ToString(w) \o " " \o ToString(h)
+  IN  Svg(<<element>>, [xmlns |-> "http://www.w3.org/2000/svg", viewBox |-> box]
+                         @@ ("xmlns:xlink" :> "http://www.w3.org/1999/xlink") @@ attrs)
+
+\* The point at 1/parts of the way from p to q.
+PointOnLine(p, q, parts) == [x |-> p.x + ((q.x - p.x) \div parts), y |-> p.y + ((q.y - p.y) \div parts)]
+
+\* These three have no definition in TLA+: an element's markup, the position [x, y] of node k of count on a circle,
+\* and a position for each node of a graph.
+SVGElemToString(element) == CHOOSE markup : markup \in STRING
+NodeOfRingNetwork(cx, cy, r, k, count) == CHOOSE position : TRUE
+NodesOfDirectedMultiGraph(nodes, edges, options) == CHOOSE positions : TRUE
+
+\* Writes an element to the file prefix007.svg, for frame 7.
+SVGSerialize(element, prefix, frame) ==
+  LET Files == INSTANCE IOUtils
+  IN  Files!Serialize(SVGElemToString(element), prefix \o Files!zeroPadN(frame, 3) \o ".svg",
+                      [format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<"CREATE", "TRUNCATE_EXISTING", "WRITE">>])
+=============================================================================
