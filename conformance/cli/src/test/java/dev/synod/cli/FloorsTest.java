@@ -40,6 +40,7 @@ class FloorsTest {
     private static final Set<Set<String>> ONE_THOUGHT = Set.of(
             // The grammar of TLA+: a formula may define operators in a LET, a definition has a formula, a theorem has a proof.
             files("spec", "Binding", "Formula", "Module", "Proof", "Statement", "Unit"),
+            files("spec.resolved", "Definition", "Expr", "Symbol"),
             // What a value is: sets are equal if their elements are, and so are functions, which are sets of pairs.
             files("evaluate", "Equality", "FunctionValue", "SetValue", "Sort", "Value"));
 

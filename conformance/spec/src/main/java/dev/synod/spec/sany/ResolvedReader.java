@@ -1,0 +1,103 @@
+package dev.synod.spec.sany;
+
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import dev.synod.spec.resolved.Symbol;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.SymbolNode;
+import tla2sany.st.TreeNode;
+
+/** Reads modules into the resolved form. Modules are text only: no class that lies beside them is loaded. */
+@NullMarked
+public final class ResolvedReader {
+    private ResolvedReader() {
+    }
+
+    /**
+     * Reads a module with all modules that it uses.
+     *
+     * @param module  the module's file
+     * @param folders where other modules are, besides its own folder
+     * @param proofs  whether to read theorems and proofs too
+     * @throws ResolutionException if it does not parse, or the overrides do not fit it
+     */
+    public static ResolvedSpec read(Path module, List<Path> folders, Overrides overrides, boolean proofs) {
+        List<Path> all = new ArrayList<>(List.of(Objects.requireNonNull(module.toAbsolutePath().normalize().getParent())));
+        all.addAll(folders);
+        try (ModuleFiles files = ModuleFiles.unpacking(all, name -> null)) {
+            return read(module.getFileName().toString().replaceFirst("\\.tla$", ""), files, overrides, proofs);
+        }
+    }
+
+    /** Reads a module by its name. */
+    public static ResolvedSpec read(String name, ModuleFiles files, Overrides overrides, boolean proofs) {
+        return SanyParser.parse(name, files, parsed -> resolve(parsed, files, overrides, proofs));
+    }
+
+    /** Resolves modules that were just parsed. */
+    public static ResolvedSpec resolve(SanyParser.Parsed parsed, ModuleFiles files, Overrides overrides, boolean proofs) {
+        ModuleNode root = parsed.root();
+        if (root == null) {
+            throw new ResolutionException(parsed.errors(), true);
+        }
+        Modules modules = new Modules(root, parsed.modules(),
+                module -> module.isStandard() || files.isBundled(Nodes.position(module).module()), overrides);
+        Resolver resolver = new Resolver(modules);
+        Map<String, Symbol> names = new LinkedHashMap<>();
+        SymbolNode[] visible = Stream.of(root.getConstantDecls(), root.getVariableDecls(), root.getOpDefs(),
+                proofs ? root.getThmOrAssDefs() : new SymbolNode[0]).flatMap(Arrays::stream).toArray(SymbolNode[]::new);
+        Modules.inOrder(visible).filter(symbol -> symbol.getKind() != ASTConstants.ModuleInstanceKind)
+                .forEach(symbol -> names.put(symbol.getName().toString(), resolver.visible(symbol)));
+        List<Step> statements = new ProofResolver(resolver).statements(root, proofs);
+        resolver.finish();
+        Map<String, List<String>> sources = new LinkedHashMap<>();
+        files.contents().forEach((file, content) ->
+                sources.put(file.replaceFirst("\\.tla$", ""), new String(content, StandardCharsets.UTF_8).lines().toList()));
+        return new ResolvedSpec(root.getName().toString(), modules.constants(), modules.variables(), Collections.unmodifiableMap(names),
+                statements, Collections.unmodifiableMap(sources), words(parsed.modules(), sources.keySet()));
+    }
+
+    /** TLC numbers every token when it parses the files, root first, and then each string literal when it checks them, root last. */
+    private static List<String> words(List<ModuleNode> modules, Set<String> parsingOrder) {
+        Map<String, List<String>> tokens = new HashMap<>();
+        for (ModuleNode module : modules) {
+            tokens(module.getTreeNode(), tokens.computeIfAbsent(module.getName().toString(), name -> new ArrayList<>()));
+        }
+        Set<String> words = new LinkedHashSet<>();
+        for (String module : parsingOrder) {
+            tokens.getOrDefault(module, List.of()).stream().filter(token -> !token.startsWith("\"")).forEach(words::add);
+        }
+        for (ModuleNode module : modules) {
+            tokens.getOrDefault(module.getName().toString(), List.of()).stream().filter(token -> token.startsWith("\""))
+                    .forEach(token -> words.add(token.substring(1, token.length() - 1)));
+        }
+        return List.copyOf(words);
+    }
+
+    private static void tokens(TreeNode node, List<String> found) {
+        TreeNode[] heirs = node.heirs();
+        if (heirs.length == 0) {
+            found.add(node.getImage());
+        }
+        for (TreeNode heir : heirs) {
+            tokens(heir, found);
+        }
+    }
+}
