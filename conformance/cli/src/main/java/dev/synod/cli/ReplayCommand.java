@@ -75,8 +75,13 @@ final class ReplayCommand implements Callable<Integer> {
     private FormatOptions reading;
 
     @Option(names = "--merge",
-            description = "Merge the traces, one per process of a run, by their vector clocks.")
+            description = "Merge the traces, one per process of a run, by their vector clocks or times; or order a single one by them.")
     private boolean merge;
+
+    @Option(names = "--rotated",
+            description = "Read the files as the parts of one log, such as app.log.2.gz, app.log.1 and app.log; with --merge, of one log "
+                    + "per process.")
+    private boolean rotated;
 
     @Option(names = "--by", paramLabel = "ARGUMENT",
             description = "Partition the events by this argument, if the specification consists of independent parts such as the keys "
@@ -121,7 +126,9 @@ final class ReplayCommand implements Callable<Integer> {
         examination = examined.examination();
         check(live);
         formats = reading.formats();
-        List<Path> files = live ? traces : files();
+        List<Path> named = live ? traces : files();
+        formats = rotated ? formats.withRotated(named, !merge) : formats;
+        List<Path> files = formats.logs(named);
         List<ReplayResult> results = new ArrayList<>();
         List<ObjectNode> minimised = new ArrayList<>();
         PrintWriter out = spec.commandLine().getOut();
@@ -209,6 +216,9 @@ final class ReplayCommand implements Callable<Integer> {
             throw new UnusableInputException("synod replay", traces.size() + " traces", "one trace with --follow or -",
                     "follow each by itself");
         }
+        if (rotated && live) {
+            throw new UnusableInputException("--rotated", "a trace that is still being written", "files", "leave one of the options out");
+        }
         if (merge && (follow || port != null || traces.contains(STANDARD_INPUT))) {
             throw new UnusableInputException("--merge", "a trace that is still being written", "logs in files",
                     "merge the logs when they are written");
@@ -292,8 +302,8 @@ final class ReplayCommand implements Callable<Integer> {
 
     private String again(Path file) {
         StringBuilder command = new StringBuilder("synod replay ");
-        if (merge) {
-            command.append("--merge");
+        if (merge || rotated) {
+            command.append(merge && rotated ? "--merge --rotated" : merge ? "--merge" : "--rotated");
             traces.forEach(t -> command.append(' ').append(Words.shell(t)));
         } else if (port != null) {
             command.append("--listen ").append(port);

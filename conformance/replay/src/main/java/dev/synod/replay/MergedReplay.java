@@ -9,6 +9,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.CausalMerge;
+import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Replays the logs of several processes of one run, ordered by their vector clocks.
+ * Replays the logs of several processes of one run, ordered by their vector clocks or times.
  *
  * <p>The clocks leave open in which order events came that know nothing of each other. Where that matters to the
  * specification, one order may be a behaviour of it and another not. The logs are ok if <i>some</i> order that the clocks
@@ -137,18 +138,31 @@ final class MergedReplay {
         }
     }
 
+    /** Returns what results call some logs. */
+    static String name(List<Path> files) {
+        return files.size() == 1 ? files.get(0).toString() : files.size() + " logs, " + files.get(0) + " and others";
+    }
+
     ReplayResult replay(List<Path> files, TraceFormats formats) {
-        String name = files.size() + " logs, " + files.get(0) + " and others";
-        return replay(name, () -> {
+        return replay(name(files), () -> {
             List<TraceSource> sources = new ArrayList<>();
+            Path opened = files.get(0);
             try {
-                files.forEach(f -> sources.add(formats.openPart(f)));
+                for (Path file : files) {
+                    opened = file;
+                    if (files.size() == 1 || formats.isUnordered(file)) {
+                        try (TraceSource log = formats.openPart(file)) {
+                            sources.addAll(LogFiles.lanes(log));
+                        }
+                    } else {
+                        sources.add(formats.openPart(file));
+                    }
+                }
                 return new CausalMerge(sources);
             } catch (UncheckedIOException e) {
                 sources.forEach(TraceSource::close);
-                throw new TraceFormatException(files.get(Math.min(sources.size(), files.size() - 1)).toString(), 1, 0,
-                        "a file that cannot be read (" + Words.why(e.getCause()) + ")", "a log",
-                        "Check its name and that you may read it");
+                throw new TraceFormatException(opened.toString(), 1, 0, "a file that cannot be read (" + Words.why(e.getCause()) + ")",
+                        "a log", "Check its name and that you may read it");
             } catch (RuntimeException e) {
                 sources.forEach(TraceSource::close);
                 throw e;
@@ -170,7 +184,8 @@ final class MergedReplay {
             notes = checker.notes();
             counts = checker::steps;
             // Properties are judged on all behaviours; to explain the logs one is enough.
-            SpecChecker.Session origin = judges ? checker.open(name, header) : checker.openMerged(name, header);
+            SpecChecker.Session origin = judges || !merge.hasOneLogANode() ? checker.open(name, header)
+                    : checker.openMerged(name, header);
             explained = new long[merge.size()];
             stops = new Stop[merge.size()];
             Verdict begun = origin.begin();
@@ -477,6 +492,7 @@ final class MergedReplay {
     private ReplayResult result(String name, CausalMerge merge, Verdict verdict, SpecChecker.Session session,
             long events, long start, List<String> more) {
         List<String> warnings = new ArrayList<>(notes);
+        warnings.addAll(merge.notes());
         warnings.addAll(more);
         warnings.addAll(TypeHints.of(verdict, merge.names()));
         boolean complete = merge.complete();

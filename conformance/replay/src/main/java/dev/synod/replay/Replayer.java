@@ -15,6 +15,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
 import java.io.Closeable;
 import java.io.UncheckedIOException;
@@ -235,7 +236,8 @@ public final class Replayer implements Closeable {
 
     /** Replays the trace in a file of one of these formats. */
     public ReplayResult replay(Path trace, TraceFormats formats) {
-        return decided(replayer -> replayer.replayOnce(trace, formats));
+        return decided(replayer -> formats.isUnordered(trace) ? replayer.mergeOnce(List.of(trace), formats)
+                : replayer.replayOnce(trace, formats));
     }
 
     /**
@@ -257,7 +259,7 @@ public final class Replayer implements Closeable {
 
     private ReplayResult replayOnce(Path trace, TraceFormats formats) {
         try (TraceSource reader = formats.open(trace)) {
-            return replay(reader);
+            return withEitherVariants(replay(reader), reader);
         } catch (TraceFormatException e) {
             return ReplayResult.unusable(trace.toString(), null, e.getMessage());
         } catch (UncheckedIOException e) {
@@ -266,8 +268,22 @@ public final class Replayer implements Closeable {
         }
     }
 
+    /** ITF writes a variant as a record, whatever the specification's module Variants makes of it. So the other reading is tried too. */
+    private ReplayResult withEitherVariants(ReplayResult first, TraceSource reader) {
+        TraceSource other = first.verdict().exitCode() == 0 ? null : LogFiles.withVariants(reader);
+        ReplayResult second = other == null ? first : replay(other);
+        return second.verdict().exitCode() == 0 || second.events() > first.events()
+                || second.verdict() instanceof Verdict.Violated ? second : first;
+    }
+
+    /** Returns the argument by which the events of a trace are partitioned: the chosen one, or that of a history. Null for none. */
+    private String by(TraceHeader header) {
+        return by == null && header.source().get("partition") instanceof Value.Str argument && !examination.coverage()
+                && examination.properties().isEmpty() ? argument.value() : by;
+    }
+
     /**
-     * Replays the logs of several processes of one run, each with a vector clock in every event. They are ok if some order
+     * Replays the logs of several processes of one run, each with a vector clock or a time in every event. They are ok if some order
      * of their events that the clocks allow is a behaviour of the specification, and diverge if none is.
      *
      * @param logs    one for each process
@@ -284,7 +300,7 @@ public final class Replayer implements Closeable {
                     !examination.properties().isEmpty()).replay(logs, formats);
             watchdog.stop();
             return judged(result);
-        }, () -> timedOut(logs.size() + " logs, " + logs.get(0) + " and others", null, 0, "loading the specification or one event"));
+        }, () -> timedOut(MergedReplay.name(logs), null, 0, "loading the specification or one event"));
     }
 
     /** Returns the result of a replay that was given up. Its thread may still use the engine, so no later trace gets that. */
@@ -301,7 +317,7 @@ public final class Replayer implements Closeable {
     /** Replays the rest of a trace; it stays open. */
     public ReplayResult replay(TraceSource reader) {
         // Who listens wants to hear of an event as soon as it is there, and not when the last is.
-        return replay(by == null ? reader : new ReadAhead(reader), ReplayListener.NONE);
+        return replay(by(reader.header()) == null ? reader : new ReadAhead(reader), ReplayListener.NONE);
     }
 
     /** Replays the rest of a trace, and tells the listener after each event; the trace stays open. */
@@ -316,7 +332,8 @@ public final class Replayer implements Closeable {
                 Math.max(0, explained.get()), explained.get() < 0 ? "loading the specification" : "the step after event " + explained.get()));
     }
 
-    private ReplayResult replay(TraceSource reader, ReplayListener listener, Watchdog watchdog) {
+    private ReplayResult replay(TraceSource given, ReplayListener listener, Watchdog watchdog) {
+        TraceSource reader = given;
         TraceHeader header = reader.header();
         SpecChecker checker;
         SpecChecker.Session session;
@@ -324,6 +341,8 @@ public final class Replayer implements Closeable {
             header = configuration.applied(header);
             checker = checker(header, watchdog);
             checker.checkNames(reader.names());
+            reader = UntypedStates.restored(given, checker, header);
+            header = reader == given ? header : reader.header();
             session = session(checker, reader.name(), header, reader instanceof ReadAhead ahead ? ahead.coming() : List.of());
         } catch (SpecException e) {
             return ReplayResult.unusable(reader.name(), header, reader.headerError(e.getMessage()));
@@ -338,6 +357,7 @@ public final class Replayer implements Closeable {
         if (earlier != null) {
             warnings.add("the header fits an earlier version of the specification, which was used: " + earlier);
         }
+        warnings.addAll(reader.notes());
         warnings.addAll(TypeHints.of(verdict, reader.names()));
         String besides = verdict instanceof Verdict.Diverged diverged ? known.besides(header, diverged.divergence()) : null;
         if (besides != null) {
@@ -429,6 +449,7 @@ public final class Replayer implements Closeable {
     /** @param coming all events of the trace, or none where they are not known */
     private SpecChecker.Session session(SpecChecker checker, String trace, TraceHeader header, List<TraceEvent> coming) {
         SpecChecker.Session whole = checker.open(trace, header);
+        String by = by(header);
         if (by == null) {
             return whole;
         }

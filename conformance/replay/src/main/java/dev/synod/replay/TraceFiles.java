@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.trace.reader.LogFiles;
+import dev.synod.trace.reader.TraceLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +27,7 @@ final class TraceFiles {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PREFIX = 1 << 16;
     private static final int MOST_NAMED = 10;
-    /** A rotated or compressed log is a trace, too: it is refused rather than passed over if it cannot be read. */
+    /** A rotated or compressed log is a trace, too. */
     private static final String ROTATED = "([.-]\\d[\\d.-]*)?(\\.(gz|bz2|xz|zst|zip))?";
     private static final Pattern TRACE = Pattern.compile(".*\\.(ndjson|jsonl|itf\\.json)" + ROTATED);
     private static final Pattern LOG = Pattern.compile(".*\\.log" + ROTATED);
@@ -49,7 +51,7 @@ final class TraceFiles {
                     traces.add(file);
                 } else if (!NO_TRACE.matcher(name).matches()) {
                     List<String> lines = firstLines(file);
-                    if (isTrace(lines, mapped, states)) {
+                    if (isTrace(lines, mapped, states) || !mapped && LogFiles.format(file) != LogFiles.Format.TRACE) {
                         traces.add(file);
                     } else if (lines.stream().noneMatch(line -> line.contains("\"synod-mapping/"))) {
                         others.add(folder.relativize(file).toString());
@@ -68,13 +70,16 @@ final class TraceFiles {
         return traces;
     }
 
-    private static List<String> firstLines(Path file) throws IOException {
+    private static List<String> firstLines(Path file) {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             return List.of();
         }
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = TraceLimits.open(file)) {
             return new String(in.readNBytes(PREFIX), StandardCharsets.UTF_8).replace("\uFEFF", "").lines()
                     .filter(line -> !line.isBlank()).toList();
+        } catch (IOException e) {
+            // A damaged archive, for example; it is named among the files that are not read.
+            return List.of();
         }
     }
 

@@ -5,13 +5,14 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import dev.synod.trace.reader.ItfReader;
+import dev.synod.trace.reader.ForwardingTrace;
+import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.MappedReader;
 import dev.synod.trace.reader.Mapping;
+import dev.synod.trace.reader.RotatedLogs;
 import dev.synod.trace.reader.TraceLimits;
 import dev.synod.trace.reader.TraceReader;
 import dev.synod.trace.reader.TraceSource;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,19 +24,22 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * How files are read as traces: by a mapping, if there is one; else as states of the Informal Trace Format, if the file's
- * name ends in {@code .itf.json}; else as traces of this project.
+ * How files are read as traces: by a mapping, if there is one; else by their content, as traces of this project, states of the
+ * Informal Trace Format, counterexamples of TLC, histories of Jepsen, or logs for ShiViz.
  */
 public final class TraceFormats {
     /** This project's own format, and states of the Informal Trace Format. */
-    public static final TraceFormats OWN = new TraceFormats(null, Map.of());
+    public static final TraceFormats OWN = new TraceFormats(null, Map.of(), Map.of());
 
     private static final String ITF = ".itf.json";
 
     private final Mapping mapping;
     private final Map<String, Value> constants;
+    /** The files of each rotated log, oldest first, by its newest file. */
+    private final Map<Path, List<Path>> rotated;
 
-    private TraceFormats(Mapping mapping, Map<String, Value> constants) {
+    private TraceFormats(Mapping mapping, Map<String, Value> constants, Map<Path, List<Path>> rotated) {
+        this.rotated = rotated;
         this.mapping = mapping;
         this.constants = constants;
     }
@@ -47,7 +51,39 @@ public final class TraceFormats {
      * @param constants the values of the specification's constants that logs do not hold
      */
     public static TraceFormats of(Mapping mapping, Map<String, Value> constants) {
-        return new TraceFormats(mapping, new LinkedHashMap<>(constants));
+        return new TraceFormats(mapping, new LinkedHashMap<>(constants), Map.of());
+    }
+
+    /**
+     * Returns these formats for files that are the parts of rotated logs, such as {@code app.log.1} and {@code app.log}. Opening the
+     * newest file of a log reads all of its parts; {@link #logs} returns the newest files.
+     *
+     * @param oneLog whether all files are one log. If their names do not show their order, they are read in the given order
+     * @throws TraceFormatException if a part is missing
+     */
+    public TraceFormats withRotated(List<Path> files, boolean oneLog) {
+        List<List<Path>> logs = RotatedLogs.grouped(files);
+        Map<Path, List<Path>> parts = new LinkedHashMap<>();
+        (oneLog && logs.size() > 1 ? List.of(List.copyOf(files)) : logs).forEach(log -> parts.put(log.get(log.size() - 1), log));
+        return new TraceFormats(mapping, constants, parts);
+    }
+
+    /** Returns the files without those that are older parts of a rotated log. */
+    public List<Path> logs(List<Path> files) {
+        if (rotated.isEmpty() && mapping != null && mapping.isRotated()) {
+            return withRotated(files, false).logs(files);
+        }
+        return rotated.isEmpty() ? files : files.stream().filter(rotated::containsKey).toList();
+    }
+
+    /** Returns whether a smaller trace can be made of a file by leaving out lines. */
+    public boolean canMinimise(Path file) {
+        return rotated.isEmpty() && (mapping == null ? LogFiles.format(file) == LogFiles.Format.TRACE : mapping.canCopy());
+    }
+
+    /** Returns whether the lines of a file are in no particular order, so that all orders that its clocks or times allow count. */
+    boolean isUnordered(Path file) {
+        return mapping == null ? LogFiles.format(file) == LogFiles.Format.SHIVIZ : mapping.isUnordered();
     }
 
     /** Returns whether files are read by a mapping, and so are not written in this project's format. */
@@ -57,7 +93,7 @@ public final class TraceFormats {
 
     /** Returns whether a file gives states, of which none can be left out, rather than events. */
     public boolean hasStates(Path file) {
-        return mapping == null ? file.toString().endsWith(ITF) : mapping.hasStates();
+        return mapping == null ? LogFiles.format(file) == LogFiles.Format.STATES : mapping.hasStates();
     }
 
     /**
@@ -69,7 +105,7 @@ public final class TraceFormats {
      * @throws IOException                          if the folder cannot be read
      */
     public List<Path> tracesIn(Path folder, Consumer<String> warnings) throws IOException {
-        return TraceFiles.in(folder, isMapped(), isMapped() && mapping.hasStates(), warnings);
+        return logs(TraceFiles.in(folder, isMapped(), isMapped() && mapping.hasStates(), warnings));
     }
 
     /**
@@ -79,7 +115,7 @@ public final class TraceFormats {
      * @throws IOException if the log cannot be read or the part not written
      */
     public void copy(Path log, Map<Long, TraceEvent> events, OutputStream part) throws IOException {
-        try (InputStream in = new BufferedInputStream(TraceLimits.open(log))) {
+        try (InputStream in = TraceLimits.open(log)) {
             mapping.copy(in, events, part);
         }
     }
@@ -91,12 +127,23 @@ public final class TraceFormats {
      * @throws UncheckedIOException if it cannot be read
      */
     public TraceSource open(Path file) {
-        return open(stream(file), file.toString(), false, false);
+        return open(file, false);
     }
 
     /** Opens the file of one process among several. */
     public TraceSource openPart(Path file) {
-        return open(stream(file), file.toString(), true, false);
+        return open(file, true);
+    }
+
+    private TraceSource open(Path file, boolean part) {
+        try {
+            List<Path> parts = rotated.containsKey(file) ? rotated.get(file)
+                    : mapping != null && mapping.isRotated() ? RotatedLogs.partsOf(file) : List.of(file);
+            return parts.size() == 1 ? open(LogFiles.bytes(file), file.toString(), part, false)
+                    : RotatedLogs.open(parts, mapping == null ? null : mapping.encoding(), in -> open(in, file.toString(), part, false));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**
@@ -119,16 +166,13 @@ public final class TraceFormats {
         } else if (name.endsWith(ITF) && live) {
             throw new TraceFormatException(name, 1, 0, "a file of states, which is not written line by line",
                     "a trace of events", "Replay it when it is written");
-        } else if (name.endsWith(ITF)) {
-            return ItfReader.of(in, name, constants);
         }
-        TraceReader reader = part ? TraceReader.ofPart(in, name)
-                : live ? TraceReader.ofLive(in, name) : TraceReader.of(in, name);
-        return constants.isEmpty() ? reader : configured(reader);
+        TraceSource reader = live ? TraceReader.ofLive(in, name) : LogFiles.open(in, name, constants, part);
+        return constants.isEmpty() || !(reader instanceof TraceReader) ? reader : configured(reader);
     }
 
     /** Returns a trace with constants added to those of its header. */
-    private TraceSource configured(TraceReader reader) {
+    private TraceSource configured(TraceSource reader) {
         Map<String, Value> all = new LinkedHashMap<>(reader.header().constants());
         constants.forEach((constant, value) -> {
             boolean isNull = constant.equals(reader.header().nullConstant()) && value.equals(new Value.Model(constant));
@@ -141,50 +185,12 @@ public final class TraceFormats {
             }
         });
         TraceHeader header = reader.header().withConstants(all);
-        return new TraceSource() {
-            @Override
-            public String name() {
-                return reader.name();
-            }
-
+        return new ForwardingTrace(reader) {
             @Override
             public TraceHeader header() {
                 return header;
             }
-
-            @Override
-            public TraceEvent next() {
-                return reader.next();
-            }
-
-            @Override
-            public long line() {
-                return reader.line();
-            }
-
-            @Override
-            public boolean complete() {
-                return reader.complete();
-            }
-
-            @Override
-            public boolean cutShort() {
-                return reader.cutShort();
-            }
-
-            @Override
-            public void close() {
-                reader.close();
-            }
         };
-    }
-
-    private static InputStream stream(Path file) {
-        try {
-            return TraceLimits.open(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** @deprecated use the type of the same name in {@code dev.synod.trace.reader} */

@@ -247,7 +247,7 @@ class ForeignTraceTest {
             SetKey ; ["a"] ; [2,3] ; {a: Seq(Int)} ; [a |-> <<1, 2>>] ; [a |-> <<1, 3>>]
             SetKey ; [] ; ["b",3] ; Str -> Int ; [a |-> 1] ; not applicable
             SetKey ; [] ; ["a"] ; Str -> Int ; [a |-> 1] ; not applicable
-            SetKey ; [] ; ["a","3"] ; Str -> Int ; [a |-> 1] ; not applicable
+            SetKey ; [] ; ["a","c"] ; Str -> Int ; [a |-> 1] ; not applicable
             SetKey ; [] ; ["a",3] ; Set(Int) ; {1} ; not applicable
             ResetKey ; [] ; ["a"] ; Str -> Int ; [a |-> 1] ; [a |-> Nil]
             Set ; ["a"] ; [3] ; Str -> Int ; [a |-> 1] ; [a |-> 3]
@@ -810,7 +810,7 @@ class ForeignTraceTest {
             {"op":"read","phase":"begin","x":6} ; {"x":5} ; ok
             {"op":"read","phase":"begin","x":6} ; {"x":4} ; diverged
             {"op":"read","phase":"begin","x":6} ; {"y":4} ; malformed
-            {"op":"read","phase":"begin","x":6} ; {"x":"5"} ; malformed
+            {"op":"read","phase":"begin","x":6} ; {"x":"five"} ; malformed
             """)
     void severalFieldsNameAnActionAndTheMappingSaysHowItBegan(String line, String initial, String verdict)
             throws IOException {

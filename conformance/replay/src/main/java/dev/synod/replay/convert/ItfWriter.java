@@ -172,11 +172,9 @@ public final class ItfWriter {
     }
 
     private void write(Value value) throws IOException {
-        if (value instanceof Value.Int i) {
-            json.writeNumber(i.value());
-        } else if (value instanceof Value.BigInt b) {
+        if (value instanceof Value.Int || value instanceof Value.BigInt) {
             json.writeStartObject();
-            json.writeStringField("#bigint", b.toString());
+            json.writeStringField("#bigint", value.toString());
             json.writeEndObject();
         } else if (value instanceof Value.Bool b) {
             json.writeBoolean(b.value());

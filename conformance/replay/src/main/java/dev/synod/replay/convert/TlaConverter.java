@@ -172,6 +172,7 @@ public final class TlaConverter {
             throw new SpecException(trace.name() + ": hidden actions may change logged variables here (\"absent\":\"any\"), which "
                     + "the module cannot say. Log every change, or replay the trace with synod replay");
         }
+        Inexpressible.check(trace);
         Set<String> given = new LinkedHashSet<>(header.constants().keySet());
         if (header.nullConstant() != null) {
             given.add(header.nullConstant());

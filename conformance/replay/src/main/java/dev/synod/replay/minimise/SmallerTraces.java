@@ -106,6 +106,10 @@ public final class SmallerTraces {
                         "a trace or a log of events",
                         "leave the option out: each state is a step from the one before, and none can be left out");
             }
+            if (!formats.canMinimise(trace)) {
+                throw new UnusableInputException(style.name("minimise"), trace + ", whose events are not single lines in their order",
+                        "a trace or a log with one event a line", "convert it first (synod convert --to trace)");
+            }
             mustBeNew("out", target(trace));
         }
         if (wanted.test() != null) {

@@ -118,6 +118,9 @@ public record ReplayResult(
      */
     public List<String> weaknesses() {
         List<String> weaknesses = new ArrayList<>();
+        if (header != null && header.options().midRun()) {
+            weaknesses.add("it starts mid-run in the given state, so it is not checked that this state is reachable");
+        }
         List<String> unknown = header == null ? List.of() : header.unknownInitially();
         if (!unknown.isEmpty()) {
             weaknesses.add("it does not record the initial value of " + String.join(", ", unknown)

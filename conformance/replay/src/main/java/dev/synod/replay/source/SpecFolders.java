@@ -109,7 +109,7 @@ public class SpecFolders {
                 return module;
             }
         }
-        return last.get().flatMap(folder -> new SpecFolders(List.of(folder)).find(spec));
+        return HistorySpecs.find(spec).or(() -> last.get().flatMap(folder -> new SpecFolders(List.of(folder)).find(spec)));
     }
 
     /**

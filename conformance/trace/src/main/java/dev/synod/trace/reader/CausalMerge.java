@@ -1,5 +1,6 @@
 package dev.synod.trace.reader;
 
+import dev.synod.trace.EventDetails;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -16,19 +17,22 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The logs of several processes of one run, ordered by their vector clocks alone.
+ * The logs of several processes of one run, ordered by their vector clocks and their times.
  *
  * <p>A <i>cut</i> says how many events of each log have happened. An event may come next if all events that its clock
  * knows of have happened (Mattern 1989). Which of several such events came first the clocks leave open, and so does this
  * class: {@link #enabled} names all of them.
  *
+ * <p>An event with a time also comes after every event of another log that ended more than the header's skew before it started.
+ *
  * <p>Each log is read as far as it is asked for, and kept from the last {@link #release} on. Each is the log of one
- * process, and every event has a clock. Not safe for use by several threads at once.
+ * process, and every event has a clock or a time. Not safe for use by several threads at once.
  */
 public class CausalMerge implements Closeable {
     private final List<Log> logs = new ArrayList<>();
     private final Map<String, Integer> byNode = new HashMap<>();
     private final TraceHeader header;
+    private boolean oneLogANode = true;
 
     /**
      * Reads the first event of each log.
@@ -56,7 +60,8 @@ public class CausalMerge implements Closeable {
             Entry earliest = log.at(0);
             if (earliest != null) {
                 Integer other = byNode.put(earliest.event.node(), logs.size() - 1);
-                if (other != null) {
+                oneLogANode &= other == null && earliest.event.hasNode();
+                if (other != null && earliest.clock != null) {
                     throw new TraceFormatException(source.name(), earliest.line, 0, "events of " + earliest.event.node(),
                             "those of another process than in " + logs.get(other).source.name(),
                             "Write one log for each process");
@@ -135,6 +140,16 @@ public class CausalMerge implements Closeable {
         return logs.stream().map(log -> log.source.skipped().of(log.source.name())).reduce(SkippedLines::and).orElse(SkippedLines.NONE);
     }
 
+    /** Returns what the user should know about how the logs were read. */
+    public List<String> notes() {
+        return logs.stream().flatMap(log -> log.source.notes().stream()).distinct().toList();
+    }
+
+    /** Returns whether the events of different logs are known to be those of different nodes. */
+    public boolean hasOneLogANode() {
+        return oneLogANode;
+    }
+
     /** Returns how many logs there are. */
     public int size() {
         return logs.size();
@@ -157,7 +172,8 @@ public class CausalMerge implements Closeable {
     }
 
     /**
-     * Returns the logs whose next event may come next. The log whose event knows of the fewest others is first. Empty if none
+     * Returns the logs whose next event may come next. The log whose event is earliest, or knows of the fewest others, is first.
+     * Empty if none
      * may, which is so at the end, and where events wait for what an incomplete log does not have.
      *
      * @param cut how many events of each log have happened
@@ -213,6 +229,13 @@ public class CausalMerge implements Closeable {
                 return i;
             }
         }
+        EventDetails.Time time = entry.event.details().time();
+        for (int i = 0; time != null && i < cut.length; i++) {
+            EventDetails.Time earliest = i == own ? null : logs.get(i).earliest(cut[i]);
+            if (earliest != null && earliest.isBefore(time, header.options().skew())) {
+                return i;
+            }
+        }
         return -1;
     }
 
@@ -220,7 +243,7 @@ public class CausalMerge implements Closeable {
     private long[] known(Entry entry, int own) {
         if (entry.known == null) {
             long[] known = new long[logs.size()];
-            for (Map.Entry<String, Long> e : entry.event.clock().entrySet()) {
+            for (Map.Entry<String, Long> e : (entry.clock == null ? Map.<String, Long>of() : entry.clock).entrySet()) {
                 if (e.getValue() == 0 || e.getKey().equals(entry.event.node())) {
                     continue;
                 }
@@ -250,6 +273,11 @@ public class CausalMerge implements Closeable {
         TraceEvent event = next(log, cut).event;
         int on = waitsFor(next(log, cut), log, cut);
         TraceEvent other = next(on, cut).event;
+        if (event.details().time() != null) {
+            return new TraceFormatException(name(log), line(log, cut[log]), 0, "times or clocks by which this event comes both before "
+                    + "and after that at " + name(on) + ":" + line(on, cut[on]), "times that agree with the order of each log and the clocks",
+                    "Raise the skew");
+        }
         return new TraceFormatException(name(log), line(log, cut[log]), 0,
                 "clocks that contradict each other: this event of " + event.node() + ", " + event.clock()
                         + ", comes after that of " + other.node() + " at " + name(on) + ":" + line(on, cut[on]) + ", "
@@ -299,27 +327,37 @@ public class CausalMerge implements Closeable {
         private final long knowledge;
         /** How many of each other log, once that was asked. */
         private long[] known;
+        /** The clock of its line, which only the first step of a line carries; null if there is none. */
+        private final Map<String, Long> clock;
+        /** Of the times from this event on, the one that ends first, once that was asked. */
+        private EventDetails.Time earliest;
 
-        Entry(TraceEvent event, long own, long line) {
+        Entry(TraceEvent event, Map<String, Long> clock, long own, long line) {
             this.event = event;
+            this.clock = clock;
             this.own = own;
             this.line = line;
             long all = 0;
-            for (long count : event.clock().values()) {
+            for (long count : clock == null ? List.<Long>of() : clock.values()) {
                 all += count;
             }
-            knowledge = all;
+            knowledge = event.details().time() != null ? event.details().time().start() : all;
         }
     }
 
     /** One process's log. */
     private static final class Log {
         private static final int MIN_RELEASED = 64;
+        /** How many later events of a log may order the next one of another log. */
+        private static final int MOST_AHEAD = 1_000;
         private final TraceSource source;
         private final List<Entry> window = new ArrayList<>();
         private long first;
         /** The process's own count at the event read last. */
         private long last;
+        private long lastLine;
+        /** The time that starts last among those read. */
+        private EventDetails.Time latest;
         private TraceEvent previous;
         private String gap;
         private boolean ended;
@@ -334,24 +372,64 @@ public class CausalMerge implements Closeable {
                 if (event == null) {
                     ended = true;
                 } else {
-                    check(event);
-                    window.add(new Entry(event, last, source.line()));
+                    boolean furtherStep = event.clock() == null && previous != null && source.line() == lastLine;
+                    if (!furtherStep) {
+                        check(event);
+                    }
+                    lastLine = source.line();
+                    window.add(new Entry(event, previous.clock(), last, lastLine));
                 }
             }
             return position >= first + window.size() ? null : window.get((int) (position - first));
         }
 
+        /** Returns the time that ends first among those of the events from a position on; null if the next event has none. */
+        EventDetails.Time earliest(long position) {
+            Entry entry = at(position);
+            if (entry == null || entry.event.details().time() == null) {
+                return null;
+            }
+            if (entry.earliest == null) {
+                entry.earliest = entry.event.details().time();
+                // No event is certainly before an earlier one of its log, so the search ends at the first that is certainly later.
+                for (long later = position + 1; later <= position + MOST_AHEAD && at(later) != null; later++) {
+                    EventDetails.Time time = at(later).event.details().time();
+                    if (time != null && entry.earliest.isBefore(time, skew())) {
+                        break;
+                    }
+                    entry.earliest = time != null && time.end() < entry.earliest.end() ? time : entry.earliest;
+                }
+            }
+            return entry.earliest;
+        }
+
+        private long skew() {
+            return source.header().options().skew();
+        }
+
         private void check(TraceEvent event) {
             Map<String, Long> clock = event.clock();
-            if (clock == null) {
-                throw error("an event without a clock", "a vector clock in every event of logs that are merged",
-                        "Log the clock, or write one trace of the whole run");
+            EventDetails.Time time = event.details().time();
+            if (clock == null && (time == null || previous != null && previous.clock() != null)) {
+                throw error("an event without a clock", "a vector clock, or else a time, in every event of logs that are merged",
+                        "Log one of them (in a mapping: \"clock\" or \"time\"), or write one trace of the whole run");
             }
-            Long own = clock.get(event.node());
             if (previous != null && !previous.node().equals(event.node())) {
                 throw error("an event of " + event.node(), "events of " + previous.node() + " only",
-                        "Write one log for each process");
+                        "Write one log for each process, or let the mapping sort the lines (\"order\")");
             }
+            if (time != null && latest != null && time.isBefore(latest, skew())) {
+                throw error("the time " + time.end() + " behind the time " + latest.start(), "times that go back by no more than the skew",
+                        "Raise the skew, or let the mapping sort the lines (\"order\":\"time\")");
+            }
+            latest = time != null && (latest == null || time.start() > latest.start()) ? time : latest;
+            if (clock == null) {
+                previous = event;
+                return;
+            } else if (previous != null && previous.clock() == null) {
+                throw error("an event with a clock behind one without", "a vector clock in all events or in none", "Log the clock");
+            }
+            Long own = clock.get(event.node());
             if (own == null || own <= last) {
                 throw error("clock " + clock + " at " + event.node(), "an entry of " + event.node() + " above " + last,
                         "A process's own entry counts its events; the events are out of order, or the log was changed");

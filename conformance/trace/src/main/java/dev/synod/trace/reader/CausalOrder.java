@@ -116,7 +116,7 @@ final class CausalOrder {
                         event.node() + " knowing of event " + e.getValue() + " of " + e.getKey(),
                         "no more than the " + came + " that came before this line",
                         "The events are out of causal order, or this is the log of one process among several: give all "
-                                + "of them (--merge)");
+                                + "of them (--merge). To sort one log by its clocks, give it alone to --merge");
             }
         }
         for (Map.Entry<String, Long> e : lastClocks.get(node).entrySet()) {

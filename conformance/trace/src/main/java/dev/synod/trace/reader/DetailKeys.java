@@ -21,19 +21,19 @@ final class DetailKeys {
      *
      * @param loggable the variables that the header lists
      */
-    static TraceEvent applied(TraceEvent event, Map<String, Value> keys, Set<String> loggable) throws ValueType.Mismatch {
+    static TraceEvent applied(TraceEvent event, Map<String, Value> keys, Set<String> loggable) throws Mismatch {
         boolean stutter = flag(keys, "stutter", Value.of(true));
         if (stutter && (event.action() != null || event.args() != null)) {
-            throw new ValueType.Mismatch("a stuttering step with an action or arguments", "either \"stutter\" or \"action\"");
+            throw new Mismatch("a stuttering step with an action or arguments", "either \"stutter\" or \"action\"");
         }
         Value let = keys.getOrDefault("let", Value.rec(Map.of()));
         if (!(let instanceof Value.Rec bindings)) {
-            throw new ValueType.Mismatch("\"let\": " + let, "an object from names to values");
+            throw new Mismatch("\"let\": " + let, "an object from names to values");
         }
         Map<String, Value> state = new LinkedHashMap<>(event.state());
         for (Value name : elements(keys, "unlogged")) {
             if (!(name instanceof Value.Str text) || !loggable.contains(text.value()) || state.put(text.value(), Value.UNLOGGED) != null) {
-                throw new ValueType.Mismatch(name + " in \"unlogged\"", "a variable that the header lists and the event does not give");
+                throw new Mismatch(name + " in \"unlogged\"", "a variable that the header lists and the event does not give");
             }
         }
         List<EventDetails.Check> checks = new ArrayList<>();
@@ -44,32 +44,32 @@ final class DetailKeys {
                 stutter, time(keys.get("time")), flag(keys, "optional", Value.of(true))));
     }
 
-    private static boolean flag(Map<String, Value> keys, String key, Value set) throws ValueType.Mismatch {
+    private static boolean flag(Map<String, Value> keys, String key, Value set) throws Mismatch {
         Value found = keys.get(key);
         if (found != null && !found.equals(set)) {
-            throw new ValueType.Mismatch('"' + key + "\": " + found, set + ", or no such key");
+            throw new Mismatch('"' + key + "\": " + found, set + ", or no such key");
         }
         return found != null;
     }
 
-    private static List<Value> elements(Map<String, Value> keys, String key) throws ValueType.Mismatch {
+    private static List<Value> elements(Map<String, Value> keys, String key) throws Mismatch {
         Value found = keys.getOrDefault(key, Value.tup(List.of()));
         if (found instanceof Value.Tup array) {
             return array.elements();
         }
-        throw new ValueType.Mismatch('"' + key + "\": " + found, "an array");
+        throw new Mismatch('"' + key + "\": " + found, "an array");
     }
 
-    private static EventDetails.Check check(Value check) throws ValueType.Mismatch {
+    private static EventDetails.Check check(Value check) throws Mismatch {
         if (check instanceof Value.Rec record && Set.of("expr", "value", "before").containsAll(record.fields().keySet())
                 && record.fields().get("expr") instanceof Value.Str expression
                 && record.fields().getOrDefault("before", Value.of(false)) instanceof Value.Bool before) {
             return new EventDetails.Check(expression.value(), record.fields().getOrDefault("value", Value.of(true)), before.value());
         }
-        throw new ValueType.Mismatch(check + " in \"checks\"", "{\"expr\":\"TLA+ expression\",\"value\":...,\"before\":true or false}");
+        throw new Mismatch(check + " in \"checks\"", "{\"expr\":\"TLA+ expression\",\"value\":...,\"before\":true or false}");
     }
 
-    private static EventDetails.@Nullable Time time(@Nullable Value time) throws ValueType.Mismatch {
+    private static EventDetails.@Nullable Time time(@Nullable Value time) throws Mismatch {
         if (time == null) {
             return null;
         } else if (time instanceof Value.Int instant) {
@@ -78,6 +78,6 @@ final class DetailKeys {
                 && pair.elements().get(1) instanceof Value.Int end && start.value() <= end.value()) {
             return new EventDetails.Time(start.value(), end.value());
         }
-        throw new ValueType.Mismatch("\"time\": " + time, "an integer, or [start, end] with start <= end");
+        throw new Mismatch("\"time\": " + time, "an integer, or [start, end] with start <= end");
     }
 }

@@ -1,16 +1,18 @@
 package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.trace.Fields;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.Value.Operation;
-import dev.synod.trace.reader.Mapping.LoggedAs;
-import dev.synod.trace.reader.Mapping.Place;
-import dev.synod.trace.reader.Mapping.Variable;
+import dev.synod.trace.reader.MappingKeys.LoggedAs;
+import dev.synod.trace.reader.MappingKeys.Variable;
+import dev.synod.trace.reader.Rule.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -42,36 +44,67 @@ final class EventMapper {
 
     private final Mapping mapping;
     private final String trace;
+    private final StepMapper steps;
 
     EventMapper(Mapping mapping, String trace) {
         this.mapping = mapping;
         this.trace = trace;
+        this.steps = new StepMapper(mapping.keys(), trace);
     }
 
-    /** Returns the event of a line. */
-    TraceEvent event(long n, JsonNode json, long line) {
-        String logged = logged(json, line);
-        String action = logged == null ? null : mapping.actionName(logged);
-        JsonPointer unused = mapping.unused(json, action);
+    /**
+     * Returns the events of a line. The last one has the variables, and the first one the clock.
+     *
+     * @param n    the number of the first
+     * @param rule the rule for the line, or null
+     */
+    List<TraceEvent> events(long n, JsonNode json, long line, Rule rule) {
+        String logged = rule == null ? logged(json, line) : null;
+        if (rule == null && logged == null && !mapping.keys().rules.isEmpty()) {
+            throw new TraceFormatException(trace, line, 0, "a line that no rule matches", "a rule for each line",
+                    "Add a rule; one with \"steps\":[] skips its lines");
+        }
+        List<Step> taken = rule == null ? List.of(Step.of(logged == null ? null : mapping.actionName(logged), false)) : taken(rule, json);
+        String action = null;
+        for (Step step : taken) {
+            action = step.action() != null ? step.action() : action;
+        }
+        JsonPointer unused = mapping.unused(json, action, rule);
         if (unused != null) {
             throw new TraceFormatException(trace, line, 0, unused + ", which the mapping does not speak of"
                     + (action == null ? "" : " for " + action),
                     "only what the mapping reads", "Map it, or list it (or what holds it) under \"ignore\"");
         }
         String node = node(json, line, action);
-        if (logged != null && !mapping.actionRest().isEmpty() && !mapping.names(logged)) {
-            throw error(line, mapping.action(), '"' + logged + '"', "fields of which the mapping says which action they name "
+        if (logged != null && !mapping.keys().actionRest.isEmpty() && !mapping.names(logged)) {
+            throw error(line, mapping.keys().action, '"' + logged + '"', "fields of which the mapping says which action they name "
                     + "(\"names\")");
         }
-        Map<String, Value> args = new LinkedHashMap<>();
-        for (Map.Entry<String, Place> e : mapping.arguments(action).entrySet()) {
-            JsonNode found = found(e.getValue(), json, line, "argument " + e.getKey());
-            if (!found.isMissingNode()) {
-                args.put(e.getKey(), read(e.getValue(), found, line));
-            }
+        Map<String, Value> state = state(json, line, action);
+        List<TraceEvent> events = new ArrayList<>(taken.size());
+        for (Step step : taken) {
+            boolean first = events.isEmpty();
+            boolean last = events.size() == taken.size() - 1;
+            Map<String, Value> args = steps.arguments(mapping.arguments(step), json, line);
+            events.add(new TraceEvent(n + events.size(), node, first ? clock(json, line) : null, step.action(), args,
+                    last ? state : Fields.of(state, value -> Value.UNLOGGED), steps.details(step, first, last, json, line)));
         }
-        return new TraceEvent(n, node, clock(json, line), action, args.isEmpty() ? null : Collections.unmodifiableMap(args),
-                state(json, line, action));
+        return events;
+    }
+
+    /** Returns the steps of a rule that a line has. A stuttering step carries what an optional step at either end cannot. */
+    private List<Step> taken(Rule rule, JsonNode json) {
+        List<Step> taken = new ArrayList<>(rule.steps());
+        taken.removeIf(step -> !step.when().holds(json));
+        List<Rule.Check> checks = mapping.keys().expressions.checks().stream().filter(check -> check.when().holds(json)).toList();
+        if (taken.isEmpty() || taken.get(taken.size() - 1).optional()
+                && (!mapping.variables().isEmpty() || checks.stream().anyMatch(check -> !check.before()))) {
+            taken.add(Step.of(null, true));
+        }
+        if (taken.get(0).optional() && checks.stream().anyMatch(Rule.Check::before)) {
+            taken.add(0, Step.of(null, true));
+        }
+        return taken;
     }
 
     /** Returns the values that a line gives to variables. */
@@ -79,7 +112,10 @@ final class EventMapper {
         Map<String, Value> state = new LinkedHashMap<>();
         for (Variable variable : mapping.variables()) {
             Place place = variable.places().of(action);
-            JsonNode found = found(place, json, line, "variable " + variable.name());
+            JsonNode found = place == null ? MissingNode.getInstance() : place.in(json);
+            if (found.isMissingNode() && place != null && !place.optional()) {
+                throw steps.missing(place, line, "variable " + variable.name());
+            }
             if (found.isMissingNode()) {
                 if (mapping.absentIsUnlogged()) {
                     state.put(variable.name(), Value.UNLOGGED);
@@ -87,7 +123,7 @@ final class EventMapper {
             } else if (variable.loggedAs() == LoggedAs.UPDATES) {
                 state.put(variable.name(), updates(variable, place, found, line));
             } else {
-                state.put(variable.name(), read(place, found, line));
+                state.put(variable.name(), steps.read(place, found, line));
             }
         }
         return Collections.unmodifiableMap(state);
@@ -101,15 +137,15 @@ final class EventMapper {
 
     /** Returns the node of a line that may have none. */
     String nodeOrNone(JsonNode json, String action) {
-        Place place = mapping.node() == null ? null : mapping.node().of(action);
+        Place place = mapping.keys().node == null ? null : mapping.keys().node.of(action);
         return place == null ? TraceEvent.NOBODY : place.at() == null ? place.is().asText() : json.at(place.at()).asText();
     }
 
     private String node(JsonNode json, long line, String action) {
-        if (mapping.node() == null) {
+        if (mapping.keys().node == null) {
             return TraceEvent.NOBODY;
         }
-        Place place = mapping.node().of(action);
+        Place place = mapping.keys().node.of(action);
         if (place == null) {
             throw new TraceFormatException(trace, line, 0, action + ", for which the mapping has no place of the node",
                     "one for each action", "Say where it stands (\"node\": {\"actions\": {...}}), or \"*\" for all other actions");
@@ -118,7 +154,12 @@ final class EventMapper {
         if (found.isMissingNode()) {
             return TraceEvent.NOBODY;
         }
-        if (found.isTextual() || found.isIntegralNumber()) {
+        if (place.type() instanceof ValueType.Adapted) {
+            Value value = steps.read(place, found, line);
+            return value instanceof Value.Str text ? text.value() : value.toString();
+        } else if (found.size() == 1 && found.path("#model").isTextual()) {
+            return found.get("#model").textValue();
+        } else if (found.isTextual() || found.isIntegralNumber()) {
             return found.asText();
         }
         throw error(line, place, found.toString(), "a string or a whole number as node");
@@ -126,14 +167,15 @@ final class EventMapper {
 
     /** Returns the action's name in the line, or null if there is none. */
     private String logged(JsonNode json, long line) {
-        JsonNode first = found(mapping.action(), json, line, "action");
+        JsonNode first = found(mapping.keys().action, json, line, "action");
         if (first.isMissingNode()) {
             return null;
         }
-        boolean alone = mapping.actionRest().isEmpty();
-        for (Place place : Stream.concat(Stream.of(mapping.action()), mapping.actionRest().stream()).toList()) {
+        boolean alone = mapping.keys().actionRest.isEmpty();
+        for (Place place : Stream.concat(Stream.of(mapping.keys().action), mapping.keys().actionRest.stream()).toList()) {
             JsonNode found = json.at(place.at());
-            if (alone ? !found.isTextual() : !found.isMissingNode() && !found.isValueNode()) {
+            if (alone ? !found.isTextual() && !(found.isIntegralNumber() && mapping.names(found.asText()))
+                    : !found.isMissingNode() && !found.isValueNode()) {
                 throw error(line, place, found.toString(), alone ? "a string as action"
                         : "a string, a number or a truth value as part of the action");
             }
@@ -142,13 +184,14 @@ final class EventMapper {
     }
 
     private Map<String, Long> clock(JsonNode json, long line) {
-        Place place = mapping.clock();
+        Place place = mapping.keys().clock;
         JsonNode found = found(place, json, line, "clock");
         if (found.isMissingNode()) {
             return null;
         }
+        found = found.isTextual() ? embedded(found) : found;
         Map<String, Long> clock = new LinkedHashMap<>();
-        List<String> nodes = mapping.clockNodes();
+        List<String> nodes = mapping.keys().clockNodes;
         if (found.isArray() && nodes != null && found.size() == nodes.size()) {
             for (int i = 0; i < nodes.size(); i++) {
                 clock.put(nodes.get(i), entry(found.get(i), place, line));
@@ -162,7 +205,17 @@ final class EventMapper {
         return Collections.unmodifiableMap(clock);
     }
 
-    private long entry(JsonNode count, Place place, long line) {
+    /** Returns the JSON in a string, whose quotes may be escaped once more; the string itself if it holds none. */
+    private static JsonNode embedded(JsonNode string) {
+        try {
+            return MappingText.JSON.readTree(string.textValue().replace("\\\"", "\""));
+        } catch (JsonProcessingException e) {
+            return string;
+        }
+    }
+
+    private long entry(JsonNode logged, Place place, long line) {
+        JsonNode count = logged.isTextual() ? embedded(logged) : logged;
         if (!count.isIntegralNumber() || !count.canConvertToLong() || count.longValue() < 0) {
             throw error(line, place, count.toString(), "a whole number from 0 on in a vector clock");
         }
@@ -173,20 +226,11 @@ final class EventMapper {
         if (place == null) {
             return MissingNode.getInstance();
         }
-        JsonNode found = place.at() == null ? place.is() : json.at(place.at());
+        JsonNode found = place.in(json);
         if (found.isMissingNode() && !place.optional()) {
-            throw new TraceFormatException(trace, line, 0, "nothing at " + place.at(), "the " + what,
-                    "Correct the mapping; if not all lines give it, say \"optional\":true, or skip such lines");
+            throw steps.missing(place, line, what);
         }
-        return found;
-    }
-
-    private Value read(Place place, JsonNode json, long line) {
-        try {
-            return place.type().read(json);
-        } catch (ValueType.Mismatch e) {
-            throw error(line, place, e.found(), e.expected() + " (type " + place.type() + ")");
-        }
+        return found.isNull() && place.optional() ? MissingNode.getInstance() : found;
     }
 
     // -- updates -----------------------------------------------------------------------------------------------------
@@ -199,24 +243,24 @@ final class EventMapper {
         for (JsonNode update : json) {
             try {
                 updates.add(update(variable, place.type(), update));
-            } catch (ValueType.Mismatch e) {
+            } catch (Mismatch e) {
                 throw error(line, place, e.found(), e.expected());
             }
         }
         return new Value.Updates(updates);
     }
 
-    private static Value.Update update(Variable variable, ValueType whole, JsonNode json) throws ValueType.Mismatch {
+    private static Value.Update update(Variable variable, ValueType whole, JsonNode json) throws Mismatch {
         JsonNode op = json.path("op");
         JsonNode path = json.path("path");
         JsonNode args = json.path("args");
         for (Map.Entry<String, JsonNode> e : json.properties()) {
             if (!List.of("op", "path", "args").contains(e.getKey())) {
-                throw new ValueType.Mismatch("the key \"" + e.getKey() + "\" of an update", "op, path and args");
+                throw new Mismatch("the key \"" + e.getKey() + "\" of an update", "op, path and args");
             }
         }
         if (!op.isTextual() || !(path.isMissingNode() || path.isArray()) || !(args.isMissingNode() || args.isArray())) {
-            throw new ValueType.Mismatch(json.toString(), "an update {\"op\":...,\"path\":[...],\"args\":[...]}");
+            throw new Mismatch(json.toString(), "an update {\"op\":...,\"path\":[...],\"args\":[...]}");
         }
         ValueType type = whole;
         JsonNode initially = variable.initially();
@@ -232,7 +276,7 @@ final class EventMapper {
         }
         if (op.textValue().equals(SET_KEY)) {
             if (args.size() != 2) {
-                throw new ValueType.Mismatch(args.size() + " arguments of " + SET_KEY, "two, a key and its new value");
+                throw new Mismatch(args.size() + " arguments of " + SET_KEY, "two, a key and its new value");
             }
             ValueType.Part part = type.part(args.get(0));
             at.add(part.key());
@@ -240,7 +284,7 @@ final class EventMapper {
         }
         Operation operation = OPERATIONS.get(op.textValue());
         if (operation == null) {
-            throw new ValueType.Mismatch("the operation " + op, "one of "
+            throw new Mismatch("the operation " + op, "one of "
                     + String.join(", ", OPERATIONS.keySet().stream().sorted().toList()) + ", " + SET_KEY + ", "
                     + String.join(", ", WITH_INITIAL));
         }
@@ -249,16 +293,16 @@ final class EventMapper {
             return new Value.Update(operation, at, null);
         }
         if (args.size() != 1) {
-            throw new ValueType.Mismatch(args.size() + " arguments of " + op.textValue(), "one");
+            throw new Mismatch(args.size() + " arguments of " + op.textValue(), "one");
         }
         return new Value.Update(operation, at, type.argument(operation).read(args.get(0)));
     }
 
     /** Returns the operations that go back to a value that the mapping gives, with some fields changed or none. */
     private static Value.Update initialised(Variable variable, String op, JsonNode args, List<Value> at, ValueType type,
-            JsonNode initially) throws ValueType.Mismatch {
+            JsonNode initially) throws Mismatch {
         if (initially == null || initially.isMissingNode()) {
-            throw new ValueType.Mismatch("the operation " + op, "an operation that needs no initial value, since the "
+            throw new Mismatch("the operation " + op, "an operation that needs no initial value, since the "
                     + "mapping gives none (\"initially\") for this part of " + variable.name());
         }
         if (op.equals(INIT)) {
@@ -268,7 +312,7 @@ final class EventMapper {
             return new Value.Update(Operation.UPDATE_RECORD, at, type.argument(Operation.UPDATE_RECORD).read(initially));
         }
         if (args.size() != 1 || !args.get(0).isObject() || !initially.isObject()) {
-            throw new ValueType.Mismatch(args.toString(), "one argument of " + op + ", a record, where the initial value "
+            throw new Mismatch(args.toString(), "one argument of " + op + ", a record, where the initial value "
                     + "is one");
         }
         ObjectNode changed = initially.deepCopy();
@@ -281,9 +325,6 @@ final class EventMapper {
     }
 
     private TraceFormatException error(long line, Place place, String found, String expected) {
-        return new TraceFormatException(trace, line, 0,
-                (found.length() > 120 ? found.substring(0, 120) + "..." : found)
-                        + (place.at() == null ? "" : " at " + place.at()),
-                expected, "Correct the mapping, or record the log again");
+        return steps.error(line, place, found, expected);
     }
 }

@@ -74,6 +74,11 @@ public abstract class ForwardingTrace implements TraceSource {
     }
 
     @Override
+    public List<String> notes() {
+        return source.notes();
+    }
+
+    @Override
     public boolean cutShort() {
         return source.cutShort();
     }

@@ -2,6 +2,7 @@ package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -10,6 +11,7 @@ import dev.synod.trace.Value;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,7 +25,7 @@ import java.util.Set;
  * <p>The first state is the header's {@code initial}, so that the specification's initial predicate is held to it; each
  * later one is an event. In a lasso the step from the last state back to the loop's first is an event too, unless the two
  * are equal: then the behaviour stutters from there on. A file that is an array of one behaviour is that behaviour. Where a
- * line is asked for, it is the number of the state, from 1.
+ * line is asked for, it is the number of the state, from 1. TLC's counterexamples, as text or JSON, are read in the same way.
  */
 @SuppressWarnings("deprecation") // The supertype is its former name.
 public final class ItfReader implements dev.synod.trace.ItfReader {
@@ -32,6 +34,8 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
     private final String name;
     /** The mapping by which the file is read; null if there is none. */
     private final Mapping given;
+    private final JsonNode root;
+    private final Map<String, Value> constants;
     private final TraceHeader header;
     private final EventMapper mapper;
     private final List<JsonNode> states = new ArrayList<>();
@@ -40,9 +44,19 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
     private int next = 1;
 
     ItfReader(InputStream in, String name, Mapping given, Map<String, Value> constants) {
+        this(root(WholeFile.bytes(in, name, given == null ? null : given.encoding()), name), name, given, constants);
+    }
+
+    private ItfReader(JsonNode root, String name, Mapping given, Map<String, Value> constants) {
         this.name = name;
         this.given = given;
-        JsonNode root = root(in);
+        this.root = root;
+        this.constants = constants;
+        for (Map.Entry<String, JsonNode> e : root.properties()) {
+            if (!Set.of("#meta", "params", "vars", "states", "loop").contains(e.getKey())) {
+                throw error(1, "the key \"" + e.getKey() + '"', "one of #meta, params, vars, states, loop", "Correct the key");
+            }
+        }
         Set<String> declared = new HashSet<>(names(root, "vars"));
         List<String> params = names(root, "params");
         this.modelValues = new HashSet<>(strings(root.path("#meta").path(MODEL_VALUES)));
@@ -89,8 +103,11 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
         for (JsonNode state : states) {
             params.forEach(((ObjectNode) state)::remove);
         }
-        Map<String, Value> initial = mapper.event(1, states.get(0), 1).state();
+        Map<String, Value> initial = mapper.events(1, states.get(0), 1, null).get(0).state();
         TraceHeader said = mapping.header(values, initial);
+        if (given == null && root.path("#meta").has(TlcCounterexample.UNTYPED)) {
+            said = said.withSource(Map.of("values", Value.of("untyped")));
+        }
         this.header = modelValues.isEmpty() ? said : Models.in(said, modelValues);
     }
 
@@ -107,45 +124,52 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
         return new ItfReader(in, name, null, constants);
     }
 
-    private JsonNode root(InputStream in) {
-        try (in) {
-            byte[] text = in.readNBytes(TraceLimits.WHOLE_FILE + 1);
-            TraceFormatException encoding = TraceLimits.encoding(name, 1, text, 0, text.length);
-            if (text.length > TraceLimits.WHOLE_FILE) {
-                throw error(1, "a file of more than " + TraceLimits.WHOLE_FILE + " bytes", "a shorter one",
-                        "Record a trace of events, which is read line by line");
-            } else if (encoding != null) {
-                throw encoding;
-            }
-            JsonNode root = Mapping.JSON.readTree(text);
-            if (TraceLimits.hasHalfPair(root)) {
-                throw error(1, "half a surrogate pair", "whole characters", "Write strings that UTF-8 can hold");
-            }
+    private static JsonNode root(byte[] text, String name) {
+        String start = new String(text, 0, Math.min(text.length, 1 << 12), StandardCharsets.UTF_8).strip();
+        if (!start.startsWith("{") && !start.startsWith("[") && TlcCounterexample.isIn(new String(text, StandardCharsets.UTF_8))) {
+            return TlcCounterexample.ofText(new String(text, StandardCharsets.UTF_8), name);
+        }
+        try {
+            JsonNode root = JsonTrees.read(text, 0, text.length, repeated -> {
+                throw new TraceFormatException(name, 1, 0, "two values of " + repeated, "each key once", "Correct the file");
+            });
             if (root.isArray() && root.size() == 1) {
                 // Tools that may find several behaviours write an array of them.
                 root = root.get(0);
             } else if (root.isArray()) {
-                throw error(1, "an array of " + root.size() + " behaviours", "one behaviour",
+                throw new TraceFormatException(name, 1, 0, "an array of " + root.size() + " behaviours", "one behaviour",
                         "Take one of them out of the file (jq '.[0]')");
             }
             if (!root.isObject()) {
-                throw error(1, "no object", "{\"vars\":[...],\"states\":[...]}",
+                throw new TraceFormatException(name, 1, 0, "no object", "{\"vars\":[...],\"states\":[...]}",
                         "Write the behaviour in the Informal Trace Format");
             }
-            for (Map.Entry<String, JsonNode> e : root.properties()) {
-                if (!Set.of("#meta", "params", "vars", "states", "loop").contains(e.getKey())) {
-                    throw error(1, "the key \"" + e.getKey() + '"', "one of #meta, params, vars, states, loop",
-                            "Correct the key");
-                }
-            }
-            return root;
+            return TlcCounterexample.isDump(root) ? TlcCounterexample.ofDump(root, name) : root;
         } catch (JsonProcessingException e) {
-            throw error(e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr()),
-                    TraceLimits.problem(e), "a behaviour in the Informal Trace Format",
-                    "Correct the file, or write it again");
+            throw new TraceFormatException(name, e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr()), 0,
+                    TraceLimits.problem(e), "a behaviour in the Informal Trace Format", "Correct the file, or write it again");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the behaviour with each variant as a function from its tag to its value; null if it has no variant. */
+    ItfReader withVariants() {
+        JsonNode converted = variants(root);
+        return converted.equals(root) ? null : new ItfReader(converted, name, given, constants);
+    }
+
+    private static JsonNode variants(JsonNode json) {
+        if (json.size() == 2 && json.path("tag").isTextual() && json.has("value")) {
+            return JsonTrees.tagged(json.get("tag").textValue(), variants(json.get("value")));
+        } else if (json.isArray()) {
+            ArrayNode array = JsonTrees.NODES.arrayNode();
+            json.forEach(element -> array.add(variants(element)));
+            return array;
+        }
+        ObjectNode object = JsonTrees.NODES.objectNode();
+        json.properties().forEach(e -> object.set(e.getKey(), variants(e.getValue())));
+        return json.isObject() ? object : json;
     }
 
     private void add(JsonNode state, int number, Set<String> declared, List<String> params) {
@@ -171,13 +195,13 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
             }
         }
         states.add(copy);
-        numbers.add(number);
+        numbers.add(state.path("#meta").path(TlcCounterexample.LINE).asInt(number));
     }
 
     private Value constant(JsonNode json, String param) {
         try {
             return Models.in(ValueType.Any.ANY.read(json), modelValues);
-        } catch (ValueType.Mismatch e) {
+        } catch (Mismatch e) {
             throw error(1, e.found() + " as " + param, e.expected(), "Correct the value");
         }
     }
@@ -231,7 +255,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
             return null;
         }
         int at = next++;
-        TraceEvent event = mapper.event(at, states.get(at), numbers.get(at));
+        TraceEvent event = mapper.events(at, states.get(at), numbers.get(at), null).get(0);
         return modelValues.isEmpty() ? event : Models.in(event, modelValues);
     }
 

@@ -1,44 +1,40 @@
 package dev.synod.trace.reader;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 
 /**
- * Reads a log that another program wrote, as a mapping says: one JSON object a line. It holds no more than one line in memory.
+ * Reads a log that another program wrote, as a mapping says. Of a log with one record a line it holds one line in memory.
  */
 public final class MappedReader implements TraceSource {
-    private final InputStream in;
+    private final Records records;
     private final String name;
     private final Mapping mapping;
     private final EventMapper mapper;
     private final TraceHeader header;
     private final CausalOrder order;
     private final boolean live;
-    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+    private final Queue<TraceEvent> coming = new ArrayDeque<>();
     private final SkipWatch skips;
     private final PointerWatch pointers;
-    private long line;
     private long events;
-    private boolean lineFeed;
     private boolean complete;
-    private boolean cutShort;
+    /** Whether some event says anything about its step. */
+    private boolean constrains;
+    private boolean endSeen;
     private boolean exhausted;
 
     private MappedReader(InputStream in, String name, Mapping mapping, Map<String, Value> constants, boolean part,
             boolean live) {
-        this.in = new BufferedInputStream(new Utf8Input(in), 1 << 16);
+        this.records = LogRecords.of(in, name, mapping.keys().syntax);
         this.name = name;
         this.mapping = mapping;
         this.mapper = new EventMapper(mapping, name);
@@ -46,7 +42,9 @@ public final class MappedReader implements TraceSource {
         this.skips = new SkipWatch(mapping, mapper);
         this.pointers = new PointerWatch(mapping);
         this.live = live;
-        this.order = part ? null : new CausalOrder(name);
+        // A variable that no line gives has not changed.
+        this.constrains = !mapping.variables().isEmpty() && !mapping.absentIsUnlogged();
+        this.order = part || mapping.isUnordered() ? null : new CausalOrder(name);
     }
 
     /**
@@ -66,19 +64,29 @@ public final class MappedReader implements TraceSource {
             throw mapping.error("/log", "states, which are not written line by line", "a log of events",
                     "Replay the file when it is written");
         }
+        if (live && (mapping.isUnordered() || !LogRecords.isStreamed(mapping.keys().syntax))) {
+            throw mapping.error(mapping.isUnordered() ? "/order" : "/log", "a log that is read whole", "one that is read line by line",
+                    "Replay the file when it is written");
+        }
         Map<String, Value> all = mapping.constants(constants);
         if (mapping.hasStates()) {
             return new ItfReader(in, trace, mapping, all);
         }
         TraceSource events = new MappedReader(in, trace, mapping, all, part, live);
         if (!mapping.logsEarlierValues()) {
-            return events;
-        } else if (part) {
+            return mapping.isUnordered() && !part ? sorted(events) : events;
+        } else if (part || mapping.isUnordered()) {
             events.close();
             throw mapping.error("/before", "values before an action in one of several logs", "values after it, since other "
                     + "processes may have changed them", "Log the values after the action");
         }
         return new EarlierValues(events, mapping);
+    }
+
+    private static TraceSource sorted(TraceSource events) {
+        try (events) {
+            return Lanes.sorted(events);
+        }
     }
 
     @Override
@@ -93,97 +101,75 @@ public final class MappedReader implements TraceSource {
 
     @Override
     public TraceEvent next() {
-        while (!complete && !cutShort && readLine()) {
-            JsonNode json = parsed();
+        while (coming.isEmpty() && !complete && !exhausted) {
+            JsonNode json = records.next();
             if (json == null) {
-                cutShort = true;
-                return null;
-            }
-            if (mapping.ends(json)) {
-                complete = true;
-                skips.ended(json, line);
-                if (!live && readLine()) {
-                    throw new TraceFormatException(name, line, 0, "another line", "the end of the file after the line that "
-                            + "ends the log", "Correct the mapping's \"end\", or write one file a run");
-                }
-                return null;
-            }
-            Mapping.Skipped skipped = mapping.skipped(json);
-            if (skipped != null) {
-                skips.skipped(skipped, json, line);
+                exhausted = true;
+                complete = endSeen || records.isWhole() && mapping.keys().end == null;
+            } else if (json.isTextual()) {
+                skips.text(records instanceof LineRecords lines ? lines.recordIn(json.textValue()) : null, line());
             } else {
-                TraceEvent event = mapper.event(++events, json, line);
-                skips.met(event, json);
-                pointers.met(event.action(), json);
-                if (order != null) {
-                    order.check(event, line);
+                try {
+                    mapping.keys().syntax.parseEmbedded(json);
+                    take(json);
+                } catch (Mismatch e) {
+                    throw new TraceFormatException(name, line(), 0, e.found(), e.expected(), "Look at the line, or correct the mapping");
+                } catch (Condition.Undecided e) {
+                    throw new TraceFormatException(name, line(), 0, e.getMessage(), "a simpler regular expression", "Correct the mapping");
                 }
-                return event;
             }
         }
-        exhausted = true;
-        return null;
+        return coming.poll();
     }
 
-    /** Returns the object that the line is; null if it is the last one and cut short. */
-    private JsonNode parsed() {
-        JsonNode json;
-        byte[] text = buffer.toByteArray();
-        TraceFormatException encoding = TraceLimits.encoding(name, line, text, 0, text.length);
-        if (encoding != null && !lineFeed && TruncatedLine.is(text, 0, text.length)) {
-            return null;
-        } else if (encoding != null) {
-            throw encoding;
-        }
-        try {
-            json = Mapping.JSON.readTree(text);
-        } catch (StreamConstraintsException e) {
-            throw new TraceFormatException(name, line, 0, TraceLimits.problem(e), "no more than that",
-                    "Look at the line, or log less in it");
-        } catch (JsonProcessingException e) {
-            if (!lineFeed && TruncatedLine.is(text, 0, text.length)) {
-                return null;
+    private void take(JsonNode json) {
+        long line = line();
+        if (mapping.ends(json)) {
+            endSeen = true;
+            skips.ended(json, line);
+            // In a log without order, the line that ends it need not be the last.
+            complete = !mapping.isUnordered();
+            if (complete) {
+                requireEnd();
             }
-            throw new TraceFormatException(name, line, e.getLocation() == null ? 0 : e.getLocation().getColumnNr(),
-                    TraceLimits.problem(e), "one JSON object a line",
-                    "Look at the line, or record the log again");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return;
         }
-        if (TraceLimits.hasHalfPair(json)) {
-            throw new TraceFormatException(name, line, 0, "half a surrogate pair", "whole characters",
-                    "Write strings that UTF-8 can hold");
+        Rule rule = mapping.rule(json);
+        Mapping.Skipped skipped = mapping.skipped(json, rule);
+        if (skipped != null) {
+            skips.skipped(skipped, json, line);
+            return;
         }
-        if (!json.isObject()) {
-            throw new TraceFormatException(name, line, 0, json.isMissingNode() ? "an empty line" : json.toString(),
-                    "one JSON object a line", "Look at the line, or record the log again");
+        List<TraceEvent> steps = mapper.events(events + 1, json, line, rule);
+        TraceEvent last = steps.get(steps.size() - 1);
+        skips.met(last, json);
+        pointers.met(last.action(), json);
+        if (order != null) {
+            order.check(steps.get(0), line);
         }
-        return json;
+        constrains = constrains || steps.stream().anyMatch(MappedReader::constrains);
+        events += steps.size();
+        coming.addAll(steps);
     }
 
-    private boolean readLine() {
-        buffer.reset();
-        lineFeed = false;
-        try {
-            for (int b = in.read(); b >= 0; b = in.read()) {
-                if (b == '\n') {
-                    lineFeed = true;
-                    break;
-                }
-                buffer.write(b);
-                if (buffer.size() > TraceReader.MAX_LINE) {
-                    throw new TraceFormatException(name, line + 1, 0, "a line of more than " + TraceReader.MAX_LINE
-                            + " bytes", "a shorter one", "Log what changed instead of whole values");
-                }
+    private static boolean constrains(TraceEvent event) {
+        return !event.details().optional() && (event.action() != null || event.args() != null || !event.details().checks().isEmpty()
+                || event.state().values().stream().anyMatch(value -> value != Value.UNLOGGED));
+    }
+
+    private void requireEnd() {
+        for (JsonNode more = live ? null : records.next(); more != null || records.cutShort(); more = records.next()) {
+            if (more == null || !more.isTextual()) {
+                throw new TraceFormatException(name, line(), 0, "another line", "the end of the file after the line that ends the log",
+                        "Correct the mapping's \"end\", or write one file a run");
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            skips.text(null, line());
         }
-        if (!lineFeed && buffer.size() == 0) {
-            return false;
-        }
-        line++;
-        return true;
+    }
+
+    @Override
+    public List<String> notes() {
+        return records.notes();
     }
 
     @Override
@@ -198,7 +184,7 @@ public final class MappedReader implements TraceSource {
 
     @Override
     public long line() {
-        return line;
+        return records.line();
     }
 
     @Override
@@ -214,9 +200,16 @@ public final class MappedReader implements TraceSource {
     @Override
     public SkippedLines skipped() {
         SkippedLines lines = skips.lines();
+        if (lines.step() != null) {
+            return lines;
+        }
         // Another log of the same run may have what one process never logs.
-        return lines.step() != null ? lines : new SkippedLines(lines.kinds(), lines.unmet(),
-                pointers.suspect(order != null && (exhausted || complete || cutShort)), lines.ending());
+        String suspect = pointers.suspect(order != null && (exhausted || complete));
+        if (suspect == null && events > 0 && !constrains) {
+            suspect = "no event gives an action, an argument, a variable or an expression, so any steps would match the log. "
+                    + "Map at least one of them";
+        }
+        return new SkippedLines(lines.kinds(), lines.unmet(), suspect, lines.ending());
     }
 
     /** The clocks of lines that are skipped count them, too. */
@@ -227,15 +220,11 @@ public final class MappedReader implements TraceSource {
 
     @Override
     public boolean cutShort() {
-        return cutShort;
+        return records.cutShort();
     }
 
     @Override
     public void close() {
-        try {
-            in.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        records.close();
     }
 }

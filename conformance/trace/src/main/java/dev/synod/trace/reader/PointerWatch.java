@@ -2,7 +2,6 @@ package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.synod.trace.reader.Mapping.Place;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -44,9 +43,10 @@ final class PointerWatch {
         }
         mapping.variables().forEach(variable -> look(variable.places().of(action), line));
         mapping.arguments(action).values().forEach(place -> look(place, line));
-        look(mapping.node() == null ? null : mapping.node().of(action), line);
-        look(mapping.action(), line);
-        look(mapping.clock(), line);
+        look(mapping.keys().node == null ? null : mapping.keys().node.of(action), line);
+        mapping.keys().expressions.places().forEach(place -> look(place, line));
+        look(mapping.keys().action, line);
+        look(mapping.keys().clock, line);
     }
 
     private void look(@Nullable Place place, JsonNode line) {

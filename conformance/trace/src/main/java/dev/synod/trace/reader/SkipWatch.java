@@ -3,10 +3,10 @@ package dev.synod.trace.reader;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
-import dev.synod.trace.reader.Mapping.LoggedAs;
 import dev.synod.trace.reader.Mapping.Skipped;
 import dev.synod.trace.reader.Mapping.StepField;
-import dev.synod.trace.reader.Mapping.Variable;
+import dev.synod.trace.reader.MappingKeys.LoggedAs;
+import dev.synod.trace.reader.MappingKeys.Variable;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -123,9 +123,21 @@ final class SkipWatch {
         }
     }
 
+    /**
+     * Takes note of a line of text that is no record.
+     *
+     * @param hidden the record that it holds behind other text; null if there is none
+     */
+    void text(JsonNode hidden, long line) {
+        kinds.merge("of other text", 1L, Long::sum);
+        if (step == null && hidden != null && (field(hidden) != null || mapping.loggedName(hidden) != null)) {
+            step = "line " + line + " has a record behind other text: it may be a step. If text may precede a record, say \"prefix\":true";
+        }
+    }
+
     /** Takes note of the line that ends the log. It is no event, and the last step of the run if the mapping takes that for the end. */
     void ended(JsonNode json, long line) {
-        Skipped skipped = mapping.skipped(json);
+        Skipped skipped = mapping.skipped(json, mapping.rule(json));
         boolean listed = skipped != null && skipped.meant();
         ending = listed ? null : mapping.loggedAction(json);
         String why = step != null ? null : listed ? change(json) : field(json);
@@ -164,7 +176,7 @@ final class SkipWatch {
     private static Object read(Variable variable, String action, JsonNode given) {
         try {
             return normal(variable.places().of(action).type().read(given));
-        } catch (ValueType.Mismatch e) {
+        } catch (Mismatch e) {
             return null;
         }
     }

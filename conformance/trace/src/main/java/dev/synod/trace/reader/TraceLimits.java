@@ -74,11 +74,20 @@ public final class TraceLimits {
      * @throws IOException          if it cannot be opened
      */
     public static InputStream open(Path file) throws IOException {
+        return new Utf8Input(openBytes(file));
+    }
+
+    /** Opens a regular file without decompressing or converting it. */
+    static InputStream openBytes(Path file) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new TraceFormatException(file.toString(), 1, 0, Files.isDirectory(file) ? "a folder"
                     : "a pipe or a device", "a file", "Name a file, or let the standard input be read (-)");
         }
-        return new Utf8Input(Files.newInputStream(file));
+        return Files.newInputStream(file);
+    }
+
+    static boolean hasByteOrderMark(byte[] text, int start, int length) {
+        return length >= 3 && text[start] == (byte) 0xef && text[start + 1] == (byte) 0xbb && text[start + 2] == (byte) 0xbf;
     }
 
     /**
@@ -89,7 +98,7 @@ public final class TraceLimits {
      * @return the error; null if there is none
      */
     static TraceFormatException encoding(String name, long line, byte[] text, int start, int length) {
-        if (length >= 3 && text[start] == (byte) 0xef && text[start + 1] == (byte) 0xbb && text[start + 2] == (byte) 0xbf) {
+        if (hasByteOrderMark(text, start, length)) {
             return notUtf8(name, line, 1, "a byte order mark");
         }
         boolean ascii = true;
@@ -99,10 +108,13 @@ public final class TraceLimits {
             }
             ascii &= text[i] > 0;
         }
+        if (ascii) {
+            return null;
+        }
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         ByteBuffer in = ByteBuffer.wrap(text, start, length);
         CharBuffer out = CharBuffer.allocate(Math.min(length, 1 << 13) + 2);
-        for (CoderResult result = null; !ascii && (result == null || result.isOverflow()); out.clear()) {
+        for (CoderResult result = null; result == null || result.isOverflow(); out.clear()) {
             result = decoder.decode(in, out, true);
             if (result.isError()) {
                 return notUtf8(name, line, in.position() - start + 1, "bytes that are not UTF-8");
@@ -112,8 +124,8 @@ public final class TraceLimits {
     }
 
     private static TraceFormatException notUtf8(String name, long line, int column, String found) {
-        return new TraceFormatException(name, line, column, found, "UTF-8, or UTF-16 that begins with a byte order mark",
-                "Write the file in UTF-8");
+        return new TraceFormatException(name, line, column, found, "text in UTF-8, UTF-16, UTF-32 or Windows-1252",
+                "Write the file in UTF-8, or name its \"encoding\" in the mapping; extract an archive first");
     }
 
     /** Returns whether a text has half a surrogate pair, which no UTF-8 can hold. */

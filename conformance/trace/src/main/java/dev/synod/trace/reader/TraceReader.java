@@ -42,11 +42,17 @@ import java.util.stream.Collectors;
 @SuppressWarnings("deprecation") // The supertype is its former name.
 public final class TraceReader implements TraceSource, dev.synod.trace.TraceReader {
     /** The longest line that is read, in bytes. */
-    public static final int MAX_LINE = 64 << 20;
+    public static final int MAX_LINE = Lines.MAX_LINE;
 
     private static final JsonFactory JSON = JsonFactory.builder().streamReadConstraints(TraceLimits.JSON).build();
     private static final int MAX_SHOWN = 60;
     private static final String FOREIGN = "The log of another program is read by a mapping (--mapping), which says what its lines mean";
+
+    /** The keys that may be null, as libraries write a field that is not set. */
+    private static final Set<String> OPTIONAL_IN_HEADER =
+            Set.of("null", "self", "shared", "hidden", "optional", "initial", "source", "absent", "start", "others", "skew");
+    private static final Set<String> OPTIONAL_IN_EVENT =
+            Set.of("clock", "action", "args", "state", "checks", "let", "others", "time", "unlogged", "ended", "failure");
 
     private final Lines lines;
     private final String name;
@@ -60,11 +66,12 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
     private boolean complete;
     private TraceEnding ending;
     private boolean cutShort;
+    private boolean western;
 
     private TraceReader(InputStream in, String name, boolean part, boolean live) {
         this.name = name;
-        this.lines = new Lines(in, 1 << 16);
-        if (!nextLine()) {
+        this.lines = new Lines(Utf8Input.of(in, null), name, true);
+        if (!lines.next()) {
             throw error(0, "an empty file", "a header line",
                     "A trace begins with a line {\"format\":\"" + TraceHeader.FORMAT + "\",\"spec\":...}");
         }
@@ -128,8 +135,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
     /** Creates a reader for the text of a single value. */
     private TraceReader(byte[] json, String name) {
         this.name = name;
-        // With room for one byte more, so that the end is found without a larger buffer.
-        this.lines = new Lines(new ByteArrayInputStream(json), json.length + 1);
+        this.lines = new Lines(Utf8Input.of(new ByteArrayInputStream(json), null), name, false);
         this.header = null;
         this.order = null;
         this.live = false;
@@ -140,7 +146,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
     /** @see ValueJson#read */
     static Value value(byte[] json, String name) {
         TraceReader reader = new TraceReader(json, name);
-        if (!reader.nextLine()) {
+        if (!reader.lines.next()) {
             throw reader.error(0, "an empty text", "a value", "Write the value as JSON");
         }
         Value value = reader.parse(() -> {
@@ -149,7 +155,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
             }
             return reader.value();
         });
-        if (reader.nextLine()) {
+        if (reader.lines.next()) {
             throw reader.error(0, "a second line", "the end of the value", "Write the value on one line");
         }
         return value;
@@ -198,7 +204,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
      */
     @Override
     public TraceEvent next() {
-        if (complete || cutShort || !nextLine()) {
+        if (complete || cutShort || !lines.next()) {
             return null;
         }
         TraceEvent event = plain.read(lines.buffer, lines.start, lines.length, events + 1);
@@ -210,7 +216,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
         }
         if (event == null) {
             complete = true;
-            if ((!live || lines.hasMore()) && nextLine()) {
+            if ((!live || lines.hasMore()) && lines.next()) {
                 throw error(0, "another line", "the end of the file after the footer",
                         "Events behind the footer belong to no trace; write one file a trace");
             }
@@ -224,17 +230,18 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
     }
 
     @Override
+    public List<String> notes() {
+        return western ? List.of(WesternText.NOTE) : List.of();
+    }
+
+    @Override
     public String gap() {
         return order == null ? null : order.gap();
     }
 
     @Override
     public void close() {
-        try {
-            lines.in.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        lines.close();
     }
 
     // -- one line ----------------------------------------------------------------------------------------------------
@@ -245,14 +252,6 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
 
     private static final class CutShort extends RuntimeException {
         private static final long serialVersionUID = 1L;
-    }
-
-    private boolean nextLine() {
-        try {
-            return lines.next(name);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private boolean isTruncated() {
@@ -266,10 +265,13 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
                     TraceLimits.encoding(name, lines.number, lines.buffer, lines.start, lines.length);
             if (encoding != null && isTruncated()) {
                 throw new CutShort();
-            } else if (encoding != null) {
+            }
+            byte[] converted = encoding == null ? null : WesternText.toUtf8(lines.buffer, lines.start, lines.length);
+            if (encoding != null && converted == null) {
                 throw encoding;
             }
-            json = JSON.createParser(lines.buffer, lines.start, lines.length);
+            western |= converted != null;
+            json = converted != null ? JSON.createParser(converted) : JSON.createParser(lines.buffer, lines.start, lines.length);
             T result = line.read();
             if (json.nextToken() != null) {
                 throw error(column(), "more text behind the object", "the end of the line",
@@ -316,7 +318,9 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
             if (!seen.add(key)) {
                 throw twice(key);
             }
-            json.nextToken();
+            if (json.nextToken() == JsonToken.VALUE_NULL && OPTIONAL_IN_HEADER.contains(key)) {
+                continue;
+            }
             switch (key) {
                 case "format" -> {
                     format = string(key);
@@ -403,7 +407,9 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
         Map<String, Value> details = new LinkedHashMap<>();
         while (json.nextToken() != JsonToken.END_OBJECT) {
             String key = key();
-            json.nextToken();
+            if (json.nextToken() == JsonToken.VALUE_NULL && OPTIONAL_IN_EVENT.contains(key)) {
+                continue;
+            }
             switch (key) {
                 case "n" -> {
                     unique(n < 0, key);
@@ -472,7 +478,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
         TraceEvent event = new TraceEvent(n, node, clock, action, args, state == null ? Map.of() : state);
         try {
             return details.isEmpty() ? event : DetailKeys.applied(event, details, loggable);
-        } catch (ValueType.Mismatch e) {
+        } catch (Mismatch e) {
             throw error(0, e.found(), e.expected(), "Correct the line, or record the trace again");
         }
     }
@@ -599,7 +605,11 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
             case START_OBJECT:
                 return object();
             default:
-                throw found("a value (TLA+ has no fractions)");
+                Long integer = JsonTrees.integral(json.getText());
+                if (integer == null) {
+                    throw found("a value (TLA+ has no fractions)");
+                }
+                return new Value.Int(integer);
         }
     }
 
@@ -643,6 +653,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
             case "#map" -> result = new Value.Fun(entries(key));
             case "#partial" -> result = new Value.Partial(json.currentToken() != JsonToken.START_OBJECT ? entries(key)
                     : fields(key).entrySet().stream().map(e -> new Value.Entry(Value.of(e.getKey()), e.getValue())).toList());
+            case "#tla" -> result = literal(string(key));
             case "#plus" -> result = Value.plus(array(key));
             case "#bigint" -> result = new Value.BigInt(bigInteger());
             case "#model" -> result = new Value.Model(string(key));
@@ -650,7 +661,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
                 return except(key);
             }
             default -> throw error(column(), "the key " + quote(key),
-                    "#set, #map, #tup, #bigint, #model, #partial, #except, #gone or #plus",
+                    "#set, #map, #tup, #bigint, #model, #tla, #partial, #except, #gone or #plus",
                     "Encode the value as the Informal Trace Format says");
         }
         if (json.nextToken() != JsonToken.END_OBJECT) {
@@ -658,6 +669,14 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
                     "Encode the value as the Informal Trace Format says");
         }
         return result;
+    }
+
+    private Value literal(String text) {
+        try {
+            return ValueType.Any.ANY.read(TlaLiterals.value(text));
+        } catch (Mismatch e) {
+            throw error(column(), e.found(), e.expected(), "Correct the value");
+        }
     }
 
     private Value except(String firstKey) throws IOException {
@@ -733,6 +752,10 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
     }
 
     private long number(String what) throws IOException {
+        Long integer = json.currentToken() == JsonToken.VALUE_NUMBER_FLOAT ? JsonTrees.integral(json.getText()) : null;
+        if (integer != null && integer >= 0) {
+            return integer;
+        }
         expect(JsonToken.VALUE_NUMBER_INT, "a whole number as " + what);
         if (json.getNumberType() == JsonParser.NumberType.BIG_INTEGER || json.getLongValue() < 0) {
             throw found("a whole number from 0 to " + Long.MAX_VALUE + " as " + what);
@@ -812,78 +835,5 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
 
     private static String quote(String text) {
         return '"' + (text.length() > MAX_SHOWN ? text.substring(0, MAX_SHOWN) + "..." : text) + '"';
-    }
-
-    /** The input cut at its line feeds, in one buffer that is used again. */
-    private static final class Lines {
-        private final InputStream in;
-        private byte[] buffer;
-        private int filled;
-        private int start;
-        private int length;
-        private int nextStart;
-        private boolean eof;
-        private boolean ended;
-        private long number;
-
-        /** @param size of the buffer, to begin with, in bytes */
-        Lines(InputStream in, int size) {
-            this.in = new Utf8Input(in);
-            this.buffer = new byte[size];
-        }
-
-        /** Returns whether more has been read than was asked for. */
-        boolean hasMore() {
-            return nextStart < filled;
-        }
-
-        boolean next(String name) throws IOException {
-            int scan = nextStart;
-            while (true) {
-                for (; scan < filled; scan++) {
-                    if (buffer[scan] == '\n') {
-                        return line(scan, true);
-                    }
-                }
-                if (eof) {
-                    return nextStart < filled && line(filled, false);
-                }
-                scan -= makeRoom(name);
-                int read = in.read(buffer, filled, buffer.length - filled);
-                if (read < 0) {
-                    eof = true;
-                } else {
-                    filled += read;
-                }
-            }
-        }
-
-        private boolean line(int end, boolean lineFeed) {
-            start = nextStart;
-            length = end - start;
-            ended = lineFeed;
-            nextStart = lineFeed ? end + 1 : end;
-            number++;
-            return true;
-        }
-
-        /** Moves the unfinished line to the front or grows the buffer; returns by how much positions moved. */
-        private int makeRoom(String name) {
-            if (filled < buffer.length) {
-                return 0;
-            }
-            int moved = nextStart;
-            int rest = filled - nextStart;
-            if (rest >= MAX_LINE) {
-                throw new TraceFormatException(name, number + 1, 0, "a line of more than " + MAX_LINE + " bytes",
-                        "a shorter one", "Log large variables by what changed in them ({\"#except\":...})");
-            }
-            byte[] target = rest > buffer.length / 2 ? new byte[buffer.length * 2] : buffer;
-            System.arraycopy(buffer, nextStart, target, 0, rest);
-            buffer = target;
-            filled = rest;
-            nextStart = 0;
-            return moved;
-        }
     }
 }

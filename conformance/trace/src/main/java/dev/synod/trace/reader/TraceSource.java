@@ -73,6 +73,11 @@ public interface TraceSource extends Closeable {
         return name() + ":1: " + error;
     }
 
+    /** Returns what the user should know about how the trace was read, a sentence each. Final once {@link #next} is null. */
+    default List<String> notes() {
+        return List.of();
+    }
+
     /** Returns whether the last line was cut short, as by a crash, and left out. */
     boolean cutShort();
 

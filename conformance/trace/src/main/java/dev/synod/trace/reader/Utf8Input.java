@@ -10,28 +10,51 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a text as UTF-8 without a byte order mark. A text that begins with the mark of UTF-16, as PowerShell's output does, is converted.
- * It reads no further ahead than it must, so it can follow a growing log.
+ * Reads a text as UTF-8 without a byte order mark. It decompresses the input, and converts UTF-16 and UTF-32, which it recognises by
+ * the mark or by the zero bytes of the first characters. It reads no further ahead than it must, so it can follow a growing log.
  */
 @NullMarked
 final class Utf8Input extends InputStream {
 
     private static final int CHUNK = 1 << 13;
+    private static final int HEAD = 4;
     /** Stands for a broken character. It is no UTF-8, so the reader refuses the text. */
     private static final byte[] MALFORMED = {(byte) 0xFF, '\n'};
+    private static final List<Charset> UNICODE = List.of(StandardCharsets.UTF_8, Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"),
+            StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
+    /** Which of the first bytes are zero in each of these encodings, if the text begins with ASCII. */
+    private static final List<String> ZEROS = List.of("", "x000", "000x", "x0x0", "0x0x");
 
-    private final PushbackInputStream in;
-    private boolean started;
+    private final InputStream in;
+    private @Nullable Charset named;
+    private @Nullable InputStream text;
     private boolean broken;
-    private @Nullable Reader utf16;
+    private @Nullable Reader decoded;
     private ByteArrayInputStream converted = new ByteArrayInputStream(new byte[0]);
 
     Utf8Input(InputStream in) {
-        this.in = new PushbackInputStream(in, 3);
+        this.in = new Decompressed(in);
+    }
+
+    /** Returns a stream as UTF-8; {@code named} is the encoding of a text that is not recognisably Unicode, or null for UTF-8. */
+    static InputStream of(InputStream in, @Nullable Charset named) {
+        Utf8Input input = in instanceof Utf8Input same ? same : new Utf8Input(in);
+        if (named != null && !named.equals(StandardCharsets.UTF_8)) {
+            input.named = named;
+        }
+        return input;
+    }
+
+    /** Marks a stream that is UTF-8 already, so that it is not converted again. */
+    static InputStream converted(InputStream utf8) {
+        Utf8Input input = new Utf8Input(utf8);
+        input.text = utf8;
+        return input;
     }
 
     @Override
@@ -42,33 +65,37 @@ final class Utf8Input extends InputStream {
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-        if (!started) {
-            started = true;
-            skipMark();
+        if (text == null) {
+            text = start();
         }
-        if (utf16 == null) {
-            return in.read(bytes, offset, length);
+        if (decoded == null) {
+            return text.read(bytes, offset, length);
         }
         if (converted.available() == 0) {
-            converted = new ByteArrayInputStream(convert(utf16));
+            converted = new ByteArrayInputStream(convert(decoded));
         }
         return converted.read(bytes, offset, length);
     }
 
-    private void skipMark() throws IOException {
-        int first = in.read();
-        if (first < 0) {
-            return;
+    private InputStream start() throws IOException {
+        byte[] head = in.readNBytes(HEAD);
+        StringBuilder zeros = new StringBuilder();
+        for (byte b : head) {
+            zeros.append(b == 0 ? '0' : 'x');
         }
-        in.unread(first);
-        byte[] mark = in.readNBytes(first == 0xEF ? 3 : first >= 0xFE ? 2 : 0);
-        for (Charset charset : new Charset[] {StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE}) {
-            if (Arrays.equals(mark, "\uFEFF".getBytes(charset))) {
-                utf16 = charset.equals(StandardCharsets.UTF_8) ? null : new InputStreamReader(in, charset.newDecoder());
-                return;
+        Charset charset = ZEROS.indexOf(zeros.toString()) > 0 ? UNICODE.get(ZEROS.indexOf(zeros.toString())) : named;
+        int from = 0;
+        for (Charset each : UNICODE) {
+            byte[] mark = "\uFEFF".getBytes(each);
+            if (from == 0 && head.length >= mark.length && Arrays.equals(head, 0, mark.length, mark, 0, mark.length)) {
+                charset = each;
+                from = mark.length;
             }
         }
-        in.unread(mark);
+        PushbackInputStream rest = new PushbackInputStream(in, HEAD);
+        rest.unread(head, from, head.length - from);
+        decoded = charset == null || charset.equals(StandardCharsets.UTF_8) ? null : new InputStreamReader(rest, charset.newDecoder());
+        return rest;
     }
 
     private byte[] convert(Reader reader) throws IOException {
@@ -86,11 +113,6 @@ final class Utf8Input extends InputStream {
             broken = true;
             return MALFORMED;
         }
-    }
-
-    @Override
-    public int available() throws IOException {
-        return utf16 == null ? in.available() : converted.available();
     }
 
     @Override

@@ -22,27 +22,6 @@ import java.util.stream.Collectors;
  */
 sealed interface ValueType {
 
-    /** JSON that is not of a type. */
-    final class Mismatch extends Exception {
-        private static final long serialVersionUID = 1L;
-        private final String found;
-        private final String expected;
-
-        Mismatch(String found, String expected) {
-            super(found + " where " + expected + " is expected", null, false, false);
-            this.found = found;
-            this.expected = expected;
-        }
-
-        String found() {
-            return found;
-        }
-
-        String expected() {
-            return expected;
-        }
-    }
-
     /** Returns the value that a piece of JSON stands for; {@code null} is the null constant, whatever the type. */
     default Value read(JsonNode json) throws Mismatch {
         return json.isNull() ? Value.NULL : value(json);
@@ -85,20 +64,29 @@ sealed interface ValueType {
     enum Int implements ValueType {
         INT;
 
+        private static final Pattern INTEGER = Pattern.compile("-?\\d+");
+
         @Override
         public Value value(JsonNode json) throws Mismatch {
             if (json.isIntegralNumber() || json.isObject() && json.has("#bigint")) {
                 return Any.ANY.value(json);
+            }
+            if (json.isTextual() && isInteger(json.textValue())) {
+                return Any.ANY.value(JsonTrees.integer(new BigInteger(json.textValue())));
             }
             throw mismatch(json, "a whole number");
         }
 
         @Override
         public Value key(String key) throws Mismatch {
-            if (!key.matches("-?(0|[1-9]\\d{0,17})")) {
+            if (!isInteger(key) || key.matches("-?0\\d+")) {
                 throw new Mismatch("the key \"" + key + '"', "the digits of a number");
             }
-            return Value.of(Long.parseLong(key));
+            return Any.ANY.value(JsonTrees.integer(new BigInteger(key)));
+        }
+
+        private static boolean isInteger(String text) {
+            return text.length() <= TraceLimits.DIGITS && INTEGER.matcher(text).matches();
         }
 
         @Override
@@ -145,6 +133,9 @@ sealed interface ValueType {
             if (json.isBoolean()) {
                 return Value.of(json.booleanValue());
             }
+            if (json.isTextual() && json.textValue().matches("(?i)true|false")) {
+                return Value.of(Boolean.parseBoolean(json.textValue()));
+            }
             throw mismatch(json, "true or false");
         }
 
@@ -160,6 +151,9 @@ sealed interface ValueType {
         public Value value(JsonNode json) throws Mismatch {
             if (json.isTextual()) {
                 return new Value.Model(json.textValue());
+            }
+            if (json.size() == 1 && json.has("#model")) {
+                return Any.ANY.value(json);
             }
             throw mismatch(json, "a string that names a model value");
         }
@@ -341,7 +335,9 @@ sealed interface ValueType {
 
         @Override
         public Value value(JsonNode json) throws Mismatch {
-            if (json.isTextual()) {
+            if (json instanceof BareWord word) {
+                return value(word.guessed());
+            } else if (json.isTextual()) {
                 return Value.of(json.textValue());
             } else if (json.isIntegralNumber()) {
                 return json.canConvertToLong() ? Value.of(json.longValue()) : new Value.BigInt(json.bigIntegerValue());
@@ -397,8 +393,13 @@ sealed interface ValueType {
                         throw mismatch(content, "the name of a model value behind #model");
                     }
                     return new Value.Model(content.textValue());
+                case "#tla":
+                    if (!content.isTextual()) {
+                        throw mismatch(content, "a value in TLA+ syntax behind #tla");
+                    }
+                    return read(TlaLiterals.value(content.textValue()));
                 default:
-                    throw new Mismatch("the key \"" + key + '"', "#set, #tup, #map, #bigint or #model");
+                    throw new Mismatch("the key \"" + key + '"', "#set, #tup, #map, #bigint, #model or #tla");
             }
         }
 
@@ -424,11 +425,47 @@ sealed interface ValueType {
     }
 
     /**
+     * A type with what else a mapping says of a field.
+     *
+     * @param values  the values that some logged strings, numbers or truth values stand for, by their text
+     * @param partial whether records and functions may have more entries than are logged
+     */
+    record Adapted(ValueType type, Map<String, Value> values, boolean partial) implements ValueType {
+        @Override
+        public Value read(JsonNode json) throws Mismatch {
+            Value listed = json.isValueNode() ? values.get(json.asText()) : null;
+            return listed != null ? listed : ValueType.super.read(json);
+        }
+
+        @Override
+        public Value value(JsonNode json) throws Mismatch {
+            return partial ? opened(type.value(json)) : type.value(json);
+        }
+
+        private static Value opened(Value value) {
+            if (value instanceof Value.Rec record) {
+                return new Value.Partial(record.fields().entrySet().stream()
+                        .map(e -> new Value.Entry(Value.of(e.getKey()), opened(e.getValue()))).toList());
+            }
+            return value instanceof Value.Fun function
+                    ? new Value.Partial(function.entries().stream().map(e -> new Value.Entry(e.key(), opened(e.value()))).toList()) : value;
+        }
+
+        @Override
+        public String toString() {
+            return type.toString();
+        }
+    }
+
+    /**
      * Reads a type.
      *
      * @throws Mismatch if the text is no type
      */
     static ValueType parse(String text) throws Mismatch {
+        if (text.chars().filter(c -> "(<{-".indexOf(c) >= 0).count() > TraceLimits.NESTING * 4) {
+            throw new Mismatch("a type with more than " + TraceLimits.NESTING * 4 + " brackets and arrows", "a smaller one");
+        }
         return new Parser(text).whole();
     }
 
@@ -529,7 +566,7 @@ sealed interface ValueType {
                 case "{":
                     Map<String, ValueType> fields = new LinkedHashMap<>();
                     do {
-                        String name = tokens.get(at++);
+                        String name = tokens.get(at).isEmpty() ? "" : tokens.get(at++);
                         take(":");
                         if (!name.matches("\\w+") || fields.put(name, type()) != null) {
                             throw new Mismatch("the field \"" + name + "\" in the type " + text, "a name, each once");

@@ -122,8 +122,7 @@ class TraceLimitsTest {
             trace.writeBytes(line.substring(at + 1).getBytes(StandardCharsets.UTF_8));
             assertThat(refused(trace.toByteArray())).hasMessageMatching("t:2:\\d+: found bytes that are not UTF-8.*");
         }
-        assertThat(refused(event("1").getBytes(StandardCharsets.UTF_16BE))).hasMessageContaining("found");
-        assertThat(refused(event("1").getBytes(StandardCharsets.UTF_16LE))).hasMessageContaining("found a zero byte");
+        assertThat(refused(event("\"\0\""))).hasMessageContaining("found a zero byte");
         assertThat(read("\"\u20ac\ud83d\ude00\"")).isEqualTo(Value.of("\u20ac\ud83d\ude00"));
     }
 

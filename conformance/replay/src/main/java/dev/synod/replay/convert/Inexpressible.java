@@ -1,0 +1,33 @@
+package dev.synod.replay.convert;
+
+import dev.synod.replay.source.SpecException;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.Value;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Refuses the features of a trace that the module for stock TLC does not express, so that none is silently dropped. */
+@NullMarked
+final class Inexpressible {
+    private Inexpressible() {}
+
+    static void check(SpecTrace trace) {
+        TraceHeader header = trace.header();
+        refuse(trace, header.options().midRun(), "a start in the middle of a run");
+        refuse(trace, header.initial().values().stream().anyMatch(Value.Partial.class::isInstance), "partial values");
+        for (TraceEvent event : trace.events()) {
+            refuse(trace, header.leavesOthersOpen(event) && !header.observed().isEmpty(), "events that leave other nodes open");
+            refuse(trace, !event.details().checks().isEmpty(), "logged expressions");
+            refuse(trace, event.details().stutter() || event.details().optional(), "stuttering or optional steps");
+            refuse(trace, Stream.concat(Stream.ofNullable(event.args()), Stream.of(event.state())).flatMap(all -> all.values().stream())
+                    .anyMatch(Value.Partial.class::isInstance), "partial values");
+        }
+    }
+
+    private static void refuse(SpecTrace trace, boolean used, String feature) {
+        if (used) {
+            throw new SpecException(trace.name() + ": a module for TLC cannot express " + feature + ". Validate it with synod replay");
+        }
+    }
+}

@@ -1,0 +1,78 @@
+------------------------------ MODULE Register ------------------------------
+(***************************************************************************)
+(* The linearizable histories of registers with read, write and            *)
+(* compare-and-set (Herlihy and Wing, 1990), one register for each key.    *)
+(* Invoke, Return and Abandon are the events of a history.  Linearize and  *)
+(* LinearizeAbandoned, where a call takes effect, are not logged.          *)
+(*                                                                         *)
+(* An operation includes its result: that of a read is its value.  Failed  *)
+(* calls have no effect and are not part of the history.                   *)
+(***************************************************************************)
+EXTENDS Bags
+
+CONSTANTS
+  Key,      \* the names of the registers
+  Initial   \* the value of a register that was never written
+
+Process == STRING
+Operation ==
+       [f : {"read", "write"}, value : STRING]
+  \cup [f : {"cas"}, expected : STRING, value : STRING]
+
+VARIABLES
+  value,      \* the value of each register
+  waiting,    \* for each key, the processes whose call has not taken effect, with its operation
+  abandoned   \* for each key, the bag of operations with an unknown outcome that may still take effect
+
+vars == <<value, waiting, abandoned>>
+
+Init ==
+  /\ value     = [k \in Key |-> Initial]
+  /\ waiting   = [k \in Key |-> [p \in {} |-> Initial]]
+  /\ abandoned = [k \in Key |-> EmptyBag]
+
+Possible(op, v) ==
+  CASE op.f = "read"  -> v = op.value
+    [] op.f = "write" -> TRUE
+    [] op.f = "cas"   -> v = op.expected
+
+(* A process starts a call that will succeed. *)
+Invoke(p, k, op) ==
+  /\ p \notin DOMAIN waiting[k]
+  /\ waiting' = [waiting EXCEPT ![k] = [q \in DOMAIN @ \cup {p} |-> IF q = p THEN op ELSE @[q]]]
+  /\ UNCHANGED <<value, abandoned>>
+
+(* The call takes effect. *)
+Linearize(p, k) ==
+  /\ Possible(waiting[k][p], value[k])
+  /\ value'   = [value EXCEPT ![k] = waiting[k][p].value]
+  /\ waiting' = [waiting EXCEPT ![k] = [q \in DOMAIN @ \ {p} |-> @[q]]]
+  /\ UNCHANGED abandoned
+
+(* The call returns, which it can only after it has taken effect. *)
+Return(p, k, op) ==
+  /\ p \notin DOMAIN waiting[k]
+  /\ UNCHANGED vars
+
+(* A process starts a call whose outcome it will never learn. *)
+Abandon(k, op) ==
+  /\ abandoned' = [abandoned EXCEPT ![k] = @ (+) SetToBag({op})]
+  /\ UNCHANGED <<value, waiting>>
+
+(* Such a call takes effect.  If it changes nothing, it might as well not. *)
+LinearizeAbandoned(k, op) ==
+  /\ Possible(op, value[k])
+  /\ op.value # value[k]
+  /\ value'     = [value EXCEPT ![k] = op.value]
+  /\ abandoned' = [abandoned EXCEPT ![k] = @ (-) SetToBag({op})]
+  /\ UNCHANGED waiting
+
+Next ==
+  \E k \in Key :
+    \/ \E p \in Process, op \in Operation : Invoke(p, k, op) \/ Return(p, k, op)
+    \/ \E op \in Operation : Abandon(k, op)
+    \/ \E p \in DOMAIN waiting[k] : Linearize(p, k)
+    \/ \E op \in BagToSet(abandoned[k]) : LinearizeAbandoned(k, op)
+
+Spec == Init /\ [][Next]_vars
+=============================================================================

@@ -1,0 +1,26 @@
+package dev.synod.trace.reader;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.math.BigInteger;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** A value of a text log that is not in quotes. Without a type it is an integer or a truth value if it looks like one. */
+@NullMarked
+final class BareWord extends TextNode {
+    private static final long serialVersionUID = 1L;
+    private static final Pattern INTEGER = Pattern.compile("0|-?[1-9]\\d{0," + (TraceLimits.DIGITS - 1) + "}");
+
+    BareWord(String text) {
+        super(text);
+    }
+
+    /** Returns the JSON value that the word looks like. */
+    JsonNode guessed() {
+        String text = textValue();
+        return INTEGER.matcher(text).matches() ? JsonTrees.integer(new BigInteger(text))
+                : text.equals("true") || text.equals("false") ? BooleanNode.valueOf(text.equals("true")) : new TextNode(text);
+    }
+}

@@ -1,0 +1,221 @@
+package dev.synod.trace.reader;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.Printable;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a history of Jepsen, Knossos or porcupine as a trace of the bundled specification of a register or of a map with append.
+ *
+ * <p>As in Knossos, each call is completed first: it carries its result from the start, a call that failed is dropped, and one with
+ * an unknown outcome may take effect at any later time or never. Values are compared by their text.
+ */
+@NullMarked
+final class HistoryReader implements TraceSource {
+    private static final String ONLY_KEY = "register";
+    private static final Set<String> REGISTER = Set.of("read", "write", "cas");
+    private static final Set<String> MAP = Set.of("get", "put", "append");
+
+    private final String name;
+    private final TraceHeader header;
+    private final List<Call> calls = new ArrayList<>();
+    /** Each call at its invocation, and again at its completion. */
+    private final List<Call> moments = new ArrayList<>();
+    private final Map<String, Long> skipped = new LinkedHashMap<>();
+    private final boolean cutShort;
+    private final boolean independent;
+    private int next;
+    private long events;
+    private long line = 1;
+
+    private static final class Call {
+        private final String process;
+        private final String function;
+        private final JsonNode invocation;
+        private final long invoked;
+        private JsonNode value;
+        private String outcome = "info";
+        private long completed;
+        private boolean started;
+
+        Call(JsonNode invocation, long line) {
+            this.process = invocation.path("process").asText();
+            this.function = invocation.path("f").asText();
+            this.invocation = invocation;
+            this.value = invocation.path("value");
+            this.invoked = line;
+        }
+
+        boolean reads() {
+            return function.equals("read") || function.equals("get");
+        }
+    }
+
+    HistoryReader(Records records, String name, Map<String, Value> constants) {
+        this.name = name;
+        try (records) {
+            read(records);
+            cutShort = records.cutShort();
+        }
+        boolean map = !calls.isEmpty() && MAP.contains(calls.get(0).function);
+        for (Call call : calls) {
+            if (!(map ? MAP : REGISTER).contains(call.function)) {
+                throw error(call.invoked, "the function " + call.function, "only read, write and cas, or only get, put and append",
+                        "For another data type, write a specification and a mapping with \"log\":\"edn\"");
+            }
+        }
+        // The values of jepsen.independent are pairs of a key and a value. A plain read is not invoked with a pair.
+        independent = calls.stream().allMatch(call -> isPair(call.invocation.path("value")) && !call.invocation.has("key"))
+                && calls.stream().anyMatch(call -> call.function.equals("cas") ? isPair(call.invocation.at("/value/1"))
+                        : call.reads() && call.invocation.at("/value/1").isNull());
+        Map<String, Value> all = new LinkedHashMap<>();
+        all.put("Key", Value.set(calls.isEmpty() ? List.of(Value.of(ONLY_KEY))
+                : calls.stream().map(this::key).distinct().sorted().map(Value::of).toList()));
+        Value initial = constants.getOrDefault("Initial", Value.of(map ? "" : "nil"));
+        all.putAll(constants);
+        all.put("Initial", initial instanceof Value.Str ? initial : Value.of(initial.toString()));
+        header = TraceHeader.of(map ? "histories/AppendMap" : "histories/Register").withConstants(all)
+                .withHidden(List.of("Linearize", "LinearizeAbandoned")).withSource(Map.of("partition", Value.of("k")));
+    }
+
+    private void read(Records records) {
+        Map<String, Call> open = new HashMap<>();
+        for (JsonNode record = records.next(); record != null; record = records.next()) {
+            String type = record.path("type").asText();
+            JsonNode process = record.path("process");
+            if (record.isTextual() || process.asText().equals("nemesis")) {
+                skipped.merge(record.isTextual() ? "other text" : "of the nemesis", 1L, Long::sum);
+            } else if (!process.isValueNode() || !Set.of("invoke", "ok", "fail", "info").contains(type)) {
+                throw error(records.line(), Printable.line(record.toString(), 80), "an operation with :process, :type and :f",
+                        "A log of other events is read by a mapping (--mapping)");
+            } else if (type.equals("invoke")) {
+                Call call = new Call(record, records.line());
+                if (open.put(call.process, call) != null) {
+                    throw error(records.line(), "a call of process " + call.process + ", whose last call has not returned",
+                            "one call at a time", "Log :info for a call whose outcome is unknown");
+                }
+                calls.add(call);
+                moments.add(call);
+            } else {
+                complete(open.remove(process.asText()), record, records.line());
+            }
+        }
+    }
+
+    private void complete(@Nullable Call call, JsonNode record, long at) {
+        if (call == null || !call.function.equals(record.path("f").asText())
+                || record.has("key") && !record.get("key").equals(call.invocation.get("key"))) {
+            throw error(at, "a completion of " + record.path("f").asText() + " by process " + record.path("process").asText(),
+                    "the same call before it", "The history has lost lines; record it again");
+        }
+        call.outcome = record.path("type").asText();
+        call.completed = at;
+        if (call.outcome.equals("ok")) {
+            call.value = call.reads() || record.hasNonNull("value") ? record.path("value") : call.value;
+            moments.add(call);
+        }
+    }
+
+    private static boolean isPair(JsonNode value) {
+        return value.isArray() && value.size() == 2;
+    }
+
+    private String key(Call call) {
+        JsonNode key = independent ? call.invocation.at("/value/0") : call.invocation.path("key");
+        return key.isMissingNode() ? ONLY_KEY : key.isTextual() ? key.textValue() : key.toString();
+    }
+
+    private Value operation(Call call) {
+        JsonNode value = independent ? call.value.path(1) : call.value;
+        boolean cas = call.function.equals("cas");
+        if (cas && !isPair(value) || MAP.contains(call.function) && !value.isTextual() && !(call.reads() && value.isNull())) {
+            throw error(call.reads() ? call.completed : call.invoked, "the value " + value + " of " + call.function,
+                    cas ? "[expected new]" : "a string", "Correct the history");
+        }
+        Map<String, Value> fields = new LinkedHashMap<>();
+        fields.put("f", Value.of(call.function));
+        if (cas) {
+            fields.put("expected", text(value.get(0)));
+        }
+        fields.put("value", MAP.contains(call.function) ? Value.of(value.asText("")) : text(cas ? value.get(1) : value));
+        return new Value.Rec(fields);
+    }
+
+    /** A string that could be taken for another value keeps its quotes. */
+    private static Value text(JsonNode value) {
+        return Value.of(value.isNull() || value.isMissingNode() ? "nil"
+                : value.isTextual() && value.textValue().matches("(?!(nil|true|false)$)[A-Za-z].*") ? value.textValue() : value.toString());
+    }
+
+    @Override
+    public @Nullable TraceEvent next() {
+        while (next < moments.size()) {
+            Call call = moments.get(next++);
+            boolean returns = call.started;
+            call.started = true;
+            boolean ok = call.outcome.equals("ok");
+            if (ok || call.outcome.equals("info") && !call.reads()) {
+                Map<String, Value> args = new LinkedHashMap<>();
+                if (ok) {
+                    args.put("p", Value.of(call.process));
+                }
+                args.put("k", Value.of(key(call)));
+                args.put("op", operation(call));
+                line = returns ? call.completed : call.invoked;
+                return new TraceEvent(++events, call.process, null, returns ? "Return" : ok ? "Invoke" : "Abandon", args, Map.of());
+            }
+            skipped.merge("of calls without effect", call.completed > 0 ? 2L : 1L, Long::sum);
+        }
+        return null;
+    }
+
+    private TraceFormatException error(long at, String found, String expected, String remedy) {
+        return new TraceFormatException(name, at, 0, found, expected, remedy);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public TraceHeader header() {
+        return header;
+    }
+
+    @Override
+    public long line() {
+        return line;
+    }
+
+    @Override
+    public boolean complete() {
+        return next == moments.size() && !cutShort;
+    }
+
+    @Override
+    public SkippedLines skipped() {
+        return new SkippedLines(skipped, Set.of(), null, null);
+    }
+
+    @Override
+    public boolean cutShort() {
+        return cutShort;
+    }
+
+    @Override
+    public void close() {
+        // The whole file has been read.
+    }
+}

@@ -1,0 +1,59 @@
+package dev.synod.trace.reader;
+
+import dev.synod.trace.TraceEvent;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A trace that is in memory. Where it is a part or a reordering of another one, the rest of what it says is that one's. */
+@NullMarked
+final class ListedTrace extends ForwardingTrace {
+    private final Iterator<Entry> entries;
+    private final boolean countsSkipped;
+    private long events;
+    private long line = 1;
+    private boolean over;
+
+    /** An event and its line. */
+    record Entry(TraceEvent event, long line) {}
+
+    /** Creates the trace; of the parts of one source, only one counts its skipped lines. */
+    ListedTrace(TraceSource source, List<Entry> entries, boolean countsSkipped) {
+        super(source);
+        this.entries = entries.iterator();
+        this.countsSkipped = countsSkipped;
+    }
+
+    @Override
+    public @Nullable TraceEvent next() {
+        over = !entries.hasNext();
+        if (over) {
+            return null;
+        }
+        Entry entry = entries.next();
+        line = entry.line();
+        return entry.event().withN(++events);
+    }
+
+    @Override
+    public long line() {
+        return line;
+    }
+
+    @Override
+    public boolean complete() {
+        return over && source.complete();
+    }
+
+    @Override
+    public boolean cutShort() {
+        return countsSkipped && source.cutShort();
+    }
+
+    @Override
+    public SkippedLines skipped() {
+        return countsSkipped ? source.skipped() : new SkippedLines(Map.of(), source.skipped().unmet(), null, null);
+    }
+}

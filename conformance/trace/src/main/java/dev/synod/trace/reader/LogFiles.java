@@ -1,0 +1,123 @@
+package dev.synod.trace.reader;
+
+import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.Value;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Recognises the format of a trace by its content, and opens it. */
+@NullMarked
+@API(status = API.Status.INTERNAL)
+public final class LogFiles {
+    private static final int HEAD = 1 << 12;
+    /** How far into a text the first state or operation is looked for. */
+    private static final int PREAMBLE = 16 << 20;
+    private static final Pattern JSON = Pattern.compile("[\\s\u001e]*+\\[?\\s*+\\{\\s*+\"");
+    private static final Pattern STATES = Pattern.compile(
+            "\\s*+\\[?\\s*+\\{\\s*+\"(?:(?:#meta|vars|states|params|loop|counterexample)\"|(?:action|state)\"\\s*+:\\s*+\\[)");
+    private static final Pattern JSON_HISTORY = Pattern.compile("\"type\"\\s*+:\\s*+\"invoke\"");
+    private static final Pattern EDN = Pattern.compile("(?:\\s|;[^\\n]*+)*+[\\[(]?(?:\\s|;[^\\n]*+)*+(?:#[\\w./-]++\\s*+)?\\{\\s*+:");
+
+    /** The formats that need no mapping. */
+    public enum Format { TRACE, STATES, SHIVIZ, EDN_HISTORY, JSON_HISTORY, LOGGED_HISTORY }
+
+    private record Recognised(Format format, InputStream text) {}
+
+    private LogFiles() {}
+
+    /** Opens a file as it is, and refuses a folder, a pipe or a device. */
+    public static InputStream bytes(Path file) throws IOException {
+        return TraceLimits.openBytes(file);
+    }
+
+    /** Returns the format of a file; {@link Format#TRACE} if it has none of the others or cannot be read. */
+    public static Format format(Path file) {
+        try (InputStream in = bytes(file)) {
+            return recognised(in, file.toString()).format();
+        } catch (IOException | UncheckedIOException | TraceFormatException e) {
+            return Format.TRACE;
+        }
+    }
+
+    /**
+     * Opens a trace in any format that needs no mapping; it closes the stream.
+     *
+     * @param constants values of constants; those of a {@link Format#TRACE} are its header's
+     * @param part      whether it is one of several logs of a run
+     */
+    public static TraceSource open(InputStream in, String name, Map<String, Value> constants, boolean part) {
+        Recognised file = recognised(in, name);
+        InputStream text = file.text();
+        return switch (file.format()) {
+            case TRACE -> part ? TraceReader.ofPart(text, name) : TraceReader.of(text, name);
+            case STATES -> ItfReader.of(text, name, constants);
+            case SHIVIZ -> part ? new ShiVizCalls(text, name, constants) : Lanes.sorted(new ShiVizCalls(text, name, constants));
+            case EDN_HISTORY -> new HistoryReader(new EdnRecords(WholeFile.text(text, name, null), name), name, constants);
+            case JSON_HISTORY -> new HistoryReader(new LineRecords(text, name, LogSyntax.JSON), name, constants);
+            case LOGGED_HISTORY -> new HistoryReader(new JepsenLines(WholeFile.text(text, name, null), name), name, constants);
+        };
+    }
+
+    private static Recognised recognised(InputStream in, String name) {
+        InputStream text = Utf8Input.of(in, null);
+        try {
+            byte[] head = text.readNBytes(HEAD);
+            InputStream read = new ByteArrayInputStream(head);
+            String start = new String(head, StandardCharsets.UTF_8);
+            if (head.length == HEAD && !JSON.matcher(start).lookingAt()) {
+                byte[] more = text.readNBytes(PREAMBLE);
+                read = new SequenceInputStream(read, new ByteArrayInputStream(more));
+                start += new String(more, StandardCharsets.UTF_8);
+            }
+            return new Recognised(name.matches("(?i).*\\.itf\\.json(\\.\\w+)?") ? Format.STATES : formatOf(start),
+                    Utf8Input.converted(new SequenceInputStream(read, text)));
+        } catch (IOException e) {
+            try {
+                text.close();
+            } catch (IOException suppressed) {
+                e.addSuppressed(suppressed);
+            }
+            throw DamagedInput.reported(e, name, 1);
+        }
+    }
+
+    private static Format formatOf(String start) {
+        if (JSON.matcher(start).lookingAt()) {
+            return start.contains("\"synod-") ? Format.TRACE : STATES.matcher(start).lookingAt() ? Format.STATES
+                    : JSON_HISTORY.matcher(start).find() && start.contains("\"process\"") && start.contains("\"f\"") ? Format.JSON_HISTORY
+                    : Format.TRACE;
+        }
+        return EDN.matcher(start).lookingAt() ? Format.EDN_HISTORY
+                : ShiVizRecords.hasPattern(start.lines().findFirst().orElse("")) ? Format.SHIVIZ
+                : TlcCounterexample.isIn(start) ? Format.STATES : JepsenLines.isIn(start) ? Format.LOGGED_HISTORY : Format.TRACE;
+    }
+
+    /** Reads a log whose lines are in no particular order, and returns the sequences to merge: as a rule, one for each node. */
+    public static List<TraceSource> lanes(TraceSource log) {
+        return Lanes.of(log);
+    }
+
+    /** Reads such a log, and returns it in one of the orders that its clocks and times allow. */
+    public static TraceSource sorted(TraceSource log) {
+        return Lanes.sorted(log);
+    }
+
+    /**
+     * Returns the other reading of a behaviour in the Informal Trace Format: each record with the fields {@code tag} and {@code value}
+     * is a function from the tag to the value, as Apalache's module Variants defines it. Null if there is no such record.
+     */
+    public static @Nullable TraceSource withVariants(TraceSource states) {
+        return states instanceof ItfReader reader ? reader.withVariants() : null;
+    }
+}

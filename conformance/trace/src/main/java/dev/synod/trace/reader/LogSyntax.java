@@ -1,0 +1,102 @@
+package dev.synod.trace.reader;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the text of a log is cut into records, as its mapping says.
+ *
+ * @param log      the value of the key {@code log}
+ * @param pattern  the regular expression of a record, for {@code regex} and {@code shiviz}
+ * @param prefixed whether text may precede the record of a line
+ * @param prefix   the regular expression of that text, if it has fields
+ * @param skipText whether lines that hold no record are skipped
+ * @param encoding the encoding, if the mapping names one
+ * @param embedded the fields whose strings are parsed in turn
+ * @param read     the places of a record that the mapping uses
+ */
+@NullMarked
+record LogSyntax(String log, @Nullable NamedGroups pattern, boolean prefixed, @Nullable NamedGroups prefix, boolean skipText,
+        @Nullable Charset encoding, List<Embedded> embedded, Set<JsonPointer> read) {
+
+    static final LogSyntax JSON = of("ndjson");
+
+    /** A string field with a syntax of its own: {@code json}, {@code tla}, {@code logfmt}, or a regular expression. */
+    record Embedded(JsonPointer at, String syntax, @Nullable NamedGroups pattern) {}
+
+    /** Returns a syntax with no options, for a reader that uses every field. */
+    static LogSyntax of(String log) {
+        return new LogSyntax(log, null, false, null, false, null, List.of(), Set.of(JsonPointer.empty()));
+    }
+
+    boolean isJson() {
+        return log.equals("ndjson");
+    }
+
+    /** Returns whether the mapping uses this place, a part of it, or what holds it. */
+    boolean reads(JsonPointer place) {
+        String at = place + "/";
+        return read.stream().map(pointer -> pointer + "/").anyMatch(pointer -> pointer.startsWith(at) || at.startsWith(pointer));
+    }
+
+    /** Replaces the embedded strings of a record by what they hold. */
+    void parseEmbedded(JsonNode record) throws Mismatch {
+        for (Embedded field : embedded) {
+            JsonNode found = record.at(field.at());
+            JsonNode parsed = found.isTextual() ? parsed(field, found.textValue()) : null;
+            if (parsed != null && record.at(field.at().head()) instanceof ArrayNode array) {
+                array.set(field.at().last().getMatchingIndex(), parsed);
+            } else if (parsed != null && record.at(field.at().head()) instanceof ObjectNode object) {
+                object.set(field.at().last().getMatchingProperty(), parsed);
+            }
+        }
+    }
+
+    /** Returns null for a message that is plain text; the mapping may skip its line. */
+    private @Nullable JsonNode parsed(Embedded field, String text) throws Mismatch {
+        List<JsonPointer> repeated = new ArrayList<>();
+        JsonNode parsed;
+        try {
+            if (field.pattern() != null) {
+                NamedGroups.Match match = field.pattern().find(text, 0);
+                parsed = match == null ? null : match.fields();
+            } else if (field.syntax().equals("tla")) {
+                parsed = TlaLiterals.value(text);
+            } else if (field.syntax().equals("logfmt")) {
+                parsed = Logfmt.start(text) < 0 ? null : Logfmt.pairs(text.substring(Logfmt.start(text)), repeated::add);
+            } else {
+                byte[] bytes = text.strip().getBytes(StandardCharsets.UTF_8);
+                parsed = text.strip().matches("(?s)\\{.*|\\[.*]") ? JsonTrees.read(bytes, 0, bytes.length, repeated::add) : null;
+            }
+        } catch (JsonProcessingException e) {
+            throw new Mismatch(TraceLimits.problem(e) + " at " + field.at(), "JSON");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (Mismatch e) {
+            throw new Mismatch(e.found() + " at " + field.at(), e.expected());
+        }
+        requireUnambiguous(repeated.stream().map(field.at()::append).toList());
+        return parsed;
+    }
+
+    /** Refuses a key with two values, unless the mapping does not use it. */
+    void requireUnambiguous(List<JsonPointer> repeated) throws Mismatch {
+        for (JsonPointer place : repeated) {
+            if (reads(place)) {
+                throw new Mismatch("two values of " + place, "each key once");
+            }
+        }
+    }
+}
