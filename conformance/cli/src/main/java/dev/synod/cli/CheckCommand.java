@@ -27,6 +27,7 @@ import dev.synod.tlc.check.Pinning;
 import dev.synod.tlc.check.RunOptions;
 import dev.synod.tlc.check.StopOnShutdown;
 import dev.synod.tlc.check.WorkFiles;
+import dev.synod.tlc.download.ToolsSetting;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.report.CoverageReport;
@@ -89,8 +90,13 @@ final class CheckCommand implements Callable<Integer> {
             description = "The number of TLC workers per model. Default: as the manifest says.")
     private Integer workers;
 
-    @Option(names = "--tla2tools", paramLabel = "FILE", description = "A tla2tools jar to use instead of the bundled one.")
-    private Path tools;
+    @Option(names = "--tla2tools", paramLabel = "FILE",
+            description = "A tla2tools jar to use instead of the bundled one: a file, GROUP:ARTIFACT:VERSION, or URL#sha256=HEX.")
+    private String tools;
+
+    @Option(names = "--allow", paramLabel = "EFFECT", split = ",",
+            description = "Let library operators write files (write) or start programs (exec). Repeatable.")
+    private List<String> allow = new ArrayList<>();
 
     @Option(names = "--library", paramLabel = "DIR",
             description = "A folder or jar with more modules. Repeatable; searched in order.")
@@ -275,7 +281,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private TlaTools tools() {
-        return tools == null ? TlaTools.bundled() : TlaTools.of(tools);
+        return ToolsSetting.usual(WorkFiles.cache()).tools(tools, Path.of("")).allowing(allow);
     }
 
     private CheckSettings settings(Path from) {
@@ -353,8 +359,9 @@ final class CheckCommand implements Callable<Integer> {
             command.append(" --distributed");
         }
         if (tools != null) {
-            command.append(" --tla2tools ").append(shell(tools));
+            command.append(" --tla2tools ").append(Words.shell(tools));
         }
+        allow.forEach(effect -> command.append(" --allow ").append(effect));
         library.forEach(entry -> command.append(" --library ").append(shell(entry)));
         return command.toString();
     }

@@ -5,10 +5,10 @@ import dev.synod.cli.terminal.ExitCode;
 import dev.synod.tlc.ModuleReport;
 import dev.synod.tlc.ModuleReport.Status;
 import dev.synod.tlc.TimeLimits;
-import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.WorkFiles;
+import dev.synod.tlc.download.ToolsSetting;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.process.ModuleTools;
 import dev.synod.tlc.report.ModuleStory;
@@ -48,8 +48,8 @@ final class ModuleCommands {
         private List<String> names = new ArrayList<>();
 
         @Option(names = "--tla2tools", paramLabel = "FILE",
-                description = "A tla2tools jar to use instead of the bundled one.")
-        private Path jar;
+                description = "A tla2tools jar to use instead of the bundled one: a file, GROUP:ARTIFACT:VERSION, or URL#sha256=HEX.")
+        private String jar;
 
         @Option(names = "--library", paramLabel = "DIR|JAR",
                 description = "A folder or jar with more modules. Repeatable; searched in order.")
@@ -66,8 +66,8 @@ final class ModuleCommands {
             }
             List<Path> from = paths.isEmpty() ? List.of(DEFAULT_PATH) : paths;
             Path work = WorkFiles.defaultFolder(from.get(0));
-            ModuleTools tools = new ModuleTools(jar == null ? TlaTools.bundled() : TlaTools.of(jar), library, work.resolve("logs"),
-                    Optional.ofNullable(timeout).map(text -> TimeLimits.parse("--timeout", text)));
+            ModuleTools tools = new ModuleTools(ToolsSetting.usual(WorkFiles.cache()).tools(jar, Path.of("")), library,
+                    work.resolve("logs"), Optional.ofNullable(timeout).map(text -> TimeLimits.parse("--timeout", text)));
             PrintWriter out = spec.commandLine().getOut();
             List<ModuleReport> reports = new ArrayList<>();
             for (Path module : ModelFinder.modules(from, names, "--module")) {

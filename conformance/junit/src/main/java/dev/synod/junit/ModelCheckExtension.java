@@ -1,15 +1,18 @@
 package dev.synod.junit;
 
 import dev.synod.replay.StepNames;
+import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.WorkFiles;
+import dev.synod.tlc.download.ToolsSetting;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.report.ModelStory;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -79,7 +82,10 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
 
     private static ModelReport check(Model model, boolean deep) throws InterruptedException {
         CheckSettings defaults = CheckSettings.defaults(WorkFiles.defaultFolder(model.module()));
-        CheckSettings settings = new CheckSettings(defaults.tools(), defaults.library(), deep, defaults.rerun(),
+        String allowed = System.getProperty("synod.allow", "");
+        TlaTools tools = ToolsSetting.usual(WorkFiles.cache()).tools(System.getProperty(ToolsSetting.PROPERTY), Path.of(""))
+                .allowing(allowed.isEmpty() ? List.of() : List.of(allowed.split(",")));
+        CheckSettings settings = new CheckSettings(tools, defaults.library(), deep, defaults.rerun(),
                 defaults.timeLimit(), defaults.workers(), defaults.heapMegabytes(), defaults.cores(),
                 defaults.work());
         return StepNames.named(new Checker(settings, CheckListener.NONE).check(List.of(model)), settings.library()).models()

@@ -2,18 +2,29 @@ package dev.synod.maven;
 
 import dev.synod.tlc.TimeLimits;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.check.WorkFiles;
+import dev.synod.tlc.download.ToolsSetting;
 import java.io.File;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javax.inject.Inject;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.eclipse.aether.RepositorySystem;
+import org.eclipse.aether.artifact.DefaultArtifact;
+import org.eclipse.aether.repository.RemoteRepository;
+import org.eclipse.aether.resolution.ArtifactRequest;
+import org.eclipse.aether.resolution.ArtifactResolutionException;
 
 /** What the goals share that run TLC, or another of the TLA+ tools, on models or modules. */
 abstract class AbstractToolMojo extends AbstractWorkMojo {
 
     static final String TIMEOUT = "synod.timeout";
     static final String JAR = "tla2tools.jar";
+    static final String ALLOW = "synod.allow";
 
     /** The time limit per model or module, such as {@code 90s}, {@code 5m} or {@code 2h}. No limit, if not set. */
     @Parameter(property = TIMEOUT)
@@ -23,8 +34,38 @@ abstract class AbstractToolMojo extends AbstractWorkMojo {
     @Parameter(property = JAR)
     private File tla2toolsJar;
 
+    /** A tla2tools to use: a file, {@code GROUP:ARTIFACT:VERSION}, or {@code URL#sha256=HEX}. It wins over {@code tla2toolsJar}. */
+    @Parameter(property = ToolsSetting.PROPERTY)
+    private String tla2tools;
+
+    /** The effects that library operators may have: {@code write} for writing files, {@code exec} for starting programs. */
+    @Parameter(property = ALLOW)
+    private List<String> allow;
+
+    @Inject
+    private RepositorySystem resolver;
+
     final TlaTools tools() {
-        return tla2toolsJar == null ? TlaTools.bundled() : TlaTools.of(tla2toolsJar.toPath());
+        TlaTools tools;
+        if (tla2tools != null) {
+            File base = project() == null ? null : project().getBasedir();
+            tools = new ToolsSetting(WorkFiles.cache(), this::artifact).tools(tla2tools, base == null ? Path.of("") : base.toPath());
+        } else {
+            tools = tla2toolsJar == null ? TlaTools.bundled() : TlaTools.of(tla2toolsJar.toPath());
+        }
+        return tools.allowing(allow == null ? List.of() : allow);
+    }
+
+    private Path artifact(String coordinates) {
+        List<RemoteRepository> repositories = new ArrayList<>(project().getRemoteProjectRepositories());
+        repositories.addAll(project().getRemotePluginRepositories());
+        try {
+            return resolver.resolveArtifact(session().getRepositorySession(),
+                    new ArtifactRequest(new DefaultArtifact(coordinates), repositories, null)).getArtifact().getFile().toPath();
+        } catch (ArtifactResolutionException e) {
+            throw new UnusableInputException(ToolsSetting.PROPERTY, "that Maven cannot resolve it (" + e.getMessage() + ")",
+                    coordinates + " in one of the project's repositories", "correct the coordinates, or add the repository");
+        }
     }
 
     final Optional<Duration> timeLimit() {
@@ -34,7 +75,7 @@ abstract class AbstractToolMojo extends AbstractWorkMojo {
     @Override
     final List<String> repeated() {
         List<String> names = new ArrayList<>(super.repeated());
-        names.addAll(List.of(TIMEOUT, JAR));
+        names.addAll(List.of(TIMEOUT, JAR, ToolsSetting.PROPERTY, ALLOW));
         return names;
     }
 }

@@ -16,6 +16,7 @@ public final class KitFingerprint {
         private static final String VALUE = ContentHash.ofClasses(SOURCE,
                 name -> name.startsWith("dev/synod/tlc/") || name.startsWith("tlc2/value/impl/RepairedValues")
                         || name.startsWith("tlc2/value/impl/Internals") || name.startsWith("tlc2/tool/repair/")
+                        || name.startsWith("tlc2/tool/extension/")
                         || name.startsWith("tlc2/tool/liveness/RepairedLiveness") || name.startsWith("tlc2/tool/liveness/FairBehaviors"));
     }
 

@@ -1,5 +1,7 @@
 package dev.synod.tlc;
 
+import dev.synod.tlc.config.SourceText;
+import dev.synod.tlc.library.BundledModules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -95,12 +97,14 @@ public final class ModuleScan {
             for (Path folder : folders) {
                 Path file = folder.resolve(name + ".tla");
                 if (Files.isRegularFile(file)) {
-                    read(new String(Files.readAllBytes(file), StandardCharsets.UTF_8), true);
+                    read(SourceText.read(file), true);
                 }
             }
             Optional<String> packed = packed(name);
             if (packed.isPresent()) {
                 read(packed.get(), false);
+            } else if (folders.stream().noneMatch(folder -> Files.isRegularFile(folder.resolve(name + ".tla")))) {
+                BundledModules.bytes(name).ifPresent(text -> read(SourceText.of(text), false));
             }
         }
     }

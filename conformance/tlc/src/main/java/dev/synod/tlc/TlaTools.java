@@ -1,6 +1,10 @@
 package dev.synod.tlc;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import dev.synod.files.OutputFile;
+import dev.synod.tlc.library.BundledModules;
 import dev.synod.tlc.repair.Repairs;
+import dev.synod.tlc.repair.StableJar;
 import dev.synod.tlc.repair.TlcFault;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -12,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tlc2.TLCGlobals;
+import tlc2.tool.extension.Launch;
 
 /**
  * A tla2tools jar: the one that the kit is compiled against, or one that the user has.
@@ -26,16 +33,79 @@ public final class TlaTools {
     /** The kit's own classes in TLC's packages, which stand beside the tools' in the command line's jar and in no other. */
     private static final Pattern OWN = Pattern.compile("tlc2/(tool/impl/(DeferredConstants|LateStrings|ReplayTool|Recording)"
             + "|value/impl/(ElementSet|ElementHash|HoleValue|Internals|PackedValues|LargeSetValue|RepairedValues|Symptoms)"
-            + "|tool/repair/.*|tool/liveness/(RepairedLiveness|FairBehaviors|package-info)"
+            + "|tool/(repair|extension)/.*|tool/liveness/(RepairedLiveness|FairBehaviors|package-info)"
             + "|(tool|value)/impl/package-info)(\\$.*)?\\.class");
+
+    private static byte[] libraryJar;
 
     private final Path jar;
     private final boolean bundled;
+    private final List<String> allowed;
     private String fingerprint;
 
     private TlaTools(Path jar, boolean bundled) {
+        this(jar, bundled, List.of());
+    }
+
+    private TlaTools(Path jar, boolean bundled, List<String> allowed) {
         this.jar = jar;
         this.bundled = bundled;
+        this.allowed = allowed;
+    }
+
+    /**
+     * Returns these tools with permission for the effects of library operators. Without it, a model that has such an effect is not
+     * supported.
+     *
+     * @param effects {@code write} for writing files, {@code exec} for starting programs
+     * @return the tools; never null
+     * @throws UnusableInputException for any other effect
+     */
+    public TlaTools allowing(List<String> effects) {
+        for (String effect : effects) {
+            if (!effect.equals(Launch.WRITE) && !effect.equals(Launch.EXEC)) {
+                throw new UnusableInputException("the effects to allow", effect, "write or exec", "correct it");
+            }
+        }
+        return new TlaTools(jar, bundled, List.copyOf(effects));
+    }
+
+    /**
+     * Returns the effects that library operators may have.
+     *
+     * @return what {@link #allowing} was given; never null
+     */
+    public List<String> allowed() {
+        return allowed;
+    }
+
+    /**
+     * Returns whether Synod adds ALIAS, POSTCONDITION and other features of current TLC to these tools.
+     *
+     * @return whether they are the bundled ones, with their repairs
+     */
+    public boolean isExtended() {
+        return bundled && !repaired().isEmpty() && Repairs.of(jar).isExtended();
+    }
+
+    /**
+     * Returns what to put at the end of TLC's class path: the bundled library modules, and what their Java implementations need.
+     *
+     * @return the entries, in order
+     * @throws IOException if the jar of modules cannot be written
+     */
+    public List<Path> libraryClassPath() throws IOException {
+        Stream<Path> needed = isExtended() ? Stream.of(codeSource(JsonFactory.class), codeSource(OutputFile.class)) : Stream.empty();
+        return Stream.concat(Stream.of(StableJar.in(StableJar.folder(), "tla-library", libraryJar())),
+                needed.filter(entry -> !entry.equals(jar))).distinct().toList();
+    }
+
+    private static synchronized byte[] libraryJar() throws IOException {
+        if (libraryJar == null) {
+            libraryJar = StableJar.content(BundledModules.names().stream()
+                    .collect(Collectors.toMap(name -> name + ".tla", name -> BundledModules.bytes(name).orElseThrow())));
+        }
+        return libraryJar;
     }
 
     /**

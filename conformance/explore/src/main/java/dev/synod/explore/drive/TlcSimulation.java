@@ -97,7 +97,7 @@ public record TlcSimulation(TlaTools tools, Duration limit) {
                         "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + temporary,
                         "-DTLA-Library=" + library.stream().map(Path::toString)
                                 .collect(Collectors.joining(File.pathSeparator)),
-                        "-cp", tools.repairedClassPath().stream().map(Path::toString)
+                        "-cp", Stream.concat(tools.repairedClassPath().stream(), tools.libraryClassPath().stream()).map(Path::toString)
                                 .collect(Collectors.joining(File.pathSeparator)),
                         tools.mainClass(),
                         "-simulate", "file=behaviour,num=" + count, "-depth", Integer.toString(depth),

@@ -3,14 +3,17 @@ package dev.synod.spec.sany;
 import dev.synod.files.OutputFile;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.library.BundledModules;
+import dev.synod.tlc.source.ModuleText;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +28,15 @@ import util.FilenameToStream;
  */
 public final class ModuleFiles implements FilenameToStream, Closeable {
     private static final String STANDARD = "tla2sany/StandardModules/";
-    private static final String BUNDLED = "synod-library";
+    private static final String BUNDLED = BundledModules.FOLDER;
+    private static final String REWRITTEN = "synod-rewritten";
 
     private final Path unpacked;
     private final List<Path> folders;
     private final Function<String, byte[]> packed;
     private final Map<String, File> modules = new LinkedHashMap<>();
+    /** The modules that follow another one in its file, by the names that files of their own would have. */
+    private final Map<String, String> appended = new HashMap<>();
 
     /**
      * Finds modules with the help of a folder that somebody else removes.
@@ -110,7 +116,7 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
         String file = isModule && !name.endsWith(".tla") ? name + ".tla" : name;
         Path own = unpacked.resolve(file);
         if (Files.isRegularFile(own)) {
-            return new TLAFile(own.toString(), isStandardModule(name), this);
+            return new TLAFile(readable(own, isModule), isStandardModule(name), this);
         }
         if (unpack(STANDARD + file, own)) {
             return new TLAFile(own.toString(), true, this);
@@ -118,16 +124,19 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
         for (Path folder : folders) {
             Path candidate = folder.toAbsolutePath().resolve(file);
             if (Files.isRegularFile(candidate)) {
-                return new TLAFile(candidate.toString(), false, this);
+                return new TLAFile(readable(candidate, isModule), false, this);
             }
         }
         byte[] content = packed.apply(file);
         if (content != null) {
-            return new TLAFile(written(content, own), false, this);
+            return new TLAFile(readable(Path.of(written(content, own)), isModule), false, this);
         }
         // Module collections on the class path.
         if (unpack(file, own)) {
             return new TLAFile(own.toString(), true, this);
+        }
+        if (appended.containsKey(file)) {
+            return new TLAFile(rewritten(file, appended.get(file)), false, this);
         }
         // Bundled modules have a folder of their own, so that a user's module that appears later still wins.
         Path bundled = unpacked.resolve(BUNDLED).resolve(file);
@@ -135,6 +144,27 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
             BundledModules.bytes(file).ifPresent(text -> written(text, bundled));
         }
         return new TLAFile((Files.isRegularFile(bundled) ? bundled : own).toString(), false, this);
+    }
+
+    /** Returns the file, or a copy with the same lines if the parser cannot read its encoding or its operators. */
+    private String readable(Path file, boolean isModule) {
+        if (!isModule) {
+            return file.toString();
+        }
+        ModuleText text = ModuleText.of(content(file.toFile()));
+        text.appended().forEach((name, module) -> appended.putIfAbsent(name + ".tla", module));
+        return text.rewritten().map(module -> rewritten(file.getFileName().toString(), module)).orElse(file.toString());
+    }
+
+    private String rewritten(String file, String module) {
+        return written(module.getBytes(StandardCharsets.UTF_8), unpacked.resolve(REWRITTEN).resolve(file));
+    }
+
+    /** Makes the bundled modules that were read keep their imports private, and returns whether any re-exports them. */
+    boolean hideImports() {
+        List<String> names = modules.keySet().stream().filter(name -> BundledModules.reexports(name) && isBundled(name)).toList();
+        names.forEach(name -> written(BundledModules.withPrivateImports(name), find(name, true).toPath()));
+        return !names.isEmpty();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.synod.spec.sany;
 
+import dev.synod.tlc.library.BundledModules;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,12 @@ public final class SanyParser {
         PrintStream sink = new PrintStream(printed, true, StandardCharsets.UTF_8);
         ToolIO.out = sink;
         try {
-            return use.apply(parse(name, files, sink, printed));
+            Parsed parsed = parse(name, files, sink, printed);
+            if (BundledModules.isClash(parsed.errors()) && files instanceof ModuleFiles ours && ours.hideImports()) {
+                printed.reset();
+                parsed = parse(name, files, sink, printed);
+            }
+            return use.apply(parsed);
         } finally {
             ToolIO.out = before;
         }

@@ -213,10 +213,11 @@ public final class Checker {
         } catch (UnusableInputException e) {
             report = ModelReport.unusable(model, e.getMessage());
         } catch (NoSuchFileException | AccessDeniedException e) {
-            if (!model.config().source().toString().equals(e.getFile())) {
+            boolean config = model.config().source().toString().equals(e.getFile());
+            if (!config && !String.valueOf(e.getFile()).endsWith(".tla")) {
                 throw e;
             }
-            report = ModelReport.unusable(model, "cannot read " + model.config().place() + ": " + Words.why(e));
+            report = ModelReport.unusable(model, "cannot read " + (config ? model.config().place() : e.getFile()) + ": " + Words.why(e));
         } catch (UnsupportedByToolException e) {
             report = ModelReport.unsupported(model, e.getMessage());
         } catch (InterruptedException e) {

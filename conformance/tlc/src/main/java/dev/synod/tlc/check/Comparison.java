@@ -92,7 +92,8 @@ final class Comparison {
     }
 
     private Finding compare() {
-        outcome.warnings().stream().filter(warning -> warning.startsWith(ParserOutput.WARNING)).forEach(notes::add);
+        outcome.warnings().stream().filter(warning -> warning.startsWith(ParserOutput.WARNING) || warning.startsWith("ALIAS "))
+                .forEach(notes::add);
         switch (outcome.kind()) {
             case PARSE_ERROR, CONFIG_ERROR -> {
                 return new Finding(ModelVerdict.UNUSABLE, List.of(outcome.kind().label()), notes);
@@ -129,7 +130,7 @@ final class Comparison {
         if (expected.result() == ExpectedResult.UNKNOWN) {
             notes.add("the manifest expects nothing; found " + outcome.kind().label());
         } else if (!fits()) {
-            differences.add("expected " + expected.result().label() + ", found " + outcome.kind().label());
+            differences.add("expected " + expected.result().label() + ", found " + found());
             return;
         } else if (expected.result() == ExpectedResult.SAFETY_FAILURE && expected.violates().isEmpty()
                 && outcome.propertyKind() == CheckResult.PropertyKind.ASSERTION) {
@@ -138,6 +139,15 @@ final class Comparison {
         }
         compareProperty();
         compareCounts();
+    }
+
+    /** TLC's exit status, and therefore a manifest, counts a false postcondition as a failed assumption. */
+    private String found() {
+        String message = outcome.kind() == ResultKind.ASSUMPTION_FAILURE && outcome.message() != null ? outcome.message() : "";
+        if (message.startsWith("Postcondition")) {
+            return "a false postcondition";
+        }
+        return message.startsWith("Evaluating postcondition") ? "an error in a postcondition" : outcome.kind().label();
     }
 
     private boolean fits() {

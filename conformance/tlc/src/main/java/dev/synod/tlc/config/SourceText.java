@@ -16,7 +16,11 @@ public final class SourceText {
 
     /** Returns a file's text without a byte order mark. */
     public static String read(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
+        return of(Files.readAllBytes(file));
+    }
+
+    /** Returns the text of a file's bytes without a byte order mark. */
+    public static String of(byte[] bytes) {
         String text = decode(bytes);
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }

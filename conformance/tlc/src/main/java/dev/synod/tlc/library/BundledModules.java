@@ -3,13 +3,22 @@ package dev.synod.tlc.library;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /** The library modules that come with Synod. They are searched last, so a user's module of the same name wins. */
 @NullMarked
 public final class BundledModules {
+    /** The name of a temporary folder that holds bundled modules only. */
+    public static final String FOLDER = "synod-library";
+
+    private static final List<String> REEXPORTING = List.of("FiniteSetsExt", "Functions", "Graphs", "Relation", "SequencesExt",
+            "VectorClocks");
+    private static final Pattern CLASH = Pattern.compile("already defined|already declared|Multiply-defined|Incompatible multiple");
+    private static final Pattern EXTENDS = Pattern.compile("(?m)^EXTENDS (.*)$");
     private static final String EXTENSION = ".tla";
     private static final List<String> NAMES = List.of(
             // The proof system's
@@ -44,6 +53,25 @@ public final class BundledModules {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns whether a bundled module passes on the operators of the modules that it uses, as the community's current ones do. */
+    public static boolean reexports(String module) {
+        return REEXPORTING.contains(name(module));
+    }
+
+    /**
+     * Returns the text of a module that {@link #reexports}, changed to export its own operators only. The community's earlier releases
+     * did so, and specifications written for them define names such as {@code Max} or {@code Range} themselves.
+     */
+    public static byte[] withPrivateImports(String module) {
+        return EXTENDS.matcher(new String(bytes(module).orElseThrow(), StandardCharsets.UTF_8))
+                .replaceFirst(line -> "LOCAL INSTANCE " + line.group(1).replace(", ", " LOCAL INSTANCE ")).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns whether an error of the parser says that a name is defined twice. */
+    public static boolean isClash(String error) {
+        return CLASH.matcher(error).find();
     }
 
     private static String name(String module) {

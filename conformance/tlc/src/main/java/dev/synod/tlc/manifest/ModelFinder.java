@@ -115,7 +115,8 @@ public final class ModelFinder {
 
     /**
      * Finds the models that a path stands for, as {@link #models} does, but does not stop at a configuration that has no module or is
-     * missing from the manifest beside it. It becomes a model with a {@link Model#refusal}, which a check reports as unusable.
+     * missing from the manifest beside it, or whose manifest is invalid. It becomes
+     * a model with a {@link Model#refusal}, which a check reports as unusable.
      *
      * @param path the path
      * @return the models, at least one; never null
@@ -129,10 +130,28 @@ public final class ModelFinder {
     private static List<Model> find(Path path, BiFunction<Path, UnusableInputException, Model> stray) {
         String name = path.getFileName() == null ? "" : path.getFileName().toString();
         if (Files.isDirectory(path)) {
-            List<Manifest> read = manifests(path).stream().map(ManifestReader::read).toList();
+            List<Manifest> read = new ArrayList<>();
+            Map<Path, UnusableInputException> broken = new LinkedHashMap<>();
+            for (Path manifest : manifests(path)) {
+                try {
+                    read.add(ManifestReader.read(manifest));
+                } catch (UnusableInputException e) {
+                    broken.put(manifest.toAbsolutePath().normalize(), e);
+                }
+            }
             List<Path> configs = files(read.isEmpty() ? path : path.toAbsolutePath().normalize(), CONFIG);
-            List<Model> models = Stream.concat(read.stream().flatMap(manifest -> manifest.models().stream()),
-                    unlisted(configs, read, stray).stream()).toList();
+            List<Model> models = new ArrayList<>(read.stream().flatMap(manifest -> manifest.models().stream()).toList());
+            models.addAll(unlisted(configs.stream().filter(config -> !broken.containsKey(manifestBeside(config))).toList(), read, stray));
+            if (models.isEmpty() && !broken.isEmpty()) {
+                throw broken.values().iterator().next();
+            }
+            broken.forEach((manifest, reason) -> {
+                List<Path> own = configs.stream().filter(config -> manifestBeside(config).equals(manifest) && isModel(config, true)).toList();
+                if (own.isEmpty() && !isAnotherPrograms(manifest)) {
+                    models.add(stray.apply(manifest.resolveSibling("manifest" + CONFIG), reason));
+                }
+                own.forEach(config -> models.add(stray.apply(config, reason)));
+            });
             if (models.isEmpty()) {
                 throw read.isEmpty() ? new UnusableInputException(path.toString(),
                         "no " + ManifestReader.FILE_NAME + " in or below it, and no configuration (.cfg)",
@@ -140,7 +159,7 @@ public final class ModelFinder {
                         : new UnusableInputException(path.toString(), "manifests without a single model",
                                 "at least one model", "add a model to a manifest, or name another folder");
             }
-            return models;
+            return List.copyOf(models);
         }
         if (!Files.isRegularFile(path)) {
             throw new UnusableInputException(path.toString(), "no such file or folder",
@@ -157,6 +176,19 @@ public final class ModelFinder {
         }
         throw new UnusableInputException(path.toString(), "a file that is neither",
                 "a manifest (.json) or a module (.tla)", "name one of these, or a folder with manifests");
+    }
+
+    private static Path manifestBeside(Path config) {
+        return config.toAbsolutePath().normalize().resolveSibling(ManifestReader.FILE_NAME);
+    }
+
+    /** Returns whether a manifest.json has nothing to do with specifications, as that of a web application. */
+    private static boolean isAnotherPrograms(Path manifest) {
+        try {
+            return !SourceText.read(manifest).contains(MODULE) && files(manifest.getParent(), MODULE).isEmpty();
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /**

@@ -3,9 +3,9 @@ package dev.synod.tlc.manifest;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.config.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,7 +73,7 @@ public final class SiblingsReader {
     private static final Set<String> EXPLORER_KEYS = Set.of(DEEP, ModelFields.RUNTIME, ModelFields.WORKERS,
             ModelFields.DISTINCT_STATES, ModelFields.TOTAL_STATES, ModelFields.STATE_DEPTH);
     private static final Pattern WORD = Pattern.compile("[A-Za-z]\\w*");
-    private static final Pattern DEFINED = Pattern.compile("(?m)^[ \\t]*(?:LOCAL[ \\t]+)?(\\w+)[ \\t]*(?:\\([^)]*\\))?\\s*==(?!=)");
+    private static final Pattern DEFINED = Pattern.compile("(?m)^[ \\t]*(?:LOCAL[ \\t]+)?(\\w+)[ \\t]*(?:\\([^)]*\\))?\\s*(?:==(?!=)|\u225C)");
     private static final Pattern DECLARED = Pattern.compile("\\b(?:CONSTANTS?|VARIABLES?)\\s+(\\w+(?:\\([^)]*\\))?"
             + "(?:\\s*,\\s*\\w+(?:\\([^)]*\\))?)*)");
     private static final Set<String> STANDARD = Set.of("Nat", "Int", "Real", "STRING", "BOOLEAN", "Infinity", "Seq");
@@ -439,7 +439,7 @@ public final class SiblingsReader {
         Set<String> names = new HashSet<>();
         try {
             for (Path reached : ModuleScan.files(module, List.of())) {
-                String code = TlaSource.ofModule(Files.readString(reached, StandardCharsets.UTF_8));
+                String code = TlaSource.ofModule(SourceText.read(reached));
                 Matcher defined = DEFINED.matcher(code);
                 while (defined.find()) {
                     names.add(defined.group(1));

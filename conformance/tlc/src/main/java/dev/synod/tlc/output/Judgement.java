@@ -176,13 +176,18 @@ public final class Judgement {
         if (newer.isPresent()) {
             return failing(newer.get());
         }
+        Optional<String> lacking = Limitations.in(transcript.errors());
+        if (lacking.isPresent()) {
+            return failing(new CheckResult.Unsupported(lacking.get(), details));
+        }
         Optional<String> register = MessageBodies.undefinedRegister(body).filter(ToolFeatures::isNewerRegister);
         if (register.isPresent()) {
             return failing(new CheckResult.Unsupported("TLCGet(\"" + register.get() + "\"), which newer versions of TLC "
-                    + "know; this is " + details.toolVersion(), details));
+                    + "know; this is " + details.toolVersion() + "; " + ToolFeatures.REMEDY, details));
         }
         if (MessageCode.isBeyondTlc(code) || nested.stream().anyMatch(MessageCode::isBeyondTlc)) {
-            return failing(new CheckResult.Unsupported(MessageBodies.gist(body).replaceAll("\\s+", " "), details));
+            return failing(new CheckResult.Unsupported(MessageBodies.gist(body).replaceAll("\\s+", " ")
+                    + " Write it in another form, or " + ToolFeatures.REMEDY + ", which handles more.", details));
         }
         if (MessageCode.isAssumption(code)) {
             return fitting(Set.of(VIOLATION_ASSUMPTION),
@@ -223,7 +228,8 @@ public final class Judgement {
     /** Returns the result for a missing module that belongs to a known library: the specification is not to blame. */
     private Optional<CheckResult> fromLibrary(String module) {
         return ToolFeatures.libraryOf(module).map(library -> new CheckResult.Unsupported(
-                "module " + module + " is not on the library path; it comes with " + library, details));
+                "module " + module + " is not on the library path; it comes with " + library
+                        + "; name that with --library (in Maven, -Dsynod.libraryPath)", details));
     }
 
     /**
@@ -236,7 +242,7 @@ public final class Judgement {
                 : MessageBodies.undefinedName(body);
         return word.filter(ToolFeatures::isNewerKeyword).map(keyword -> new CheckResult.Unsupported("the keyword "
                 + keyword + " in " + run.config().getFileName() + (line.isPresent() ? ":" + line.getAsInt() : "")
-                + ", which newer versions of TLC know; this is " + details.toolVersion(), details));
+                + ", which newer versions of TLC know; this is " + details.toolVersion() + "; " + ToolFeatures.REMEDY, details));
     }
 
     private CheckResult safety(CheckResult.PropertyKind kind, String body, List<State> behaviour) {
@@ -278,7 +284,8 @@ public final class Judgement {
     /** Returns the result for Java code of a library that needs classes of a newer tla2tools. */
     private Optional<CheckResult> newerClass(String text) {
         return MessageBodies.missingClass(text).map(missing -> new CheckResult.Unsupported("a library needs a newer tla2tools: its "
-                + "Java code asks for " + missing + ", which is not in this one, " + details.toolVersion(), details));
+                + "Java code asks for " + missing + ", which is not in this one, " + details.toolVersion() + "; " + ToolFeatures.REMEDY,
+                details));
     }
 
     private CheckResult crash(String reason) {

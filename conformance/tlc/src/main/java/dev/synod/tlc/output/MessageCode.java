@@ -48,6 +48,8 @@ public final class MessageCode {
     static final int TLC_VERSION = 2262;
     /** Advice on the virtual machine's options, which are not the user's. */
     static final int TLC_GARBAGE_COLLECTOR = 2401;
+    static final int TLC_POSTCONDITION_FALSE = 2404;
+    static final int TLC_POSTCONDITION_EVALUATION_ERROR = 2405;
     static final int TLC_COVERAGE_NEXT = 2772;
     static final int TLC_COVERAGE_INIT = 2773;
     static final int TLC_PARSING_FAILED = 3002;
@@ -101,6 +103,7 @@ public final class MessageCode {
     }
 
     static boolean isAssumption(int code) {
-        return code == TLC_ASSUMPTION_FALSE || code == TLC_ASSUMPTION_EVALUATION_ERROR;
+        return code == TLC_ASSUMPTION_FALSE || code == TLC_ASSUMPTION_EVALUATION_ERROR || code == TLC_POSTCONDITION_FALSE
+                || code == TLC_POSTCONDITION_EVALUATION_ERROR;
     }
 }

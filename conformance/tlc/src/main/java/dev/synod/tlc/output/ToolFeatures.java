@@ -20,6 +20,9 @@ import java.util.jar.JarFile;
  */
 public final class ToolFeatures {
 
+    /** What to do about a feature that only a newer TLC has. */
+    public static final String REMEDY = "name a newer tla2tools with --tla2tools (in Maven, -Dsynod.tla2tools)";
+
     /** Generates behaviours; since TLC 1.8. */
     public static final String GENERATE = "-generate";
 
@@ -42,17 +45,13 @@ public final class ToolFeatures {
     private static final Map<String, String> LIBRARIES = new TreeMap<>();
 
     static {
-        library("the TLA+ proof system's library", "TLAPS", "BagsTheorems", "FiniteSetTheorems",
-                "FiniteSetTheorems_proofs", "FunctionTheorems", "FunctionTheorems_proofs", "NaturalsInduction",
-                "NaturalsInduction_proofs", "PTL", "RealTime_proofs", "SequenceTheorems", "SequenceTheorems_proofs",
-                "SequencesTheorems", "WellFoundedInduction", "WellFoundedInduction_proofs");
-        library("the CommunityModules", "BagsExt", "Bitwise", "CSV", "Combinatorics", "DifferentialEquations",
-                "DyadicRationals", "FiniteSetsExt", "FiniteSetsExtTheorems", "Folds", "Functions", "Graphs",
-                "GraphViz", "HTML", "IOUtils", "Json", "KnuthYao", "LazySeq", "MRDirectedGraphs", "Relation", "SVG",
-                "SequencesExt", "SequencesExtTheorems", "ShiViz", "Statistics", "Strings", "TLCTrace",
-                "UndirectedGraphs", "VectorClocks");
-        library("a newer tla2tools, or the CommunityModules", "TLCExt");
-        library("Apalache's library", "Apalache", "Option", "Variants");
+        library("the TLA+ proof system's library", "BagsTheorems_proofs", "FiniteSetTheorems_proofs", "NaturalsInduction_proofs", "PTL",
+                "RealTime_proofs", "SequenceTheorems_proofs", "SequencesTheorems", "WellFoundedInduction_proofs");
+        library("the CommunityModules", "DifferentialEquations", "FunctionTheorems_proofs", "GraphTheorems", "HTML", "KnuthYao", "LazySeq",
+                "MRDirectedGraphs", "ShiViz", "Strings", "TLCTrace");
+        library("a newer tla2tools", "_DotTrace", "_JsonTrace", "_Possible", "_TLAPlusCounterExample", "_TLCActionTrace", "_TLCTESpec",
+                "_TLCTrace", "_TLCTracePlain");
+        library("Apalache's library", "Option");
     }
 
     private ToolFeatures() {
@@ -74,6 +73,11 @@ public final class ToolFeatures {
         return NEWER_KEYWORDS.contains(word);
     }
 
+    /** Returns whether a keyword of configurations is newer than these tools. */
+    public static boolean lacksKeyword(TlaTools tools, String keyword) {
+        return isNewerKeyword(keyword) && !hasConstant(tools, "tlc2/tool/impl/ModelConfig.class", keyword);
+    }
+
     /** Returns whether the argument of a {@code TLCGet} is one that newer versions of TLC know. */
     static boolean isNewerRegister(String argument) {
         return NEWER_REGISTERS.contains(argument) || argument.startsWith("-D");
@@ -90,6 +94,11 @@ public final class ToolFeatures {
     /** Returns whether TLC can compose actions, if an option asks for it. */
     public static boolean composesActions(TlaTools tools) {
         return hasConstant(tools, COMPOSITION_CLASS, COMPOSITION_CONSTANT);
+    }
+
+    /** Returns whether the parser reads Unicode operators. */
+    public static boolean readsUnicode(TlaTools tools) {
+        return hasConstant(tools, "tla2sany/parser/TLAplusParserConstants.class", "op_infix_approx_uc");
     }
 
     private static boolean hasConstant(TlaTools tools, String type, String text) {

@@ -2,9 +2,11 @@ package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
 import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.config.ConfigParser;
 import dev.synod.tlc.config.SourceText;
 import dev.synod.tlc.config.Statements;
+import dev.synod.tlc.output.ToolFeatures;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.RunDetails;
 import dev.synod.tlc.result.Statistics;
@@ -23,41 +25,68 @@ import org.jspecify.annotations.NullMarked;
 /** The configuration of a run. TLC reads a plain copy of what Synod parsed, so that it cannot skip any part. */
 @NullMarked
 final class ConfigInput {
+    static final String ALIAS = "ALIAS";
+    static final String POSTCONDITION = "POSTCONDITION";
+
     private static final int TLC_CONFIG_ERROR = 151;
 
     private ConfigInput() {
     }
 
+    static Statements statements(ModelRun run) throws IOException {
+        return ConfigParser.parse(Files.isRegularFile(run.config()) ? SourceText.read(run.config()) : "");
+    }
+
     /** Returns the result of a run whose configuration has an error, and writes its log. TLC is not started then. */
-    static Optional<CheckResult> refusal(ModelRun run, Path log) throws IOException {
+    static Optional<CheckResult> refusal(TlaTools tools, ModelRun run, Path log) throws IOException {
         if (!Files.isRegularFile(run.config())) {
             return Optional.empty();
         }
         Statements statements = ConfigParser.parse(SourceText.read(run.config()));
         var problem = statements.problem().or(() -> ConfigParser.beyondTlc(statements)).orElse(null);
         if (problem == null) {
-            return Optional.empty();
+            return unknownKeyword(tools, statements, run, log);
         }
         String message = "line " + problem.at().line() + ", column " + problem.at().column() + ": found " + problem.found()
                 + "; expected " + problem.expected();
+        return Optional.of(new CheckResult.ConfigError(run.config(), OptionalInt.of(problem.at().line()), message,
+                details(run, message, log)));
+    }
+
+    /** TLC would take a keyword that it does not know for a name, and blame the configuration. */
+    private static Optional<CheckResult> unknownKeyword(TlaTools tools, Statements statements, ModelRun run, Path log) throws IOException {
+        for (Statements.Section section : statements.sections()) {
+            String keyword = section.keyword().text();
+            boolean added = tools.isExtended() && (keyword.equals(ALIAS) || keyword.equals(POSTCONDITION));
+            if (!added && ToolFeatures.lacksKeyword(tools, keyword)) {
+                String reason = "the keyword " + keyword + " in " + run.config().getFileName() + ":" + section.keyword().line()
+                        + ", which this TLC does not know; " + ToolFeatures.REMEDY;
+                return Optional.of(new CheckResult.Unsupported(reason, details(run, reason, log)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static RunDetails details(ModelRun run, String message, Path log) throws IOException {
         Files.createDirectories(log.getParent());
         OutputFile.writeString(log, run.config() + ": " + message + "\n");
         Statistics none = new Statistics(Optional.empty(), OptionalInt.empty(), Duration.ZERO, Optional.empty(), OptionalLong.empty(),
                 Duration.ZERO);
-        return Optional.of(new CheckResult.ConfigError(run.config(), OptionalInt.of(problem.at().line()), message,
-                new RunDetails("unknown", TLC_CONFIG_ERROR, none, List.of(), List.of(), Set.of(), log)));
+        return new RunDetails("unknown", TLC_CONFIG_ERROR, none, List.of(), List.of(), Set.of(), log);
     }
 
     /**
      * Writes the copy into a run's temporary folder, and returns its path relative to the module's folder: TLC looks there even if the
      * path is absolute.
      */
-    static String argument(ModelRun run, Path work) throws IOException {
+    static String argument(TlaTools tools, ModelRun run, Path work) throws IOException {
         Path config = run.config();
         Path folder = Objects.requireNonNull(run.module().getParent());
         if (Files.isRegularFile(config) && Files.isDirectory(folder)) {
             Path copy = Files.createDirectories(work.resolve("config")).resolve(config.getFileName().toString());
-            config = OutputFile.writeString(copy, ConfigParser.parse(SourceText.read(config)).text()).toRealPath();
+            // The bundled TLC does not know these two keywords; what Synod adds to it gets their names as properties.
+            Statements statements = tools.isExtended() ? statements(run).without(ALIAS).without(POSTCONDITION) : statements(run);
+            config = OutputFile.writeString(copy, statements.text()).toRealPath();
             folder = folder.toRealPath();
         }
         try {

@@ -100,6 +100,9 @@ final class DistributedRun {
             throw new UnsupportedByToolException("TLC's distributed mode is for exhaustive searches, without coverage, "
                     + "state graph or checkpoints");
         }
+        if (!ConfigInput.statements(run).names(ConfigInput.POSTCONDITION).isEmpty()) {
+            throw new UnsupportedByToolException("TLC's distributed mode ignores POSTCONDITION; check this model without it");
+        }
         List<String> properties = ConfigFile.read(run.config()).properties();
         return properties.isEmpty() ? Optional.empty() : refuseTemporal(properties);
     }
@@ -188,7 +191,7 @@ final class DistributedRun {
             line.add("-deadlock");
         }
         line.addAll(run.options());
-        line.addAll(List.of("-config", ConfigInput.argument(run, work)));
+        line.addAll(List.of("-config", ConfigInput.argument(tools, run, work)));
         // The server takes the name of a module in the folder that it runs in.
         line.add(run.moduleName());
         return line;
@@ -212,6 +215,7 @@ final class DistributedRun {
         }
         line.addAll(ToolProcess.environment(work));
         line.addAll(TlcCommand.features(run));
+        new TlcCommand(tools, run).extensions().forEach((name, value) -> line.add("-D" + name + "=" + value));
         line.add("-Djava.rmi.server.hostname=" + distribution.host());
         line.add("-D" + SERVER + ".port=" + port);
         return line;

@@ -68,11 +68,21 @@ public class ModuleTools {
      * @throws InterruptedException if the calling thread is interrupted
      */
     public ModuleReport parse(Path module) throws IOException, InterruptedException {
+        ModuleReport first = parse(module, false);
+        return first.status() == Status.WRONG && StagedModules.mayClash(module, around(module), first.message()) ? parse(module, true)
+                : first;
+    }
+
+    private ModuleReport parse(Path module, boolean privateImports) throws IOException, InterruptedException {
         Path log = log(module, "parse");
         ParserOutput output = new ParserOutput();
-        ToolProcess.Ending ending = new ToolProcess(work -> java(work, around(module), "tla2sany.SANY",
-                List.of(module.toString())), log)
-                .within(timeLimit).run(output::line);
+        ToolProcess.Ending ending;
+        try (StagedModules staged = new StagedModules(tools, module, around(module), privateImports)) {
+            List<Path> folders = new ArrayList<>(staged.library());
+            folders.add(0, staged.module().getParent());
+            ending = new ToolProcess(work -> java(work, folders.stream().distinct().toList(), "tla2sany.SANY",
+                    List.of(staged.module().toString())), log).within(timeLimit).run(line -> output.line(staged.original(line)));
+        }
         if (ending.stop() != Stop.NONE) {
             return timedOut(module, log);
         }

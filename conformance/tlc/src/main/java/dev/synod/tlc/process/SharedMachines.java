@@ -105,16 +105,21 @@ public final class SharedMachines implements AutoCloseable {
         }
         Path logFile = log.toAbsolutePath();
         Files.createDirectories(logFile.getParent());
-        Optional<CheckResult> refused = ConfigInput.refusal(run, logFile);
+        Optional<CheckResult> refused = ConfigInput.refusal(tools, run, logFile);
         if (refused.isPresent()) {
             return refused.get();
         }
+        return StagedModules.run(tools, run, (stagedRun, staged) -> run(stagedRun, staged, logFile, listener));
+    }
+
+    private CheckResult run(ModelRun run, StagedModules staged, Path logFile, ProgressListener listener)
+            throws IOException, InterruptedException {
         RunTranscript transcript = new RunTranscript(listener);
         long start = System.nanoTime();
         Machine machine = take(run.heapMegabytes());
         boolean again = false;
         try {
-            ToolProcess.Ending ending = machine.run(run, logFile, transcript::line);
+            ToolProcess.Ending ending = machine.run(run, logFile, line -> transcript.line(staged.original(line)));
             CheckResult result = Tlc.judge(run, transcript, ending, start, logFile);
             again = machine.usable() && !(result instanceof CheckResult.ToolCrash)
                     && !(result instanceof CheckResult.LimitReached);

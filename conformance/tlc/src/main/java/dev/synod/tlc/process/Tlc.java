@@ -63,15 +63,20 @@ public class Tlc {
         Path logFile = log.toAbsolutePath();
         if (run.search() instanceof Search.Generation && !ToolFeatures.knows(tools, ToolFeatures.GENERATE)) {
             throw new UnsupportedByToolException("this tla2tools has no option " + ToolFeatures.GENERATE
-                    + "; versions from 1.8 on have it");
+                    + "; " + ToolFeatures.REMEDY);
         }
-        if (run.composition() && !ToolFeatures.composesActions(tools)) {
-            throw new UnsupportedByToolException("this tla2tools cannot compose actions; newer versions can");
+        if (run.composition() && !tools.isExtended() && !ToolFeatures.composesActions(tools)) {
+            throw new UnsupportedByToolException("this tla2tools cannot compose actions; " + ToolFeatures.REMEDY);
         }
-        Optional<CheckResult> refused = ConfigInput.refusal(run, logFile);
+        Optional<CheckResult> refused = ConfigInput.refusal(tools, run, logFile);
         if (refused.isPresent()) {
             return refused.get();
         }
+        return StagedModules.run(tools, run, (stagedRun, staged) -> run(stagedRun, staged, logFile, listener));
+    }
+
+    private CheckResult run(ModelRun run, StagedModules staged, Path logFile, ProgressListener listener)
+            throws IOException, InterruptedException {
         if (run.distribution().isPresent()) {
             return new DistributedRun(tools, this::run, run, logFile, listener).run();
         }
@@ -81,7 +86,7 @@ public class Tlc {
                 .within(run.timeLimit())
                 .leaving(run.diskReserve(), run.checkpoints().map(Checkpoints::folder).stream().toList());
         run.folder().ifPresent(process::in);
-        ToolProcess.Ending ending = process.run(transcript::line);
+        ToolProcess.Ending ending = process.run(line -> transcript.line(staged.original(line)));
         CheckResult result = judge(run, transcript, ending, start, logFile);
         if (run.checkpoints().isPresent() && !(result instanceof CheckResult.LimitReached)) {
             Folders.delete(run.checkpoints().get().folder());

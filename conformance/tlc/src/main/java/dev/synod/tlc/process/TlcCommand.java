@@ -4,6 +4,7 @@ import dev.synod.tlc.Checkpoints;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.config.Statements;
 import dev.synod.tlc.host.Frames;
 import dev.synod.tlc.output.ToolFeatures;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import tlc2.tool.extension.Launch;
 
 /**
  * TLC's command line for a run. With {@link ToolFeatures}, the only place that knows how TLC's options are spelt and
@@ -38,6 +41,7 @@ final class TlcCommand {
         command.addAll(virtualMachine(run.brief(), run.classData()));
         command.addAll(ToolProcess.environment(work));
         command.addAll(features(run));
+        extensions().forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(modules(tools, run.library()));
         command.add(tools.mainClass());
         command.addAll(arguments(work));
@@ -64,7 +68,7 @@ final class TlcCommand {
             command.add(ToolFeatures.NO_ERROR_SPECIFICATION);
         }
         command.addAll(run.options());
-        command.addAll(List.of("-config", ConfigInput.argument(run, work)));
+        command.addAll(List.of("-config", ConfigInput.argument(tools, run, work)));
         command.add(run.module().toString());
         return command;
     }
@@ -89,6 +93,19 @@ final class TlcCommand {
         return run.composition() ? List.of("-D" + ToolFeatures.COMPOSITION + "=true") : List.of();
     }
 
+    /** Returns the system properties that configure what Synod adds to the bundled TLC. */
+    Map<String, String> extensions() throws IOException {
+        Map<String, String> properties = new TreeMap<>();
+        if (tools.isExtended()) {
+            Statements config = ConfigInput.statements(run);
+            properties.put(Launch.ALIAS, String.join(",", config.names(ConfigInput.ALIAS)));
+            properties.put(Launch.POSTCONDITIONS, String.join(",", config.names(ConfigInput.POSTCONDITION)));
+            properties.put(Launch.LIBRARY, String.join(",", LibraryPath.known(run.module(), run.library())));
+            properties.put(Launch.ALLOWED, String.join(",", tools.allowed()));
+        }
+        return properties;
+    }
+
     /** Returns the class path, and the folders in which modules are searched. */
     static List<String> modules(TlaTools tools, List<Path> library) throws IOException {
         List<String> options = new ArrayList<>();
@@ -107,13 +124,15 @@ final class TlcCommand {
     private static List<Path> classPath(TlaTools tools, List<Path> library) throws IOException {
         List<Path> classPath = new ArrayList<>(tools.repairedClassPath());
         library.stream().filter(Files::isRegularFile).forEach(classPath::add);
+        classPath.addAll(tools.libraryClassPath());
         return classPath;
     }
 
     /** Returns this run as a job for a virtual machine that is already running. */
     Frames.Job job(Path work) throws IOException {
-        return new Frames.Job(classPath(tools, run.library()).stream().map(Path::toString).toList(),
-                searched(run.library()).map(folders -> Map.of(LIBRARY, folders)).orElse(Map.of()), arguments(work));
+        Map<String, String> properties = extensions();
+        searched(run.library()).ifPresent(folders -> properties.put(LIBRARY, folders));
+        return new Frames.Job(classPath(tools, run.library()).stream().map(Path::toString).toList(), properties, arguments(work));
     }
 
     private List<String> search() {

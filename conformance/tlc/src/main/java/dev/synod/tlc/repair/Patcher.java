@@ -1,5 +1,6 @@
 package dev.synod.tlc.repair;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -74,9 +75,53 @@ final class Patcher extends ClassVisitor {
         for (Change change : changes) {
             if (change instanceof Redirect redirect && redirect.method().equals(name)) {
                 body = redirecting(redirect, body);
+            } else if (change instanceof Prologue prologue && prologue.method().equals(name) && prologue.descriptor().equals(descriptor)) {
+                applied.add(prologue);
+                body = starting(prologue, (access & Opcodes.ACC_STATIC) != 0, body);
             }
         }
         return body;
+    }
+
+    private static MethodVisitor starting(Prologue prologue, boolean fixed, MethodVisitor next) {
+        List<Type> passed = new ArrayList<>(fixed ? List.of() : List.of(Type.getObjectType(prologue.type())));
+        passed.addAll(List.of(Type.getArgumentTypes(prologue.descriptor())));
+        // This class of TLC is not public; our methods take it by its interface.
+        passed.replaceAll(type -> Type.getType(type.getDescriptor().replace("tool/impl/ActionItemList", "tool/IActionItemList")));
+        passed.subList(prologue.passed(), passed.size()).clear();
+        Type result = Type.getReturnType(prologue.descriptor());
+        Type object = Type.getType(Object.class);
+        return new MethodVisitor(Opcodes.ASM9, next) {
+            @Override
+            public void visitCode() {
+                super.visitCode();
+                int slot = 0;
+                for (Type parameter : passed) {
+                    visitVarInsn(parameter.getOpcode(Opcodes.ILOAD), slot);
+                    slot += parameter.getSize();
+                }
+                visitMethodInsn(Opcodes.INVOKESTATIC, prologue.ours(), prologue.handler(),
+                        Type.getMethodDescriptor(object, passed.toArray(new Type[0])), false);
+                Label stock = new Label();
+                visitInsn(Opcodes.DUP);
+                visitJumpInsn(Opcodes.IFNULL, stock);
+                if (result.getSort() != Type.VOID) {
+                    Label found = new Label();
+                    visitInsn(Opcodes.DUP);
+                    visitFieldInsn(Opcodes.GETSTATIC, "java/lang/Boolean", "FALSE", "Ljava/lang/Boolean;");
+                    visitJumpInsn(Opcodes.IF_ACMPNE, found);
+                    visitInsn(Opcodes.ACONST_NULL);
+                    visitInsn(Opcodes.ARETURN);
+                    visitLabel(found);
+                    visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {object.getInternalName()});
+                    visitTypeInsn(Opcodes.CHECKCAST, result.getInternalName());
+                }
+                visitInsn(result.getOpcode(Opcodes.IRETURN));
+                visitLabel(stock);
+                visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {object.getInternalName()});
+                visitInsn(Opcodes.POP);
+            }
+        };
     }
 
     private MethodVisitor redirecting(Redirect redirect, MethodVisitor next) {
@@ -85,6 +130,9 @@ final class Patcher extends ClassVisitor {
             public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean onInterface) {
                 if (redirect.matches(name, descriptor)) {
                     applied.add(redirect);
+                    if (redirect.withCaller()) {
+                        super.visitVarInsn(Opcodes.ALOAD, 0);
+                    }
                     super.visitMethodInsn(Opcodes.INVOKESTATIC, redirect.ours(), redirect.handler(), redirect.handlerDescriptor(), false);
                 } else {
                     super.visitMethodInsn(opcode, owner, name, descriptor, onInterface);

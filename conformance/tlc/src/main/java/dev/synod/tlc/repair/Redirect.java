@@ -12,16 +12,22 @@ import org.jspecify.annotations.NullMarked;
  * @param receiver   the type by which our method takes the receiver, as its first parameter; empty for a static callee
  * @param ours       the class of our method
  * @param handler    the name of our method
+ * @param withCaller whether our method takes the calling object as its last parameter
  */
 @NullMarked
-record Redirect(String type, String method, String callee, String descriptor, String receiver, String ours, String handler)
-        implements Change {
+record Redirect(String type, String method, String callee, String descriptor, String receiver, String ours, String handler,
+        boolean withCaller) implements Change {
+
+    Redirect(String type, String method, String callee, String descriptor, String receiver, String ours, String handler) {
+        this(type, method, callee, descriptor, receiver, ours, handler, false);
+    }
 
     boolean matches(String name, String parameters) {
         return callee.equals(name) && descriptor.equals(parameters);
     }
 
     String handlerDescriptor() {
-        return receiver.isEmpty() ? descriptor : "(L" + receiver + ";" + descriptor.substring(1);
+        String called = receiver.isEmpty() ? descriptor : "(L" + receiver + ";" + descriptor.substring(1);
+        return withCaller ? called.replace(")", "L" + type + ";)") : called;
     }
 }

@@ -1,20 +1,14 @@
 package dev.synod.tlc.repair;
 
-import dev.synod.files.OutputException;
-import dev.synod.files.OutputFile;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.LocalDateTime;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +18,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Opcodes;
 
 /**
  * The repairs that a tla2tools needs: those of the faults that it is found to have. Asked for a class of TLC's, they give it
@@ -38,13 +34,12 @@ public final class Repairs {
             "tlc2/value/impl/RepairedValues$LastElements", SearchChanges.STEPS, SearchChanges.LIVENESS, "tlc2/tool/liveness/FairBehaviors",
             "tlc2/tool/liveness/FairBehaviors$Key", "tlc2/tool/liveness/FairBehaviors$Node", "tlc2/tool/liveness/FairBehaviors$Frame",
             "tlc2/tool/liveness/FairBehaviors$Component");
-    private static final int JAR_YEAR = 2000;
-    private static final long JAR_TIME = 946_684_800_000L;
     private static final Map<Path, Repairs> KNOWN = new ConcurrentHashMap<>();
 
     private final Path tools;
     private final Set<TlcFault> faults;
     private final Map<String, byte[]> classes = new HashMap<>();
+    private byte[] content;
 
     private Repairs(Path tools, Set<TlcFault> faults) {
         this.tools = tools;
@@ -92,7 +87,7 @@ public final class Repairs {
      * @return the jar; empty if nothing is repaired
      */
     public Optional<Path> jar() throws IOException {
-        return jar(Path.of(System.getProperty("java.io.tmpdir"), "synod-" + System.getProperty("user.name")));
+        return jar(StableJar.folder());
     }
 
     /** Returns the jar in a folder, which is made if it is not there. */
@@ -100,48 +95,49 @@ public final class Repairs {
         if (faults.isEmpty()) {
             return Optional.empty();
         }
-        byte[] content = content();
-        Files.createDirectories(folder);
-        Path jar = folder.resolve("tlc-repairs-" + Integer.toHexString(Arrays.hashCode(content)) + ".jar");
-        if (!Files.isRegularFile(jar) || !Arrays.equals(Files.readAllBytes(jar), content)) {
-            Path made = Files.createTempFile(folder, "repairs", ".jar");
-            OutputFile.write(made, content);
-            // Archives of classes are made for a jar of this time.
-            Files.setLastModifiedTime(made, FileTime.fromMillis(JAR_TIME));
-            try {
-                OutputFile.move(made, jar);
-            } catch (OutputException e) {
-                if (!(e.getCause() instanceof AccessDeniedException)) {
-                    throw e;
-                }
-                // Windows does not replace a file that is in use: another process has made the same jar meanwhile, or ours will do.
-                return Optional.of(Files.isRegularFile(jar) && Arrays.equals(Files.readAllBytes(jar), content) ? jar : made);
-            }
+        if (content == null) {
+            content = StableJar.content(files());
         }
-        return Optional.of(jar);
+        return Optional.of(StableJar.in(folder, "tlc-repairs", content));
     }
 
-    private byte[] content() throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-            for (String type : changed()) {
-                entry(zip, type, repaired(type).orElseThrow());
-            }
-            for (String type : OURS) {
-                try (InputStream in = Repairs.class.getResourceAsStream("/" + type + CLASS)) {
-                    entry(zip, type, in.readAllBytes());
-                }
-            }
+    /** Returns whether the jar also adds features of current TLC. It does for the release that Synod is compiled against. */
+    public boolean isExtended() {
+        URL bundled = tlc2.TLC.class.getProtectionDomain().getCodeSource().getLocation();
+        try {
+            return faults.contains(TlcFault.STALE_ARGUMENT) && Path.of(bundled.toURI()).equals(tools);
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("unusable code source " + bundled, e);
         }
-        return bytes.toByteArray();
     }
 
-    private static void entry(ZipOutputStream zip, String type, byte[] code) throws IOException {
-        ZipEntry entry = new ZipEntry(type + CLASS);
-        entry.setTimeLocal(LocalDateTime.of(JAR_YEAR, 1, 1, 0, 0));
-        zip.putNextEntry(entry);
-        zip.write(code);
-        zip.closeEntry();
+    private Map<String, byte[]> files() throws IOException {
+        Map<String, byte[]> files = new HashMap<>();
+        Stream.concat(faults.stream().flatMap(fault -> fault.patches().stream()),
+                        isExtended() ? Extensions.changes().stream() : Stream.empty()).collect(Collectors.groupingBy(Change::type))
+                .forEach((type, changes) -> files.put(type + CLASS, Patcher.patched(read(type), changes)));
+        for (String type : OURS) {
+            files.put(type + CLASS, ours(type));
+        }
+        for (String type : isExtended() ? Extensions.classes() : List.<String>of()) {
+            List<String> nest = new ArrayList<>(List.of(type));
+            new ClassReader(ours(type)).accept(new ClassVisitor(Opcodes.ASM9) {
+                @Override
+                public void visitNestMember(String member) {
+                    nest.add(member);
+                }
+            }, ClassReader.SKIP_CODE);
+            for (String member : nest) {
+                files.put(member + CLASS, ours(member));
+            }
+        }
+        return files;
+    }
+
+    private static byte[] ours(String type) throws IOException {
+        try (InputStream in = Repairs.class.getResourceAsStream("/" + type + CLASS)) {
+            return in.readAllBytes();
+        }
     }
 
     private byte[] read(String type) {

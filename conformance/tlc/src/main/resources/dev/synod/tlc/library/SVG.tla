@@ -4,6 +4,9 @@ LOCAL INSTANCE Integers
 LOCAL INSTANCE Sequences
 LOCAL INSTANCE TLC
 
+\* Stands for a value that the tools compute from the operator's name and arguments.
+LOCAL Unspecified(call) == (CHOOSE answer : answer.call = call).value
+
 SVGElem(tag, attrs, nested, text) == [name |-> tag, attrs |-> attrs, children |-> nested, innerText |-> text]
 LOCAL Numerals(numbers) == [key \in DOMAIN numbers |-> ToString(numbers[key])]
 
@@ -26,9 +29,9 @@ PointOnLine(p, q, parts) == [x |-> p.x + ((q.x - p.x) \div parts), y |-> p.y + (
 
 \* These three have no definition in TLA+: an element's markup, the position [x, y] of node k of count on a circle,
 \* and a position for each node of a graph.
-SVGElemToString(element) == CHOOSE markup : markup \in STRING
-NodeOfRingNetwork(cx, cy, r, k, count) == CHOOSE position : TRUE
-NodesOfDirectedMultiGraph(nodes, edges, options) == CHOOSE positions : TRUE
+SVGElemToString(element) == Unspecified(<<"SVGElemToString", element>>)
+NodeOfRingNetwork(cx, cy, r, k, count) == Unspecified(<<"NodeOfRingNetwork", cx, cy, r, k, count>>)
+NodesOfDirectedMultiGraph(nodes, edges, options) == Unspecified(<<"NodesOfDirectedMultiGraph", nodes, edges, options>>)
 
 \* Writes an element to the file prefix007.svg, for frame 7.
 SVGSerialize(element, prefix, frame) ==

@@ -46,20 +46,18 @@ class CollectionTest {
         expected.put("DoorSimulatedBroken", ModelVerdict.AS_EXPECTED);
         expected.put("DoorGenerated", ModelVerdict.UNSUPPORTED);
         expected.put("DoorSymbolic", ModelVerdict.SKIPPED);
-        expected.put("DoorAlias", ModelVerdict.UNSUPPORTED);
-        expected.put("DoorNewer", ModelVerdict.UNSUPPORTED);
-        expected.put("DoorComposed", ModelVerdict.UNSUPPORTED);
-        expected.put("ProvedDoor", ModelVerdict.UNSUPPORTED);
-        expected.put("DoorLog", ModelVerdict.UNSUPPORTED);
+        // Synod adds features to its own TLC only.
+        expected.put("DoorAlias", bundled ? ModelVerdict.AS_EXPECTED : ModelVerdict.UNSUPPORTED);
+        expected.put("DoorNewer", bundled ? ModelVerdict.AS_EXPECTED : ModelVerdict.UNSUPPORTED);
+        expected.put("DoorComposed", bundled ? ModelVerdict.AS_EXPECTED : ModelVerdict.UNSUPPORTED);
+        expected.put("ProvedDoor", ModelVerdict.AS_EXPECTED);
+        expected.put("DoorLog", ModelVerdict.AS_EXPECTED);
         assertThat(verdicts).containsExactlyEntriesOf(expected);
         assertThat(report.verdict()).isEqualTo(ModelVerdict.UNEXPECTED);
-        assertThat(reason(report, "DoorGenerated")).isEqualTo("this tla2tools has no option -generate; versions from "
-                + "1.8 on have it");
-        assertThat(reason(report, "DoorComposed")).isEqualTo("this tla2tools cannot compose actions; newer versions can");
-        assertThat(reason(report, "DoorNewer")).startsWith("the keyword POSTCONDITION in DoorNewer.cfg");
-        assertThat(reason(report, "ProvedDoor")).startsWith("module TLAPS is not on the library path");
-        assertThat(reason(report, "DoorLog")).contains("module Json").contains("CommunityModules");
+        assertThat(reason(report, "DoorGenerated")).startsWith("this tla2tools has no option -generate").contains("--tla2tools");
         if (!bundled) {
+            assertThat(reason(report, "DoorComposed")).startsWith("this tla2tools cannot compose actions");
+            assertThat(reason(report, "DoorNewer")).startsWith("the keyword POSTCONDITION in DoorNewer.cfg");
             assertThat(folder.resolve("classes")).isDirectoryContaining("glob:**.jsa");
         }
     }

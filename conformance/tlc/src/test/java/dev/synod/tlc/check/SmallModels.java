@@ -38,7 +38,11 @@ final class SmallModels implements AutoCloseable {
     }
 
     ModelReport check(Model model) throws InterruptedException {
-        CheckSettings settings = new CheckSettings(TlaTools.bundled(), List.of(), false, false, Optional.of(Duration.ofMinutes(2)),
+        return check(model, TlaTools.bundled());
+    }
+
+    ModelReport check(Model model, TlaTools tools) throws InterruptedException {
+        CheckSettings settings = new CheckSettings(tools, List.of(), false, false, Optional.of(Duration.ofMinutes(2)),
                 OptionalInt.empty(), OptionalInt.of(256), 1, model.module().resolveSibling("target"));
         return new Checker(settings, new CheckListener() { }).in(machines).check(List.of(model)).models().get(0);
     }

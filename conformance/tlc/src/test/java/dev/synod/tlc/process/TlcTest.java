@@ -333,15 +333,16 @@ class TlcTest {
         assertThatThrownBy(() -> check(Specs.run("Counter", "Counter").search(new Search.Generation(10, 1))))
                 .isInstanceOf(UnsupportedByToolException.class).hasMessageContaining("-generate");
         Path module = Files.writeString(folder.resolve("Proved.tla"),
-                "---- MODULE Proved ----\nEXTENDS Naturals, TLAPS\n====\n");
+                "---- MODULE Proved ----\nEXTENDS Naturals, ShiViz\n====\n");
         Path config = Files.writeString(folder.resolve("Proved.cfg"), "");
         assertThat(expect(CheckResult.Unsupported.class, check(ModelRun.of(module, config))).reason())
-                .isEqualTo("module TLAPS is not on the library path; it comes with the TLA+ proof system's library");
+                .startsWith("module ShiViz is not on the library path; it comes with the CommunityModules");
         Files.writeString(module, "---- MODULE Proved ----\nEXTENDS Naturls\n====\n");
         assertThat(expect(CheckResult.SpecError.class, check(ModelRun.of(module, config))).message())
                 .contains("Naturls");
-        assertThat(expect(CheckResult.Unsupported.class, check(Specs.run("Counter", "CounterUnknownKeyword"))).reason())
-                .startsWith("the keyword POSTCONDITION in CounterUnknownKeyword.cfg:3");
+        Files.writeString(config, "CONSTANT Limit = 2\n_POSSIBLE Init\n");
+        assertThat(expect(CheckResult.Unsupported.class, check(ModelRun.of(Specs.path("Counter.tla"), config))).reason())
+                .startsWith("the keyword _POSSIBLE in Proved.cfg:2").contains("--tla2tools");
     }
 
     @Test

@@ -1,0 +1,68 @@
+package dev.synod.tlc.source;
+
+import dev.synod.tlc.TlaSource;
+import dev.synod.tlc.config.SourceText;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A module's file as the bundled parser can read it: in UTF-8, with ASCII operators, and with one module. All text keeps its line.
+ *
+ * @param rewritten the text to parse instead of the file; empty if the file will do
+ * @param appended  the texts of the modules that follow the first one, by their names
+ */
+@NullMarked
+public record ModuleText(Optional<String> rewritten, Map<String, String> appended) {
+    private static final Pattern HEADER = Pattern.compile("-{4,}+[ \\t]*MODULE\\s+(\\w+)");
+    private static final Pattern BOUNDARY = Pattern.compile("(?<!-)-{4,}+[ \\t]*MODULE\\b|(={4,})");
+    private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
+
+    /** Reads the bytes of a file. */
+    public static ModuleText of(byte[] bytes) {
+        String text = SourceText.of(bytes);
+        String plain = new String(bytes, StandardCharsets.UTF_8);
+        Optional<String> rewritten = Optional.empty();
+        Map<String, String> appended = new LinkedHashMap<>();
+        Matcher header = HEADER.matcher(text);
+        boolean first = true;
+        for (int from = 0; header.find(from); first = false) {
+            String code = code(text.substring(header.start()));
+            String written = text.substring(header.start(), header.start() + code.length());
+            String ascii = UnicodeOperators.toAscii(written, code);
+            String placed = "\n".repeat((int) text.substring(0, header.start()).chars().filter(character -> character == '\n').count())
+                    + ascii + "\n";
+            if (!first) {
+                appended.putIfAbsent(header.group(1), placed);
+            } else if (!ascii.equals(written) || !sameCode(text, plain)) {
+                rewritten = Optional.of(placed);
+            }
+            from = header.start() + code.length();
+        }
+        return new ModuleText(rewritten, appended);
+    }
+
+    /** Returns whether the file's encoding matters only to comments. */
+    private static boolean sameCode(String text, String plain) {
+        return text.equals(plain) || TlaSource.ofModule(text).strip().equals(TlaSource.ofModule(plain).strip());
+    }
+
+    /** Returns the module at the start of a text, up to its end, with blanks for comments and the contents of strings. */
+    private static String code(String text) {
+        String code = STRING.matcher(TlaSource.withoutComments(text))
+                .replaceAll(string -> '"' + " ".repeat(string.group().length() - 2) + '"');
+        Matcher boundary = BOUNDARY.matcher(code);
+        int depth = 0;
+        while (boundary.find()) {
+            depth += boundary.group(1) == null ? 1 : -1;
+            if (depth == 0) {
+                return code.substring(0, boundary.end());
+            }
+        }
+        return code;
+    }
+}

@@ -1,0 +1,101 @@
+package tlc2.tool.extension;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import tlc2.tool.Action;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.Tool;
+import tlc2.util.IdThread;
+import tlc2.value.impl.RecordValue;
+import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.Value;
+
+/**
+ * Finds the line of a log at which a trace specification got stuck. It evaluates the steps from the deepest state once more, and sees
+ * which record of the log they read first. So it does not matter whether the specification skips, filters or sorts lines.
+ */
+@NullMarked
+public final class LogLines {
+    private static final boolean WANTED = !Launch.names(Launch.POSTCONDITIONS).isEmpty();
+    private static final int LONGEST = 400;
+    private static final Map<Value, String> PLACES = Collections.synchronizedMap(new IdentityHashMap<>());
+    private static final List<Value> READ = new ArrayList<>();
+    private static volatile @Nullable TLCState deepest;
+    private static boolean watching;
+
+    private LogLines() {
+    }
+
+    static void register(Value record, String place) {
+        if (WANTED) {
+            PLACES.put(record, place);
+        }
+    }
+
+    static void registerElements(String file, Value array) {
+        if (array instanceof TupleValue tuple) {
+            for (int at = 0; at < tuple.elems.length; at++) {
+                register(tuple.elems[at], file + ", element " + (at + 1));
+            }
+        }
+    }
+
+    /** Replaces a worker's note of the state that it explores. */
+    public static void explore(TLCState state) {
+        IdThread.setCurrentState(state);
+        if (WANTED) {
+            keepIfDeeper(state);
+        }
+    }
+
+    private static synchronized void keepIfDeeper(TLCState state) {
+        TLCState known = deepest;
+        if (known == null || state.getLevel() > known.getLevel()) {
+            deepest = state;
+        }
+    }
+
+    /** Is called whenever a field of a record is read. Returns null, so that TLC goes on. */
+    public static @Nullable Object read(RecordValue record) {
+        if (watching && PLACES.containsKey(record)) {
+            READ.add(record);
+        }
+        return null;
+    }
+
+    /** Returns the place and content of the line that no step from the deepest state matches. */
+    static Optional<String> unmatched(Tool tool) {
+        TLCState state = deepest;
+        if (state == null || PLACES.isEmpty()) {
+            return Optional.empty();
+        }
+        Effects.forbidAll();
+        IdThread.setCurrentState(state);
+        watching = true;
+        try {
+            for (Action action : tool.getActions()) {
+                StateVec successors = tool.getNextStates(action, state);
+                for (int at = 0; at < successors.size(); at++) {
+                    tool.isInActions(state, successors.elementAt(at));
+                }
+            }
+        } catch (RuntimeException e) {
+            // The lines that were read until then still tell.
+            watching = false;
+        } finally {
+            watching = false;
+            IdThread.resetCurrentState();
+        }
+        return READ.stream().findFirst().map(record -> {
+            String text = record.toString();
+            return PLACES.get(record) + ": " + (text.length() > LONGEST ? text.substring(0, LONGEST) + " ..." : text);
+        });
+    }
+}

@@ -1,0 +1,83 @@
+package tlc2.tool.extension;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import tla2sany.semantic.OpDefNode;
+import tlc2.output.EC;
+import tlc2.output.MP;
+import tlc2.tool.AbstractChecker;
+import tlc2.tool.EvalControl;
+import tlc2.tool.Simulator;
+import tlc2.tool.TLCState;
+import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.util.IdThread;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Value;
+import util.Assert;
+
+/** Evaluates the formulas under POSTCONDITION after a search that found no error. */
+@NullMarked
+public final class Postconditions {
+    private static final int FALSE = 2404;
+    private static final int EVALUATION_ERROR = 2405;
+
+    private Postconditions() {
+    }
+
+    /** Replaces TLC's call of the exhaustive search. */
+    public static int modelCheck(AbstractChecker checker) throws Exception {
+        Tool tool = (Tool) checker.tool;
+        List<OpDefNode> conditions = prepare(tool);
+        return finish(tool, conditions, checker.modelCheck());
+    }
+
+    /** Replaces TLC's call of the simulation. */
+    public static int simulate(Simulator simulator) throws Exception {
+        Tool tool = (Tool) Members.get(Simulator.class, "tool", simulator);
+        List<OpDefNode> conditions = prepare(tool);
+        return finish(tool, conditions, simulator.simulate());
+    }
+
+    private static List<OpDefNode> prepare(Tool tool) {
+        Launch.names(Launch.ALIAS).forEach(name -> Aliases.use(tool, definition(tool, "alias", name)));
+        return Launch.names(Launch.POSTCONDITIONS).stream().map(name -> definition(tool, "postcondition", name)).toList();
+    }
+
+    private static OpDefNode definition(Tool tool, String role, String name) {
+        if (!(tool.getSpecProcessor().getUnprocessedDefns().get(name) instanceof OpDefNode definition)) {
+            Assert.fail(EC.TLC_CONFIG_SPECIFIED_NOT_DEFINED, new String[] {role, name});
+            throw new IllegalStateException(name);
+        }
+        Assert.check(definition.getArity() == 0, EC.TLC_CONFIG_ID_REQUIRES_NO_ARG, new String[] {role, name});
+        return definition;
+    }
+
+    private static int finish(Tool tool, List<OpDefNode> conditions, int result) {
+        Aliases.flush(null);
+        if (result != EC.NO_ERROR) {
+            return result;
+        }
+        IdThread.resetCurrentState();
+        for (OpDefNode condition : conditions) {
+            String named = condition.getName() + " at " + condition.getBody().getLocation();
+            try {
+                Value value = tool.eval(condition.getBody(), Context.Empty, TLCState.Empty, TLCState.Empty, EvalControl.Clear,
+                        CostModel.DO_NOT_RECORD);
+                if (!(value instanceof BoolValue truth)) {
+                    throw Launch.error("Its value is neither TRUE nor FALSE: " + value);
+                }
+                if (!truth.val) {
+                    Launch.print(FALSE, MP.ERROR, "Postcondition " + named + " is false."
+                            + LogLines.unmatched(tool).map(line -> "\nThe first log line that was not matched is " + line).orElse(""));
+                    return EC.TLC_ASSUMPTION_FALSE;
+                }
+            } catch (RuntimeException e) {
+                Launch.print(EVALUATION_ERROR, MP.ERROR, "Evaluating postcondition " + named + " failed.\n" + e.getMessage());
+                return EC.TLC_ASSUMPTION_EVALUATION_ERROR;
+            }
+        }
+        return EC.NO_ERROR;
+    }
+}

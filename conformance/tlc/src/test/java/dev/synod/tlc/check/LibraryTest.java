@@ -1,0 +1,155 @@
+package dev.synod.tlc.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.library.BundledModules;
+import dev.synod.tlc.manifest.Model;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The bundled library modules under TLC. */
+class LibraryTest {
+    private static final SmallModels MODELS = new SmallModels();
+    private static final List<String> DEFINED = List.of("Folds", "Functions", "FiniteSetsExt", "SequencesExt", "BagsExt", "Relation",
+            "Graphs", "UndirectedGraphs", "Bitwise", "VectorClocks", "Apalache");
+    /** Applications of every operator that has both a definition and a Java implementation; Mix depends on the order of a fold. */
+    private static final String APPLICATIONS = """
+            Folds!MapThenFoldSet(Mix, k, LAMBDA e : e + 1, LAMBDA R : CHOOSE e \\in R : \\A o \\in R : e % 5 >= o % 5, A)
+            Functions!FoldFunctionOnSet(Mix, k, F, A)
+            Functions!FoldFunction(LAMBDA e, r : Append(r, e), <<>>, p)
+            Functions!IsInjective(p)
+            FiniteSetsExt!FoldSet(Mix, k, A)
+            FiniteSetsExt!FoldSet(\\cup, {}, {{e} : e \\in A})
+            FiniteSetsExt!kSubset(k - 1, A)
+            FiniteSetsExt!Max(A \\cup {k})
+            FiniteSetsExt!Min(A \\cup {k})
+            SequencesExt!SetToSeq({<<e % 3, {e}>> : e \\in A})
+            SequencesExt!FoldLeft(Mix, k, p)
+            SequencesExt!FoldRight(Mix, p, k)
+            SequencesExt!SelectInSubSeq(p, k + 1, Len(p), LAMBDA e : e > 1)
+            SequencesExt!SelectLastInSubSeq(p, 1, Len(p) - k, LAMBDA e : e > 1)
+            SequencesExt!AllSubSeqs(p)
+            SequencesExt!ReplaceAllSubSeqs("xy", old, text)
+            BagsExt!FoldBag(Mix, k, [e \\in A |-> 1 + (e % 3)])
+            Apalache!ApaFoldSet(Mix, k, A)
+            Apalache!ApaFoldSeqLeft(Mix, k, p)
+            Graphs!SimplePath(G)
+            Graphs!AreConnectedIn(k, 1, G)
+            UndirectedGraphs!SimplePath(U)
+            UndirectedGraphs!AreConnectedIn(k, 1, U)
+            UndirectedGraphs!ConnectedComponents(U)
+            Bitwise!&(Mix(k, 400), Mix(Len(p), 77))
+            Bitwise!|(Mix(k, 400), Mix(Len(p), 77))
+            Bitwise!^^(Mix(k, 400), Mix(Len(p), 77))
+            VectorClocks!CausalOrder([i \\in DOMAIN p |-> [a |-> p[i], b |-> i % 2]], LAMBDA c : c, LAMBDA c : "a", LAMBDA c : DOMAIN c)
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @AfterAll
+    static void stop() {
+        MODELS.close();
+    }
+
+    private Model model(String imports, String body) throws IOException {
+        Files.writeString(folder.resolve("M.cfg"), "");
+        return SmallModels.model(Files.writeString(folder.resolve("M.tla"), "---- MODULE M ----\nEXTENDS " + imports + "\n" + body
+                + "\n====\n"), Optional.empty());
+    }
+
+    private void holds(String imports, String body) throws Exception {
+        ModelReport report = MODELS.check(model(imports, body));
+        assertThat(report.verdict()).as("%s", report.outcome()).isEqualTo(ModelVerdict.AS_EXPECTED);
+    }
+
+    @Test
+    void implementationsAgreeWithTheDefinitions() throws Exception {
+        long seed = Long.getLong("seed", System.nanoTime());
+        System.out.println("LibraryTest: -Dseed=" + seed);
+        Random random = new Random(seed);
+        StringBuilder body = new StringBuilder("Mix(a, b) == (3 * a + 7 * b + 1) % 1009\n");
+        for (String name : DEFINED) {
+            // Under another name a module gets no Java implementation.
+            String text = new String(BundledModules.bytes(name).orElseThrow(), StandardCharsets.UTF_8);
+            Files.writeString(folder.resolve("Plain" + name + ".tla"), text.replaceAll("(?<=MODULE |EXTENDS |INSTANCE |, )("
+                    + String.join("|", DEFINED) + ")\\b", "Plain$1"));
+            body.append("J%1$s == INSTANCE %1$s\nP%1$s == INSTANCE Plain%1$s\n".formatted(name));
+        }
+        body.append("Agree(k, A, p, old, text, E) == LET F == [e \\in A |-> e * e] G == [node |-> 0..3, edge |-> E]\n")
+                .append("  U == [node |-> 0..3, edge |-> {{e[1], e[2]} : e \\in E}] IN\n");
+        APPLICATIONS.lines().forEach(line -> body.append("  /\\ Assert(J%1$s = P%1$s, <<J%1$s, P%1$s>>)\n".formatted(line)));
+        for (int round = 0; round < 60; round++) {
+            body.append("ASSUME Agree(%d, {%s}, <<%s>>, \"%s\", \"%s\", {%s})\n".formatted(random.nextInt(5),
+                    some(random, 5, ",", () -> random.nextInt(20)), some(random, 5, ",", () -> random.nextInt(4)),
+                    some(random, 2, "", () -> random.nextInt(2)), some(random, 6, "", () -> random.nextInt(2)),
+                    some(random, 6, ",", () -> "<<" + random.nextInt(4) + "," + random.nextInt(4) + ">>")));
+        }
+        holds("Integers, Sequences, TLC", body.toString());
+    }
+
+    private static String some(Random random, int most, String separator, Supplier<Object> element) {
+        return Stream.generate(element).limit(random.nextInt(most + 1)).map(Object::toString).collect(Collectors.joining(separator));
+    }
+
+    @Test
+    void allModulesParseAndLongFoldsDoNotRecurse() throws Exception {
+        holds("SequencesExt, TLCExt", BundledModules.names().stream().map(name -> "I" + name + " == INSTANCE " + name + "\n")
+                .collect(Collectors.joining()) + """
+                Twice(Op(_), A) == Op(A) \\o Op(A)
+                ASSUME SumSet(1..20000) = 200010000 /\\ FoldLeft(+, 0, SetToSeq(1..20000)) = 200010000
+                ASSUME Twice(SetToSeq, {2, 1}) = <<1, 2, 1, 2>>
+                ASSUME TLCGetOrDefault(5, 7) = 7 /\\ TLCSet("s:a", 1) /\\ TLCGetAndSet("s:a", +, 2, 0) = 1 /\\ TLCGet("s:a") = 3
+                ASSUME IJson!ToJson([a |-> <<1, {TRUE}>>]) = "{\\"a\\":[1,[true]]}"
+                ASSUME IIOUtils!zeroPadN(IIOUtils!atoi("42"), 4) = "0042"
+                ASSUME ISVG!SVGElemToString(ISVG!SVGElem("g", [a_b |-> "1"], <<>>, "t")) = "<g a-b='1'>t</g>"
+                """);
+    }
+
+    @Test
+    void theUsersDefinitionsWin() throws Exception {
+        Files.writeString(folder.resolve("Bitwise.tla"), "---- MODULE Bitwise ----\na & b == \"mine\"\n====\n");
+        Files.writeString(folder.resolve("Json.tla"), "---- MODULE Json ----\nToJson(v) == <<v>>\n====\n");
+        holds("SequencesExt, Bitwise, Json", "Max(a, b) == a\nRange == 3\nASSUME 1 & 2 = \"mine\" /\\ ToJson(1) = <<1>>\n"
+                + "ASSUME SetToSeq({Max(1, 2), Range}) = <<1, 3>>");
+    }
+
+    @Test
+    void anUnsetVariableDoesNotPrintTheEnvironment() throws Exception {
+        assertThat(MODELS.check(model("IOUtils", "ASSUME IOEnv.SYNOD_UNSET = \"\"")).outcome().orElseThrow().message())
+                .contains("SYNOD_UNSET", "is not set").doesNotContain("|->");
+    }
+
+    @Test
+    void writingFilesAndStartingProgramsNeedPermission() throws Exception {
+        Model model = model("Json, CSV, IOUtils", """
+                ASSUME ndJsonSerialize("out/a.ndjson", <<[k |-> 1], <<"v">>>>) /\\ ndJsonDeserialize("out/a.ndjson")[1].k = 1
+                ASSUME IOExec(<<"%s", "-version">>).exitValue = 0
+                ASSUME CSVWrite("%%1$s|%%2$s", <<1, 2>>, "b.csv") /\\ CSVRead(<<"p", "q">>, "|", "b.csv") = <<[p |-> "1", q |-> "2"]>>
+                ASSUME IOSerialize({[a |-> "z"]}, "c.bin", TRUE) /\\ IODeserialize("c.bin", TRUE) = {[a |-> "z"]}
+                Options == [format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<"CREATE", "APPEND">>]
+                ASSUME \\A i \\in {1, 2} : Serialize("t", "d.txt", Options).exitValue = 0
+                ASSUME Deserialize("d.txt", Options).stdout = "tt"
+                """.formatted(Path.of(System.getProperty("java.home"), "bin", "java").toString().replace('\\', '/')));
+        ModelReport refused = MODELS.check(model, TlaTools.bundled().allowing(List.of("exec")));
+        assertThat(refused.verdict()).isEqualTo(ModelVerdict.UNSUPPORTED);
+        assertThat(refused.reasons().get(0)).contains("ndJsonSerialize writes the file out/a.ndjson", "--allow write");
+        assertThat(folder.resolve("out")).doesNotExist();
+        assertThat(folder.resolve("b.csv")).doesNotExist();
+        ModelReport allowed = MODELS.check(model, TlaTools.bundled().allowing(List.of("write", "exec")));
+        assertThat(allowed.verdict()).as("%s", allowed.outcome()).isEqualTo(ModelVerdict.AS_EXPECTED);
+        assertThat(MODELS.check(model, TlaTools.bundled().allowing(List.of("write"))).reasons().get(0)).contains("--allow exec");
+    }
+}
