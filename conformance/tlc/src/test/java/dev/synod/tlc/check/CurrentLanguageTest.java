@@ -112,17 +112,17 @@ class CurrentLanguageTest {
                 Next ≜ ∨ ∃ k ∈ 1‥1 : ∧ x ≤ 1
                                      ∧ x' = Up(x) ∧ y' = y
                        ∨ UNCHANGED ⟨x, y⟩
-                Inv ≜ ⟨1, 2⟩[x + 1] ∈ ℕ
+                Inv ≜ x ∈ ℕ ⇒ x ≠ 2
                 ====
                 Notes with ∧ and (* are ignored.
                 ---- MODULE Rise ----
                 EXTENDS Naturals
                 Up(n) ≜ n + 1""", "INIT Init NEXT Next INVARIANT Inv");
         Files.writeString(model.module(), Files.readString(model.module()), StandardCharsets.UTF_16);
-        Outcome outcome = MODELS.check(model).outcome().orElseThrow();
-        assertThat(outcome.kind()).as("%s", outcome).isEqualTo(ResultKind.EVALUATION_ERROR);
-        assertThat(outcome.behaviourLength()).isEqualTo(3);
-        assertThat(outcome.place()).startsWith("M.tla:10");
+        CheckResult.SafetyViolation violation = (CheckResult.SafetyViolation) MODELS.check(model).result().orElseThrow();
+        assertThat(violation.behaviour()).hasSize(3);
+        assertThat(violation.behaviour().get(2).location().orElseThrow().toString()).startsWith("M.tla:7");
+        assertThat(violation.details().modules()).contains(model.module());
     }
 
     @Test

@@ -129,6 +129,19 @@ class StaleSourcesTest {
     }
 
     @Test
+    void anInvalidManifestAffectsItsOwnFolderOnly() throws IOException {
+        for (String name : List.of("good/P", "bad/Q")) {
+            write(name + ".tla", "");
+            write(name + ".cfg", "SPECIFICATION Spec");
+        }
+        write("bad/manifest.json", "{\"modules\": [");
+        write("web/manifest.json", "{\"short_name\": \"An application\"}");
+
+        assertThat(ModelFinder.modelsAndStrays(folder)).extracting(model -> model.name() + " " + model.refusal().isPresent())
+                .containsExactly("good/P false", "bad/Q true");
+    }
+
+    @Test
     void modelsOfTheSameNameGetDifferentJUnitNames() throws IOException {
         for (String name : List.of("a/m/C", "b/m/C", "b/m/D")) {
             write(name + ".tla", "");
