@@ -34,11 +34,11 @@ abstract class AbstractToolMojo extends AbstractWorkMojo {
     @Parameter(property = JAR)
     private File tla2toolsJar;
 
-    /** A tla2tools to use: a file, {@code GROUP:ARTIFACT:VERSION}, or {@code URL#sha256=HEX}. It wins over {@code tla2toolsJar}. */
+    /** A tla2tools to use: a file, {@code GROUP:ARTIFACT:VERSION}, or {@code URL#sha256=HEX}. If not set, {@code tla2toolsJar} decides. */
     @Parameter(property = ToolsSetting.PROPERTY)
     private String tla2tools;
 
-    /** The effects that library operators may have: {@code write} for writing files, {@code exec} for starting programs. */
+    /** What library operators may do: {@code write} to write files, {@code exec} to start programs. Neither, if not set. */
     @Parameter(property = ALLOW)
     private List<String> allow;
 
