@@ -4,6 +4,7 @@ import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.explore.Mutants;
+import dev.synod.files.GrowingOutput;
 import dev.synod.files.OutputFile;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
@@ -17,6 +18,7 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -167,12 +169,14 @@ final class RunCommand implements Callable<Integer> {
             Path own = beside(file, chosen.name());
             simulation.faultsAbove(chosen);
             SynchronizedResult<?> result;
-            try (OutputFile above = opened(file); OutputFile below = opened(own)) {
-                result = simulation.record(chosen, above.stream(), below.stream());
+            try (GrowingOutput above = opened(file); GrowingOutput below = opened(own)) {
+                result = simulation.record(chosen, above, below);
                 above.commit();
                 below.commit();
             } catch (IOException e) {
                 throw unwritable(file, e);
+            } catch (UncheckedIOException e) {
+                throw unwritable(file, e.getCause());
             }
             PrintWriter console = spec.commandLine().getOut();
             console.printf("%s: seed %d, %,d events in %,d rounds; beneath it %s: %,d events, %,d messages, ended: %s%n", algorithm,
@@ -196,8 +200,8 @@ final class RunCommand implements Callable<Integer> {
         return file.resolveSibling(Objects.toString(file.getFileName(), "").replaceFirst("(\\.[^.]*)?$", "." + name + "$1"));
     }
 
-    private static OutputFile opened(Path file) throws IOException {
-        return OutputFile.open(OutputFile.requireNotSource(file));
+    private static GrowingOutput opened(Path file) throws IOException {
+        return new GrowingOutput(OutputFile.requireNotSource(file));
     }
 
     private static UnusableInputException unwritable(Path file, IOException e) {
@@ -230,12 +234,14 @@ final class RunCommand implements Callable<Integer> {
         if (out.equals("-")) {
             return simulation.record(System.out);
         }
-        try (OutputFile file = opened(Path.of(out))) {
-            SimulationResult<?> result = simulation.record(file.stream());
+        try (GrowingOutput file = opened(Path.of(out))) {
+            SimulationResult<?> result = simulation.record(file);
             file.commit();
             return result;
         } catch (IOException e) {
             throw unwritable(Path.of(out), e);
+        } catch (UncheckedIOException e) {
+            throw unwritable(Path.of(out), e.getCause());
         }
     }
 }

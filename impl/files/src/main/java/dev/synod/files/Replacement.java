@@ -73,7 +73,7 @@ final class Replacement {
         }
     }
 
-    private static boolean hasOtherNames(Path file) throws IOException {
+    static boolean hasOtherNames(Path file) throws IOException {
         return Files.exists(file) && file.getFileSystem().supportedFileAttributeViews().contains("unix")
                 && Files.getAttribute(file, "unix:nlink") instanceof Integer names && names > 1;
     }
