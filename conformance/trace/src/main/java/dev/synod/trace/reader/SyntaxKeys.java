@@ -41,7 +41,8 @@ final class SyntaxKeys {
                 text.object(e.getValue(), "/parse", "pattern");
                 embedded.add(new LogSyntax.Embedded(at, "regex", text.pattern(e.getValue(), "/parse", "pattern")));
             } else {
-                embedded.add(new LogSyntax.Embedded(at, text.oneOf(root.get("parse"), "/parse", e.getKey(), "json", "tla", "logfmt"), null));
+                String syntax = text.oneOf(root.get("parse"), "/parse", e.getKey(), "json", "tla", "logfmt");
+                embedded.add(new LogSyntax.Embedded(at, syntax, null));
             }
         }
         return new LogSyntax(log, pattern, prefix != null || text.flag(root, "", "prefix"), prefix,

@@ -40,7 +40,8 @@ class LogSyntaxTest {
     private static final List<TraceEvent> EVENTS = List.of(new TraceEvent(1, "zoë", null, "Take", null, Map.of("n", Value.of(1))),
             new TraceEvent(2, "bob", null, "Give", null, Map.of("n", Value.of(20))));
     private static final String TRACE = "{'format':'synod-trace/1','spec':'S','observed':[],'shared':['n'],'self':null}\n"
-            + "{'n':1,'node':'zoë','clock':null,'action':'Take','state':{'n':1.0}}\n{'n':2,'node':'bob','action':'Give','state':{'n':20}}\n";
+            + "{'n':1,'node':'zoë','clock':null,'action':'Take','state':{'n':1.0}}\n"
+            + "{'n':2,'node':'bob','action':'Give','state':{'n':20}}\n";
 
     private interface Compressor {
         OutputStream of(OutputStream out) throws IOException;
@@ -115,7 +116,8 @@ class LogSyntaxTest {
     @Test
     void valuesKeepTheirMeaning() {
         assertThat(events("'log':'logfmt','variables':{'a':'/a','b':{'at':'/b','type':'Str'},'c':'/c','d':'/d','e':'/e'},"
-                + "'parse':{'/e':'tla'}", "a=007 b=12 c='12' d=99999999999999999999 e='(r1 :> {1..2} @@ 2 :> <<TRUE, -3>>)'").get(0).state())
+                + "'parse':{'/e':'tla'}",
+                "a=007 b=12 c='12' d=99999999999999999999 e='(r1 :> {1..2} @@ 2 :> <<TRUE, -3>>)'").get(0).state())
                 .hasToString("{a=\"007\", b=\"12\", c=\"12\", d=99999999999999999999, e=(r1 :> {{1, 2}} @@ 2 :> <<TRUE, -3>>)}");
     }
 
@@ -182,6 +184,7 @@ class LogSyntaxTest {
             assertThat(RotatedLogs.grouped(files.stream().sorted(Comparator.comparing(Path::hashCode)).toList())).containsExactly(files);
         }
         assertThat(RotatedLogs.grouped(List.of(Path.of("node-1.log"), Path.of("node-2.log")))).hasSize(2);
-        assertThatThrownBy(() -> RotatedLogs.grouped(List.of(Path.of("a.log"), Path.of("a.log.2")))).hasMessageContaining("no file between");
+        assertThatThrownBy(() -> RotatedLogs.grouped(List.of(Path.of("a.log"), Path.of("a.log.2"))))
+                .hasMessageContaining("no file between");
     }
 }

@@ -18,7 +18,8 @@ class MappingRulesTest {
 
     @Test
     void dottedArgumentsAndPartialFieldsArePartialValues() {
-        TraceEvent event = events("'action':'/e','arguments':{'Open':{'m.from':'/s','m.body.2':{'at':'/k','values':{'-1':{'#model':'Nil'}}}}},"
+        TraceEvent event = events("'action':'/e','arguments':{'Open':{'m.from':'/s',"
+                + "'m.body.2':{'at':'/k','values':{'-1':{'#model':'Nil'}}}}},"
                 + "'variables':{'r':{'at':'/r','partial':true}}", "{'e':'Open','s':'b','k':-1,'r':{'a':{'b':[1]}}}").get(0);
         assertThat(event.args()).hasToString("{m=[from |-> \"b\", body |-> (2 :> Nil @@ ...), ...]}");
         assertThat(event.state()).hasToString("{r=[a |-> [b |-> <<1>>, ...], ...]}");

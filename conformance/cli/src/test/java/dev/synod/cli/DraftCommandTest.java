@@ -1,0 +1,51 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A drafted mapping validates its log, and rejects a tampered one. */
+class DraftCommandTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void fieldsAreMatchedByNameAndShape() throws IOException {
+        Path module = Files.writeString(folder.resolve("Vote.tla"), """
+                ---- MODULE Vote ----
+                EXTENDS Integers
+                CONSTANT Server
+                VARIABLES currentTerm, heard, secret
+                Init == currentTerm = [s \\in Server |-> 0] /\\ heard = {} /\\ secret = 0
+                StartElection(s) == currentTerm' = [currentTerm EXCEPT ![s] = @ + 1] /\\ UNCHANGED <<heard, secret>>
+                Hear(s, peer) == heard' = heard \\cup {peer} /\\ UNCHANGED <<currentTerm, secret>>
+                Crash == secret' = 1 /\\ UNCHANGED <<currentTerm, heard>>
+                Next == Crash \\/ \\E s, t \\in Server : StartElection(s) \\/ Hear(s, t)
+                ====
+                """);
+        Path config = Files.writeString(folder.resolve("Vote.cfg"), "INIT Init NEXT Next CONSTANT Server = {a, b}");
+        String text = """
+                10:15 INFO {"level":"info","node":"a","event":"start_election","state":{"term":"1","heard":[]}}
+                java.io.IOException: slow disk
+                10:16 INFO {"level":"info","node":"b","event":"hears","peer":"a","state":{"term":"0","heard":["a"]}}
+                """;
+        Path log = Files.writeString(folder.resolve("run.log"), text);
+        Path mapping = folder.resolve("map.json");
+
+        CommandRun.of(List.of("draft", log, "--spec", module, "--cfg", config, "--out", mapping)).ending(0);
+
+        assertThat(Files.readString(mapping)).contains("\"prefix\": true", "\"start_election\": \"StartElection\",\n",
+                "\"hears\": \"Hear\"  // GUESS", "\"as\": \"node\", \"type\": \"Int\"", "Set(MODEL)", "TODO: no line matches Crash",
+                "TODO: no field matches secret", "TODO: nothing matches /level");
+        List<?> replay = List.of("replay", log, "--spec", module, "--cfg", config, "--mapping", mapping, "--incomplete");
+        assertThat(CommandRun.of(replay).ending(0)).contains("ok, 2 events");
+        Files.writeString(log, text.replace("\"peer\":\"a\"", "\"peer\":\"b\""));
+        CommandRun.of(replay).ending(1);
+        assertThat(CommandRun.of(List.of("draft", log, "--spec", module, "--out", mapping)).ending(2)).contains("exists already");
+    }
+}
