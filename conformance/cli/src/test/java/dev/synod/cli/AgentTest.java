@@ -152,6 +152,71 @@ class AgentTest {
         assertThat(replay(2)).contains("no footer");
     }
 
+    @Test
+    void nestedStepsConditionsProjectionsAndNullAreLogged() throws Exception {
+        Files.writeString(folder.resolve("Untouched.java"), """
+                import java.util.*;
+
+                public class Untouched {
+                    Untouched leader;
+                    String name = "a";
+                    int term;
+                    List<Integer> log = new ArrayList<>();
+                    void stand() { term++; win(); }
+                    void hear(int newer) { win(); term = newer; }
+                    void win() { log.add(term); }
+                    void quietly() { win(); }
+                    void fail() { throw new IllegalStateException(); }
+                    void twice() { term++; win(); term++; }
+                    static Set<Integer> terms(Untouched node) { return new TreeSet<>(node.log); }
+
+                    public static void main(String[] args) {
+                        Untouched node = new Untouched();
+                        node.stand();
+                        try { node.fail(); } catch (IllegalStateException e) { node.hear(5); }
+                        node.quietly();
+                        if (args[0].equals("1")) { node.twice(); }
+                    }
+                }
+                """);
+        String steps = """
+                spec M
+                trace run.ndjson
+                constant Server {a}
+                null Nil
+                initial term Server -> 0
+                observe term leader terms
+                step Stand Untouched.stand
+                  set term this.term
+                  set leader this.leader.name
+                step Stale Untouched.hear
+                  when 1 != this.term
+                  inner before
+                step Hear Untouched.hear
+                  when 1 = #5
+                  set term this.term
+                step Win Untouched.win
+                  set terms Untouched::terms(this)
+                  check Len(log) = this.log.size
+                step Quiet Untouched.quietly
+                  inner skip
+                step Fail Untouched.fail
+                step Twice Untouched.twice
+                  set term this.term
+                """;
+        Path trace = folder.resolve("run.ndjson");
+        Files.writeString(folder.resolve("steps.txt"), steps);
+        assertThat(run(0)).isEmpty();
+        assertThat(Files.readString(trace)).containsSubsequence("\"initial\":{\"term\":{\"#map\":[[\"a\",0]]}}", "Stand",
+                "{\"term\":1,\"leader\":null}", "Win", "{\"#set\":[1]}", "Win", "\"Len(log)\",\"value\":2", "Hear", "Quiet", "\"events\":5");
+        assertThat(run(1)).contains("Twice", "changed its values again").hasLineCount(1);
+        assertThat(Files.readString(trace)).doesNotContain("\"end\"");
+
+        Files.writeString(folder.resolve("steps.txt"), steps.replace("null Nil", "nil Nil"));
+        assertThat(run(0)).contains("runs without tracing: steps.txt:4: \"nil\" is none of").hasLineCount(1);
+        replay(2);
+    }
+
     /** What is never called logs nothing: a method whose name is wrong must not hide what the program does. */
     @ParameterizedTest
     @CsvSource(quoteCharacter = '`', textBlock = """

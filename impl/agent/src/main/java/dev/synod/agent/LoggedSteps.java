@@ -2,19 +2,26 @@ package dev.synod.agent;
 
 import dev.synod.trace.Tracer;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** What the changed methods call. It never throws into the program that it looks on. */
 public final class LoggedSteps {
 
+    private static final ThreadLocal<ThreadCalls> CALLS = ThreadLocal.withInitial(ThreadCalls::new);
+
     private static volatile Tracer tracer;
-    private static volatile List<TracingPlan.Step> steps = List.of();
+    private static volatile List<PlannedStep> steps = List.of();
+    /** For the first step of each method, all steps of that method. */
+    private static volatile List<List<PlannedStep>> ofMethod = List.of();
     private static volatile boolean failed;
 
     private LoggedSteps() {
     }
 
-    static void begin(Tracer to, List<TracingPlan.Step> of) {
+    static void begin(Tracer to, List<PlannedStep> of) {
         steps = List.copyOf(of);
+        ofMethod = of.stream().map(step -> of.stream().filter(other -> other.type.equals(step.type) && other.method.equals(step.method))
+                .toList()).toList();
         failed = false;
         tracer = to;
     }
@@ -40,18 +47,40 @@ public final class LoggedSteps {
      * @param result    what it returns, or null
      */
     public static void log(int number, Object self, Object[] arguments, Object result) {
-        if (failed) {
+        guarded(calls -> {
+            calls.current = steps.get(number);
+            calls.current.log(tracer, self, arguments, result);
+        });
+    }
+
+    /**
+     * Notes that a traced method is entered.
+     *
+     * @param number the place in the plan of the method's first step
+     */
+    public static void enter(int number, Object self, Object[] arguments) {
+        guarded(calls -> calls.enter(tracer, ofMethod.get(number), self, arguments));
+    }
+
+    /** Notes that the innermost traced method returns or throws. */
+    public static void exit(Object[] arguments, Object result, boolean thrown) {
+        guarded(calls -> calls.exit(tracer, arguments, result, thrown));
+    }
+
+    private static void guarded(Consumer<ThreadCalls> work) {
+        ThreadCalls calls = CALLS.get();
+        if (failed || calls.reading) {
             return;
         }
-        TracingPlan.Step planned = steps.get(number);
+        calls.reading = true;
         try {
-            Tracer.Step step = tracer.step(planned.action()).at(planned.node().of(self, arguments, result));
-            planned.arguments().forEach((name, value) -> step.arg(name, value.of(self, arguments, result)));
-            planned.changes().forEach((name, value) -> step.set(name, value.of(self, arguments, result)));
-            step.log();
-        } catch (RuntimeException e) {
-            fail("the step " + planned.action() + " of " + planned.type() + "." + planned.method()
-                    + " cannot be logged, and no step after it is: " + e.getMessage());
+            work.accept(calls);
+        } catch (RuntimeException | Error e) {
+            PlannedStep step = calls.current;
+            fail((step == null ? "a step" : "the step " + step.action + " of " + step.type + "." + step.method)
+                    + " cannot be logged, and no step after it is: " + (e instanceof Error ? e : e.getMessage()));
+        } finally {
+            calls.reading = false;
         }
     }
 }

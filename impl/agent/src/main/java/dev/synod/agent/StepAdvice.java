@@ -5,7 +5,7 @@ import java.lang.annotation.RetentionPolicy;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.implementation.bytecode.assign.Assigner;
 
-/** What is put in before the return of a method that is a step; its code is copied there, and never called here. */
+/** What is put in at the start and the end of a method that is a step; its code is copied there, and never called here. */
 final class StepAdvice {
 
     private StepAdvice() {
@@ -16,9 +16,14 @@ final class StepAdvice {
     @interface Number {
     }
 
-    @Advice.OnMethodExit
-    static void exit(@Number int step, @Advice.This(optional = true) Object self, @Advice.AllArguments Object[] arguments,
-            @Advice.Return(typing = Assigner.Typing.DYNAMIC) Object result) {
-        LoggedSteps.log(step, self, arguments, result);
+    @Advice.OnMethodEnter
+    static void enter(@Number int step, @Advice.This(optional = true) Object self, @Advice.AllArguments Object[] arguments) {
+        LoggedSteps.enter(step, self, arguments);
+    }
+
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(@Advice.AllArguments Object[] arguments, @Advice.Return(typing = Assigner.Typing.DYNAMIC) Object result,
+            @Advice.Thrown Throwable thrown) {
+        LoggedSteps.exit(arguments, result, thrown != null);
     }
 }

@@ -4,6 +4,7 @@ import dev.synod.trace.Tracer;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +28,7 @@ public final class TracingAgent {
 
     private static final String NAMES = "Name the class that declares the method, and a nested one as Outer$Inner";
     private static final ElementMatcher.Junction<MethodDescription> HAS_CODE =
-            ElementMatchers.not(ElementMatchers.isAbstract().or(ElementMatchers.isNative()));
+            ElementMatchers.not(ElementMatchers.isAbstract().or(ElementMatchers.isNative()).or(ElementMatchers.isBridge()));
 
     private TracingAgent() {
     }
@@ -55,24 +56,41 @@ public final class TracingAgent {
      * @param instrumentation what changes classes as they are loaded
      */
     public static void premain(String file, Instrumentation instrumentation) throws IOException {
-        if (file == null || file.isBlank()) {
-            throw new IllegalArgumentException("The agent needs a file of steps: -javaagent:synod-agent.jar=steps.txt");
+        try {
+            if (file == null || file.isBlank()) {
+                throw new IllegalArgumentException("it needs a file of steps: -javaagent:synod-agent.jar=steps.txt");
+            }
+            TracingPlan plan = TracingPlan.read(Path.of(file));
+            Set<String> loaded = ConcurrentHashMap.newKeySet();
+            Tracer tracer = install(plan, instrumentation, loaded);
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> end(tracer, plan, loaded), "synod-trace-end"));
+        } catch (IOException | RuntimeException | LinkageError e) {
+            // An exception from here would abort the JVM.
+            LoggedSteps.fail("the program runs without tracing: " + (e instanceof IllegalArgumentException ? e.getMessage() : e));
         }
-        TracingPlan plan = TracingPlan.read(Path.of(file));
-        Set<String> loaded = ConcurrentHashMap.newKeySet();
-        Tracer tracer = install(plan, instrumentation, loaded);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(tracer, plan, loaded), "synod-trace-end"));
     }
 
     /** Ends the trace; if a step is missing it gets no footer, so that nobody takes it for the whole run. */
     private static void end(Tracer tracer, TracingPlan plan, Set<String> loaded) {
         // A class that is there and was not needed has taken no step; of one that is nowhere the name is likely to be wrong.
-        plan.steps().stream().filter(step -> !loaded.contains(step.type())
-                        && ClassLoader.getSystemResource(step.type().replace('.', '/') + ".class") == null).findFirst()
-                .ifPresent(step -> LoggedSteps.fail("the steps " + step.action() + " are not in the trace, if there were any: no class "
-                        + step.type() + " was loaded. " + NAMES));
+        plan.steps().stream().filter(step -> !loaded.contains(step.type)
+                        && ClassLoader.getSystemResource(step.type.replace('.', '/') + ".class") == null).findFirst()
+                .ifPresent(step -> LoggedSteps.fail("the steps " + step.action + " are not in the trace, if there were any: no class "
+                        + step.type + " was loaded. " + NAMES));
         if (!LoggedSteps.hasFailed()) {
-            tracer.close();
+            try {
+                tracer.close();
+            } catch (RuntimeException e) {
+                LoggedSteps.fail(e.getMessage());
+            }
+        }
+    }
+
+    private static boolean seesAgent(ClassLoader loader) {
+        try {
+            return Class.forName(LoggedSteps.class.getName(), false, loader) == LoggedSteps.class;
+        } catch (ClassNotFoundException e) {
+            return false;
         }
     }
 
@@ -85,20 +103,28 @@ public final class TracingAgent {
     private static Tracer install(TracingPlan plan, Instrumentation instrumentation, Set<String> loaded) {
         Tracer tracer = plan.description().to(plan.trace());
         LoggedSteps.begin(tracer, plan.steps());
-        List<String> types = plan.steps().stream().map(TracingPlan.Step::type).distinct().toList();
+        List<String> types = plan.steps().stream().map(step -> step.type).distinct().toList();
+        // Byte Buddy would probe sun.misc.Unsafe, about which newer JDKs warn. The shaded jar has its own name for this property.
+        System.setProperty("net.bytebuddy.safe", "true");
         AgentBuilder builder = new AgentBuilder.Default().disableClassFormatChanges()
                 .with(AgentBuilder.RedefinitionStrategy.RETRANSFORMATION)
                 .with(new Failures(types));
         for (String type : types) {
             builder = builder.type(ElementMatchers.named(type)).transform((changed, described, loader, module, domain) -> {
                 loaded.add(type);
+                if (!seesAgent(loader)) {
+                    LoggedSteps.fail("the steps of " + type + " cannot be logged, and no step after them is: its class loader does not "
+                            + "find the agent's classes");
+                    return changed;
+                }
+                Set<String> advised = new HashSet<>();
                 for (int i = 0; i < plan.steps().size(); i++) {
-                    TracingPlan.Step step = plan.steps().get(i);
-                    if (step.type().equals(type)) {
-                        ElementMatcher.Junction<MethodDescription> method = ElementMatchers.named(step.method());
+                    PlannedStep step = plan.steps().get(i);
+                    if (step.type.equals(type) && advised.add(step.method)) {
+                        ElementMatcher.Junction<MethodDescription> method = ElementMatchers.named(step.method);
                         if (described.getDeclaredMethods().filter(method.and(HAS_CODE)).isEmpty()) {
-                            LoggedSteps.fail("the step " + step.action() + " cannot be logged, and no step after it is: " + type
-                                    + " declares no method " + step.method() + " with code. " + NAMES);
+                            LoggedSteps.fail("the step " + step.action + " cannot be logged, and no step after it is: " + type
+                                    + " declares no method " + step.method + " with code. " + NAMES);
                         }
                         changed = changed.visit(Advice.withCustomMapping().bind(StepAdvice.Number.class, i)
                                 .to(StepAdvice.class).on(method));

@@ -1,19 +1,20 @@
 package dev.synod.agent;
 
-import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Tracer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Which methods of a program are steps of its specification. Each line of the file is a word and what belongs to it; {@code #}
@@ -36,80 +37,128 @@ import java.util.function.UnaryOperator;
  * @param trace       the trace's file
  * @param steps       the steps
  */
-record TracingPlan(Tracer.Description description, Path trace, List<Step> steps) {
-
-    /**
-     * A method that is a step.
-     *
-     * @param action    the specification's action
-     * @param type      the class that has the method
-     * @param method    the method; all of that name
-     * @param node      who takes the step
-     * @param arguments the action's arguments
-     * @param changes   the variables that the step changes
-     */
-    record Step(String action, String type, String method, ValuePath node, Map<String, ValuePath> arguments,
-            Map<String, ValuePath> changes) {
-    }
+record TracingPlan(Tracer.Description description, Path trace, List<PlannedStep> steps) {
 
     /**
      * Reads a plan.
      *
-     * @throws IllegalArgumentException if a line cannot be understood; says which, and what is expected
+     * @throws IllegalArgumentException if a line cannot be understood; says which, and what is expected. The trace of an earlier
+     *                                  run is then replaced, so that it is not taken for this one's
      */
     static TracingPlan read(Path file) throws IOException {
         Reader reader = new Reader();
-        List<String> lines = Files.readAllLines(file);
+        byte[] bytes = Files.readAllBytes(file);
+        boolean utf16 = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe;
+        List<String> lines = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "").lines().toList();
+        String error = null;
         for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i).strip();
-            if (!line.isEmpty() && !line.startsWith("#")) {
-                try {
-                    reader.line(line.split("\\s+", 2)[0], line.contains(" ") ? line.split("\\s+", 2)[1].strip() : "");
-                } catch (IllegalArgumentException e) {
-                    throw new IllegalArgumentException(file + ":" + (i + 1) + ": " + e.getMessage(), e);
+            String[] words = lines.get(i).strip().split("\\s+", 2);
+            try {
+                if (!words[0].isEmpty() && !words[0].startsWith("#")) {
+                    reader.line(words[0], words.length > 1 ? words[1] : "");
                 }
+            } catch (IllegalArgumentException | IllegalStateException e) {
+                error = error != null ? error : file + ":" + (i + 1) + ": " + e.getMessage();
             }
         }
-        return reader.plan(file);
+        if (error == null && reader.steps.stream().anyMatch(step -> step.inner == PlannedStep.Inner.AFTER && step.needsResult())) {
+            error = file + ": a step with \"inner after\" is logged before its method returns, so it cannot use result";
+        }
+        if (error == null && (reader.steps.isEmpty() || reader.trace == null)) {
+            error = file + ": it names no " + (reader.trace == null ? "trace" : "step");
+        }
+        if (error == null) {
+            return new TracingPlan(reader.description, reader.trace, List.copyOf(reader.steps));
+        } else if (reader.trace != null) {
+            Tracer.of("(not traced)").source("error", error).to(reader.trace).close();
+        }
+        throw new IllegalArgumentException(error);
     }
 
     /** What the lines so far have said. */
     private static final class Reader {
+        private static final Pattern COMPARISON = Pattern.compile("(.+?)\\s+(!?=)\\s+(.+)");
+
         private Tracer.Description description;
         private Path trace;
-        private final List<Step> steps = new ArrayList<>();
+        private final Map<String, Object> constants = new LinkedHashMap<>();
+        private final List<PlannedStep> steps = new ArrayList<>();
 
         private void line(String word, String rest) {
             String[] words = rest.split("\\s+");
             if (word.equals("spec")) {
                 description = Tracer.of(rest);
                 return;
+            } else if (word.equals("trace")) {
+                trace = Path.of(rest);
+                return;
             } else if (description == null) {
                 throw new IllegalArgumentException("the first line is to name the specification: spec commit/TwoPhase");
             }
             switch (word) {
-                case "trace" -> trace = Path.of(rest);
                 case "constant" -> {
                     if (words.length < 2) {
                         throw new IllegalArgumentException("a constant has a name and a value: constant Manager {disk mail bank}");
                     }
-                    description = description.constant(words[0], constant(rest.substring(words[0].length()).strip()));
+                    constants.put(words[0], constant(rest.substring(words[0].length()).strip()));
+                    description = description.constant(words[0], constants.get(words[0]));
                 }
+                case "initial" -> description = description.initially(words[0], initial(rest.substring(words[0].length()).strip()));
+                case "null" -> description = description.nullIs(rest);
                 case "observe" -> description = description.observe(words);
                 case "share" -> description = description.share(words);
                 case "hide" -> description = description.hide(words);
                 case "step" -> steps.add(step(words));
-                case "at" -> replaceLast(last -> new Step(last.action, last.type, last.method, new ValuePath(rest), last.arguments,
-                        last.changes));
+                case "at" -> last().node = new ValuePath(rest);
+                case "when" -> last().conditions.add(condition(rest));
+                case "inner" -> last().inner = inner(rest);
+                case "check" -> {
+                    int sign = rest.lastIndexOf(" = ");
+                    if (sign < 0) {
+                        throw new IllegalArgumentException("a check is an expression and a value: check Len(log[node]) = this.log.size");
+                    }
+                    last().checks.put(rest.substring(0, sign).strip(), new ValuePath(rest.substring(sign + 3).strip()));
+                }
                 case "arg" -> named(rest, last().arguments);
                 case "set" -> named(rest, last().changes);
-                default -> throw new IllegalArgumentException("\"" + word + "\" is none of spec, trace, constant, observe, share, "
-                        + "hide, step, at, arg, set");
+                default -> throw new IllegalArgumentException("\"" + word + "\" is none of spec, trace, constant, null, initial, "
+                        + "observe, share, hide, step, at, arg, set, check, when, inner");
             }
         }
 
-        /** Returns a word or a number, or a set of them in braces. */
+        /** Returns a value as that of a constant, a truth value or null, or {@code Constant -> value}: the same for each element. */
+        private Object initial(String text) {
+            String[] sides = text.split("\\s*->\\s*", 2);
+            if (text.isEmpty() || sides.length == 2 && !(constants.get(sides[0]) instanceof Set)) {
+                throw new IllegalArgumentException("an initial value is a value, or one for each element of a constant above: "
+                        + "initial state Manager -> working");
+            } else if (sides.length == 2) {
+                Map<Object, Object> function = new LinkedHashMap<>();
+                ((Set<?>) constants.get(sides[0])).forEach(element -> function.put(element, initial(sides[1])));
+                return function;
+            }
+            return text.equals("<<>>") ? List.of()
+                    : text.matches("true|false|null|\".*\"") ? new ValuePath(text).of(null, new Object[0], null) : constant(text);
+        }
+
+        private static PlannedStep.Condition condition(String text) {
+            Matcher sides = COMPARISON.matcher(text);
+            return sides.matches() ? new PlannedStep.Condition(new ValuePath(sides.group(1)), new ValuePath(sides.group(3)),
+                    sides.group(2).equals("=")) : new PlannedStep.Condition(new ValuePath(text), new ValuePath("true"), true);
+        }
+
+        private PlannedStep.Inner inner(String word) {
+            if (!word.matches("before|after|skip")) {
+                throw new IllegalArgumentException("inner is followed by before, after or skip");
+            }
+            return PlannedStep.Inner.valueOf(word.toUpperCase(Locale.ROOT));
+        }
+
+        /** Returns a word or a number, a set of them in braces, or the result of a static method. */
         private static Object constant(String text) {
+            if (text.matches("[\\w.$]+::\\w+\\(\\)")) {
+                return new ValuePath(text).of(null, new Object[0], null);
+            }
             if (text.startsWith("{") && text.endsWith("}")) {
                 Set<Object> elements = new LinkedHashSet<>();
                 Arrays.stream(text.substring(1, text.length() - 1).strip().split("\\s+")).filter(word -> !word.isEmpty())
@@ -119,13 +168,12 @@ record TracingPlan(Tracer.Description description, Path trace, List<Step> steps)
             return text.matches("-?\\d{1,18}") ? (Object) Long.valueOf(text) : text;
         }
 
-        private static Step step(String[] words) {
+        private static PlannedStep step(String[] words) {
             int dot = words.length == 2 ? words[1].lastIndexOf('.') : -1;
             if (dot < 0) {
                 throw new IllegalArgumentException("a step is an action and a method: step Prepare com.example.Manager.prepare");
             }
-            return new Step(words[0], words[1].substring(0, dot), words[1].substring(dot + 1), new ValuePath('"' + TraceEvent.NOBODY + '"'),
-                    new LinkedHashMap<>(), new LinkedHashMap<>());
+            return new PlannedStep(words[0], words[1].substring(0, dot), words[1].substring(dot + 1));
         }
 
         private static void named(String rest, Map<String, ValuePath> values) {
@@ -136,22 +184,11 @@ record TracingPlan(Tracer.Description description, Path trace, List<Step> steps)
             values.put(words[0], new ValuePath(words[1]));
         }
 
-        private Step last() {
+        private PlannedStep last() {
             if (steps.isEmpty()) {
                 throw new IllegalArgumentException("there is no step before it to which it could belong");
             }
             return steps.get(steps.size() - 1);
-        }
-
-        private void replaceLast(UnaryOperator<Step> change) {
-            steps.set(steps.size() - 1, change.apply(last()));
-        }
-
-        private TracingPlan plan(Path file) {
-            if (steps.isEmpty() || trace == null) {
-                throw new IllegalArgumentException(file + ": it names no " + (trace == null ? "trace" : "step"));
-            }
-            return new TracingPlan(description, trace, Collections.unmodifiableList(steps));
         }
     }
 }

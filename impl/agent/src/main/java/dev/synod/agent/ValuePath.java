@@ -5,26 +5,52 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Where a value is found as a method returns: {@code this}, {@code result} or an argument such as {@code 1}, and from there
- * along fields and methods without parameters, {@code this.owner.name}; or a text in quotes.
+ * along fields and methods without parameters, {@code this.owner.name}; a text in quotes, a negative number or one behind
+ * {@code #}, {@code true}, {@code false} or {@code null}; or a {@link Projection} of such values. A path that meets null is null.
  */
 final class ValuePath {
 
-    private static final String TEXT = "\"";
+    private static final Pattern CALL = Pattern.compile("([\\w.$]+)::(\\w+)\\((.*)\\)");
+    private static final Pattern LITERAL = Pattern.compile("\"[^\"]*\"|(#|#?-)\\d{1,18}|true|false|null");
+    /** The field or method of each name, by the class of its owner. */
+    private static final ClassValue<Map<String, AccessibleObject>> MEMBERS = new ClassValue<>() {
+        @Override
+        protected Map<String, AccessibleObject> computeValue(Class<?> type) {
+            return new ConcurrentHashMap<>();
+        }
+    };
 
     private final String text;
     private final List<String> parts;
+    private final Projection projection;
+    private final List<ValuePath> operands;
 
     /** @throws IllegalArgumentException if the text does not begin with something that there is */
     ValuePath(String text) {
         this.text = text;
-        this.parts = text.startsWith(TEXT) ? List.of() : Arrays.asList(text.split("\\."));
-        if (!text.matches("\"[^\"]*\"|(this|result|[1-9]\\d?)(\\.\\w+)*")) {
+        Matcher call = CALL.matcher(text);
+        projection = call.matches() ? new Projection(call.group(1), call.group(2)) : null;
+        operands = projection == null || call.group(3).isBlank() ? List.of()
+                : Arrays.stream(call.group(3).split(",")).map(operand -> new ValuePath(operand.strip())).toList();
+        parts = projection != null || LITERAL.matcher(text).matches() ? List.of() : Arrays.asList(text.split("\\.", -1));
+        if (!parts.isEmpty() && !text.matches("(this|result|[1-9]\\d?)(\\.[\\w$]+)*")) {
             throw new IllegalArgumentException("\"" + text + "\" is no value: write this, result or the number of an argument, from "
-                    + "1, with fields or methods behind it (this.name), or a text in quotes");
+                    + "1, with fields or methods behind it (this.name), a text in quotes, a number (#0), true, false, null, or a static "
+                    + "method (com.example.Views::term(this))");
         }
+    }
+
+    boolean needsResult() {
+        return parts.indexOf("result") == 0 || operands.stream().anyMatch(ValuePath::needsResult);
     }
 
     /**
@@ -33,16 +59,22 @@ final class ValuePath {
      * @throws IllegalStateException if there is no such value
      */
     Object of(Object self, Object[] arguments, Object result) {
-        if (parts.isEmpty()) {
-            return text.substring(1, text.length() - 1);
+        if (projection != null) {
+            return projection.apply(self, operands.stream().map(operand -> operand.of(self, arguments, result)).toArray());
+        } else if (parts.isEmpty()) {
+            return switch (text.charAt(0)) {
+                case '"' -> text.substring(1, text.length() - 1);
+                case '#', '-' -> Long.valueOf(text.replace("#", ""));
+                case 'n' -> null;
+                default -> Boolean.valueOf(text);
+            };
+        } else if (self == null && parts.get(0).equals("this")) {
+            throw new IllegalStateException("a static method has no this (" + text + ")");
         }
         Object at = parts.get(0).equals("this") ? self : parts.get(0).equals("result") ? result
                 : argument(arguments, Integer.parseInt(parts.get(0)));
-        for (String part : parts.subList(1, parts.size())) {
-            if (at == null) {
-                throw new IllegalStateException("null has no " + part + " (" + text + ")");
-            }
-            at = part(at, part);
+        for (int i = 1; i < parts.size() && at != null; i++) {
+            at = part(at, parts.get(i));
         }
         return at;
     }
@@ -55,27 +87,25 @@ final class ValuePath {
     }
 
     private Object part(Object owner, String name) {
-        for (Class<?> type = owner.getClass(); type != null; type = type.getSuperclass()) {
-            try {
-                for (Field field : type.getDeclaredFields()) {
-                    if (field.getName().equals(name)) {
-                        return opened(field).get(owner);
-                    }
-                }
-                for (Method method : type.getDeclaredMethods()) {
-                    if (method.getName().equals(name) && method.getParameterCount() == 0) {
-                        return opened(method).invoke(owner);
-                    }
-                }
-            } catch (ReflectiveOperationException | RuntimeException e) {
-                throw new IllegalStateException(type.getName() + "." + name + " cannot be read (" + e + ")", e);
-            }
+        AccessibleObject member = MEMBERS.get(owner.getClass()).computeIfAbsent(name, n -> member(owner.getClass(), n));
+        if (member == null) {
+            throw new IllegalStateException(owner.getClass().getName() + " has no field or method " + name + " (" + text + ")");
         }
-        throw new IllegalStateException(owner.getClass().getName() + " has no field or method " + name + " (" + text + ")");
+        try {
+            return member instanceof Field field ? field.get(owner) : ((Method) member).invoke(owner);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(owner.getClass().getName() + "." + name + " cannot be read ("
+                    + (e.getCause() != null ? e.getCause() : e) + ")", e);
+        }
     }
 
-    private static <T extends AccessibleObject> T opened(T member) {
-        member.setAccessible(true);
-        return member;
+    /** Returns the first such member that may be read. That of a class of the JDK often may only through an interface. */
+    private static AccessibleObject member(Class<?> type, String name) {
+        return Stream.<AccessibleObject>concat(Arrays.stream(type.getDeclaredFields()).filter(field -> field.getName().equals(name)),
+                        Arrays.stream(type.getDeclaredMethods()).filter(m -> m.getName().equals(name) && m.getParameterCount() == 0))
+                .filter(AccessibleObject::trySetAccessible).findFirst()
+                .or(() -> Stream.concat(Stream.ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()))
+                        .map(above -> member(above, name)).filter(Objects::nonNull).findFirst())
+                .orElse(null);
     }
 }
