@@ -17,6 +17,7 @@
     <module>trace</module>
     <module>tlc</module>
     <module>spec</module>
+    <module>engine</module>
     <module>evaluate</module>
     <module>replay</module>
     <module>prove</module>

@@ -38,6 +38,7 @@
       <dependency><groupId>dev.synod</groupId><artifactId>synod-trace-reader</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-tlc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.synod</groupId><artifactId>synod-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-evaluate</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-recordings</artifactId><version>${project.version}</version></dependency>

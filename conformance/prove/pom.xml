@@ -16,6 +16,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-engine</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-evaluate</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-replay</artifactId></dependency>
     <dependency><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId></dependency>

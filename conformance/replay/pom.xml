@@ -18,6 +18,7 @@
     <dependency><groupId>dev.synod</groupId><artifactId>synod-trace-reader</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-tlc</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-engine</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-evaluate</artifactId></dependency>
     <dependency><groupId>${tla2tools.groupId}</groupId><artifactId>${tla2tools.artifactId}</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>

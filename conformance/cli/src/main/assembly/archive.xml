@@ -69,7 +69,9 @@
     <file><source>../../conformance/tlc/pom.xml</source><outputDirectory>repository/dev/synod/synod-tlc/${project.version}</outputDirectory><destName>synod-tlc-${project.version}.pom</destName></file>
     <file><source>../../conformance/tlc/target/synod-tlc-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-tlc/${project.version}</outputDirectory></file>
     <file><source>../../conformance/spec/pom.xml</source><outputDirectory>repository/dev/synod/synod-spec/${project.version}</outputDirectory><destName>synod-spec-${project.version}.pom</destName></file>
+    <file><source>../../conformance/engine/pom.xml</source><outputDirectory>repository/dev/synod/synod-engine/${project.version}</outputDirectory><destName>synod-engine-${project.version}.pom</destName></file>
     <file><source>../../conformance/spec/target/synod-spec-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-spec/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/engine/target/synod-engine-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-engine/${project.version}</outputDirectory></file>
     <file><source>../../conformance/evaluate/pom.xml</source><outputDirectory>repository/dev/synod/synod-evaluate/${project.version}</outputDirectory><destName>synod-evaluate-${project.version}.pom</destName></file>
     <file><source>../../conformance/evaluate/target/synod-evaluate-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-evaluate/${project.version}</outputDirectory></file>
     <file><source>../../conformance/replay/pom.xml</source><outputDirectory>repository/dev/synod/synod-replay/${project.version}</outputDirectory><destName>synod-replay-${project.version}.pom</destName></file>

@@ -97,6 +97,10 @@ final class Modules {
     }
 
     private void assign(Overrides.Name name) {
+        if (name.module().isEmpty() && root.getContext().getSymbol(util.UniqueString.uniqueStringOf(name.name())) == null) {
+            // A configuration declares a model value by assigning it to its own name.
+            return;
+        }
         SymbolNode symbol = find(name);
         if (symbol instanceof OpDefNode) {
             Declared constant = new Declared(name.toString(), symbol.getArity(), Level.CONSTANT, false, Nodes.position(symbol));

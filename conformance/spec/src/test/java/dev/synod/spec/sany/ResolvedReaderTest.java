@@ -140,7 +140,7 @@ class ResolvedReaderTest {
     void overridesMustFit() {
         assertThatThrownBy(() -> read("CONSTANT C\nD(a) == a", new Overrides(Map.of(Overrides.Name.of("C"), "D"), Set.of())))
                 .isInstanceOf(ResolutionException.class).hasMessage("C takes 0 arguments, but its replacement D takes 1");
-        assertThatThrownBy(() -> read("D == 1", new Overrides(Map.of(), Set.of(Overrides.Name.of("E")))))
+        assertThatThrownBy(() -> read("D == 1", new Overrides(Map.of(Overrides.Name.of("E"), "D"), Set.of())))
                 .hasMessage("E is not a constant or definition of module Root");
     }
 }

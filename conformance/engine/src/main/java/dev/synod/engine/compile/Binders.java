@@ -1,0 +1,197 @@
+package dev.synod.engine.compile;
+
+import dev.synod.engine.compile.Scope.Mode;
+import dev.synod.engine.compile.Unit.Pattern;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.LazyFunction;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Compiles quantifiers, CHOOSE, set comprehensions and functions. */
+@NullMarked
+final class Binders {
+    private final Unit unit;
+
+    Binders(Unit unit) {
+        this.unit = unit;
+    }
+
+    Term term(Expr.Bind bind, Scope scope, Mode mode) {
+        return switch (bind.binder()) {
+            case EXISTS, FOR_ALL -> quantifier(bind, 0, scope, scope, mode);
+            case IMAGE -> image(bind, scope, mode);
+            case FUNCTION -> function(bind, null, scope, mode);
+            case CHOOSE, FILTER -> {
+                Expr.Range range = bind.ranges().get(0);
+                Term set = unit.set(range, bind.position(), scope, mode);
+                Pattern pattern = unit.pattern(range.symbols(), range.tuple(), scope);
+                Term body = unit.term(bind.body(), pattern.scope(), mode);
+                yield bind.binder() == Binder.CHOOSE ? f -> Choosing.choose(f, SetValue.cast(set.eval(f)), pattern, body, bind.position())
+                        : filter(range.symbols().get(0).name(), set, pattern, body);
+            }
+            case TEMPORAL_EXISTS, TEMPORAL_FOR_ALL -> Term.failing("a temporal formula has no value in a state or step", bind.position());
+        };
+    }
+
+    private Term quantifier(Expr.Bind bind, int index, Scope outside, Scope inside, Mode mode) {
+        boolean wanted = bind.binder() == Binder.EXISTS;
+        if (index == bind.ranges().size()) {
+            Term body = unit.term(bind.body(), inside, mode);
+            return wanted && unit.probes != null ? Probes.keptIfTrue(body) : body;
+        }
+        Expr.Range range = bind.ranges().get(index);
+        Term set = unit.set(range, bind.position(), outside, mode);
+        Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
+        Term body = quantifier(bind, index + 1, outside, pattern.scope(), mode);
+        return (Term.Guard) f -> find(f, SetValue.cast(set.eval(f)), pattern, body, wanted) == wanted;
+    }
+
+    /** An element for which the body fails matters only if no other element decides, so the result does not depend on the order. */
+    private static boolean find(Frame f, SetValue set, Pattern pattern, Term body, boolean wanted) {
+        if (set instanceof ArraySet array) {
+            EvalException failure = null;
+            f.watch.tick();
+            for (int i = 0; i < array.size(); i++) {
+                try {
+                    pattern.bind(f, array.get(i));
+                    if (body.test(f) == wanted) {
+                        return true;
+                    }
+                } catch (EvalException e) {
+                    failure = recovered(failure, e);
+                }
+            }
+            if (failure != null) {
+                throw failure;
+            }
+            return false;
+        }
+        EvalException[] failure = new EvalException[1];
+        boolean found = set.anyMatch(element -> {
+            f.watch.tick();
+            try {
+                pattern.bind(f, element);
+                return body.test(f) == wanted;
+            } catch (EvalException e) {
+                failure[0] = recovered(failure[0], e);
+                return false;
+            }
+        });
+        if (!found && failure[0] != null) {
+            throw failure[0];
+        }
+        return found;
+    }
+
+    private static EvalException recovered(@Nullable EvalException first, EvalException e) {
+        if (e instanceof EvalException.FailedAssertion) {
+            throw e;
+        }
+        return first == null ? e : first;
+    }
+
+    private static Term filter(String name, Term set, Pattern pattern, Term body) {
+        return f -> {
+            SetValue base = SetValue.cast(set.eval(f));
+            if (Sets.staysLazy(base)) {
+                Frame made = f.snapshot();
+                return Sets.filtered(base, name, element -> BoolValue.truth(made.evaluateCopy(g -> pattern.bind(g, element), body, pattern.slot())));
+            }
+            return Sets.collect(base, element -> {
+                f.watch.tick();
+                pattern.bind(f, element);
+                return body.test(f);
+            });
+        };
+    }
+
+    private Term image(Expr.Bind bind, Scope scope, Mode mode) {
+        Term[] sets = bind.ranges().stream().map(range -> unit.set(range, bind.position(), scope, mode)).toArray(Term[]::new);
+        Pattern[] patterns = patterns(bind, scope);
+        Term body = unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode);
+        return f -> {
+            SetValue[] values = new SetValue[sets.length];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = SetValue.cast(sets[i].eval(f));
+            }
+            Sets.Builder images = new Sets.Builder();
+            collect(f, values, patterns, 0, body, images);
+            return images.build();
+        };
+    }
+
+    private static void collect(Frame f, SetValue[] sets, Pattern[] patterns, int index, Term body, Sets.Builder images) {
+        sets[index].anyMatch(element -> {
+            f.watch.tick();
+            patterns[index].bind(f, element);
+            if (index + 1 < sets.length) {
+                collect(f, sets, patterns, index + 1, body, images);
+            } else {
+                images.add(body.eval(f));
+            }
+            return false;
+        });
+    }
+
+    private Pattern[] patterns(Expr.Bind bind, Scope scope) {
+        Pattern[] patterns = new Pattern[bind.ranges().size()];
+        for (int i = 0; i < patterns.length; i++) {
+            Expr.Range range = bind.ranges().get(i);
+            patterns[i] = unit.pattern(range.symbols(), range.tuple(), i == 0 ? scope : patterns[i - 1].scope());
+        }
+        return patterns;
+    }
+
+    /** Compiles a function. It is lazy if it is recursive, if its domain is large, or if it is undefined somewhere. */
+    Term function(Expr.Bind bind, @Nullable Definition self, Scope scope, Mode mode) {
+        List<Expr> sets = bind.ranges().stream().map(Expr.Range::set).filter(Objects::nonNull).toList();
+        Term domain = unit.term(sets.size() == 1 ? sets.get(0) : new Expr.Op(Builtin.PRODUCT, sets, bind.position()), scope, mode);
+        int selfSlot = unit.allocate(1);
+        Pattern[] patterns = patterns(bind, self == null ? scope : scope.with(self, new Scope.InSlot(selfSlot, mode, null, false)));
+        Term body = unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode);
+        return f -> {
+            SetValue keys = SetValue.cast(domain.eval(f));
+            if (self == null && !Sets.staysLazy(keys)) {
+                try {
+                    return table(f, keys.explicit(), patterns, body);
+                } catch (EvalException e) {
+                    recovered(null, e);
+                }
+            }
+            Frame made = f.snapshot();
+            return new LazyFunction(keys, (function, key) -> made.evaluateCopy(g -> {
+                g.slots[selfSlot] = function;
+                bind(g, patterns, key);
+            }, body, selfSlot));
+        };
+    }
+
+    private static Value table(Frame f, ArraySet keys, Pattern[] patterns, Term body) {
+        Value[] values = new Value[keys.size()];
+        f.watch.tick();
+        for (int i = 0; i < values.length; i++) {
+            bind(f, patterns, keys.get(i));
+            values[i] = body.eval(f);
+        }
+        return FunctionValue.of(keys, values);
+    }
+
+    private static void bind(Frame f, Pattern[] patterns, Value key) {
+        for (int i = 0; i < patterns.length; i++) {
+            patterns[i].bind(f, patterns.length == 1 ? key : TupleValue.sequence(key).item(i));
+        }
+    }
+}

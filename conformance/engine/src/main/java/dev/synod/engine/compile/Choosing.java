@@ -1,0 +1,84 @@
+package dev.synod.engine.compile;
+
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
+import dev.synod.spec.resolved.Position;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates CHOOSE: the first candidate in TLC's {@link Order}. */
+@NullMarked
+final class Choosing {
+    private Choosing() {
+    }
+
+    static Value choose(Frame f, SetValue set, Unit.Pattern pattern, Term body, Position at) {
+        Predicate<Value> holds = element -> {
+            f.watch.tick();
+            pattern.bind(f, element);
+            return body.test(f);
+        };
+        try {
+            Value chosen = Sets.isAscending(set) && (!f.watch.isThorough() || Sets.staysLazy(set)) ? first(set, holds) : least(f, set, holds, at);
+            if (chosen == null) {
+                throw new EvalException("no element of " + ValueText.brief(set) + " satisfies the condition of CHOOSE");
+            }
+            return chosen;
+        } catch (EvalException e) {
+            throw e.at(at);
+        }
+    }
+
+    private static @Nullable Value first(SetValue set, Predicate<Value> holds) {
+        Value[] last = new Value[1];
+        return set.anyMatch(element -> {
+            last[0] = element;
+            return holds.test(element);
+        }) ? last[0] : null;
+    }
+
+    /** An element for which the condition fails counts as a candidate: TLC would fail there unless it has chosen before. */
+    private static @Nullable Value least(Frame f, SetValue set, Predicate<Value> holds, Position at) {
+        List<Value> candidates = new ArrayList<>();
+        Map<Value, EvalException> failures = new HashMap<>(0);
+        set.forEach(element -> {
+            try {
+                if (holds.test(element)) {
+                    candidates.add(element);
+                }
+            } catch (EvalException e) {
+                candidates.add(element);
+                failures.put(element, e);
+            }
+        });
+        if (candidates.isEmpty()) {
+            return null;
+        }
+        Order order = new Order();
+        Value chosen = Collections.min(candidates, order);
+        if (order.hasGuessed()) {
+            Order again = new Order();
+            candidates.forEach(other -> again.compare(chosen, other));
+            if (again.hasGuessed()) {
+                throw new EvalException.UndeterminedChoice();
+            }
+        }
+        EvalException failure = failures.isEmpty() ? null : failures.get(chosen);
+        if (failure != null) {
+            throw failure;
+        } else if (candidates.size() > 1) {
+            f.watch.note(new Watch.Choice(at, set, false));
+        }
+        return chosen;
+    }
+}

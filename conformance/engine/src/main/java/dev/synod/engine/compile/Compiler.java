@@ -1,0 +1,92 @@
+package dev.synod.engine.compile;
+
+import dev.synod.engine.compile.Scope.Mode;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.Value;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import java.math.BigInteger;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Compiles one program. It dispatches on the kind of expression, and evaluates constant subexpressions only once. */
+@NullMarked
+final class Compiler extends Unit {
+    private final Routines routines = new Routines(this);
+    private final Operators operators = new Operators(this);
+    private final Structures structures = new Structures(this);
+    private final Binders binders = new Binders(this);
+    private final Names names = new Names(this, routines, this::constant);
+    private final Actions actions = new Actions(this, routines, operators, structures);
+
+    Compiler(Globals globals, @Nullable Probes probes) {
+        super(globals, probes);
+    }
+
+    @Override
+    Term term(Expr expr, Scope scope, Mode mode) {
+        size++;
+        Scope.Compiled compiled = measured(() -> dispatch(expr, scope, mode));
+        Term term = compiled.term();
+        if (probes != null) {
+            return probes.around(expr, term);
+        }
+        return compiled.reads() == 0 && compiled.lowestSlot() == Integer.MAX_VALUE && !(term instanceof Term.Fixed || term instanceof Once)
+                ? new Once(term, false) : term;
+    }
+
+    private Term dispatch(Expr expr, Scope scope, Mode mode) {
+        if (expr instanceof Expr.Call call) {
+            return names.call(call, scope, mode);
+        } else if (expr instanceof Expr.Op op) {
+            return operators.term(op, scope, mode);
+        } else if (expr instanceof Expr.Index index) {
+            return structures.index(index, scope, mode);
+        } else if (expr instanceof Expr.Literal literal) {
+            return literal.value() instanceof BigInteger number ? new Term.Fixed(IntValue.of(number))
+                    : literal.value() instanceof String text ? new Term.Fixed(globals.atoms.string(text))
+                    : Term.failing("real numbers are not supported", expr.position());
+        } else if (expr instanceof Expr.Bind bind) {
+            return binders.term(bind, scope, mode);
+        } else if (expr instanceof Expr.Fields fields) {
+            return structures.fields(fields, scope, mode);
+        } else if (expr instanceof Expr.Except except) {
+            return structures.except(except, scope, mode);
+        } else if (expr instanceof Expr.Case arms) {
+            return structures.arms(arms, scope, mode);
+        } else if (expr instanceof Expr.Let let) {
+            return names.entered(enter(let, scope, mode, false), mode);
+        }
+        return expr instanceof Expr.Instantiated instance ? term(instance.body(), scope, within(instance, scope, mode))
+                : Term.failing("an operator or a sequent has no value", expr.position());
+    }
+
+    @Override
+    Frame.Step step(Expr expr, Scope scope, Mode mode, Frame.Step then) {
+        size++;
+        return actions.step(expr, scope, mode, then);
+    }
+
+    @Override
+    Term recursiveFunction(Definition definition, Scope scope, Mode mode) {
+        if (definition.body() instanceof Expr.Instantiated instance) {
+            return binders.function((Expr.Bind) instance.body(), definition, scope, within(instance, scope, mode));
+        }
+        return binders.function((Expr.Bind) definition.body(), definition, scope, mode);
+    }
+
+    Term member(int slot, Expr set, Scope scope, Mode mode) {
+        return operators.member(slot, set, scope, mode, false);
+    }
+
+    /** Returns the term that all programs share for a constant definition. It is compiled when it is first evaluated. */
+    private Term constant(Definition definition) {
+        Globals shared = globals;
+        return new Once(f -> {
+            Compiler own = new Compiler(shared, null);
+            Term term = definition.kind() == Definition.Kind.RECURSIVE_FUNCTION ? own.recursiveFunction(definition, Scope.EMPTY, Mode.top())
+                    : own.term(definition.body(), Scope.EMPTY, Mode.top());
+            return term.eval(new Frame(new Value[own.slots], new Value[0], new Value[0], f.watch));
+        }, true);
+    }
+}

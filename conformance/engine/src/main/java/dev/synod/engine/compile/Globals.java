@@ -1,0 +1,50 @@
+package dev.synod.engine.compile;
+
+import dev.synod.engine.library.Library;
+import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.Value;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Symbol.Declared;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What the top-level symbols of one specification mean. Any thread may use it. */
+@NullMarked
+public final class Globals {
+    final Atoms atoms;
+    final Library library;
+    final Map<Definition, Term> definitions = new ConcurrentHashMap<>();
+    private final Map<String, Value> constants;
+    private final Map<Declared, Integer> indices = new HashMap<>();
+    private final int variables;
+
+    /** Takes the values of constants by name. That of a constant operator is a function on the tuples of its arguments. */
+    public Globals(List<Declared> variables, Map<String, Value> constants, Atoms atoms, Library library) {
+        this.atoms = atoms;
+        this.library = library;
+        this.constants = Map.copyOf(constants);
+        this.variables = variables.size();
+        variables.forEach(this::index);
+    }
+
+    @Nullable Value constant(Declared symbol) {
+        return constants.get(symbol.name());
+    }
+
+    /** Returns the index of a variable. The variables of instances that ENABLED binds follow those of the specification. */
+    synchronized int index(Declared variable) {
+        return indices.computeIfAbsent(variable, key -> indices.size());
+    }
+
+    synchronized int width() {
+        return indices.size();
+    }
+
+    int variables() {
+        return variables;
+    }
+}

@@ -1,0 +1,189 @@
+package dev.synod.engine.compile;
+
+import dev.synod.engine.compile.Scope.Mode;
+import dev.synod.engine.compile.Term.Guard;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.Comparisons;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Position;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+
+/** Compiles the built-in operators. */
+@NullMarked
+final class Operators {
+    private final Unit unit;
+
+    Operators(Unit unit) {
+        this.unit = unit;
+    }
+
+    Term term(Expr.Op op, Scope scope, Mode mode) {
+        Position at = op.position();
+        return switch (op.operator()) {
+            case PRIME -> mode.primed ? Term.failing("a primed expression is primed again", at) : unit.term(op.operand(0), scope, mode.prime());
+            case UNCHANGED -> unchanged(op.operand(0), scope, mode);
+            case ENABLED -> enabled(op.operand(0), scope, mode);
+            case COMPOSITION -> {
+                Frame.Step step = unit.step(op, scope, mode, f -> true);
+                unit.use(Integer.MAX_VALUE, Unit.READS_NOW | Unit.READS_NEXT);
+                yield (Guard) f -> {
+                    if (Arrays.stream(f.next, 0, unit.globals.variables()).anyMatch(Objects::isNull)) {
+                        throw new EvalException("a composition is tested before the next state is known").at(at);
+                    }
+                    return step.run(f);
+                };
+            }
+            case BOX_ACTION, ANGLE_ACTION -> {
+                Term same = unchanged(op.operand(1), scope, mode);
+                Term action = unit.term(op.operand(0), scope, mode);
+                yield op.is(Builtin.BOX_ACTION) ? (Guard) f -> same.test(f) || action.test(f) : (Guard) f -> action.test(f) && !same.test(f);
+            }
+            case ALWAYS, EVENTUALLY, LEADS_TO, GUARANTEES, WEAK_FAIRNESS, STRONG_FAIRNESS ->
+                    Term.failing("a temporal formula has no value in a state or step", at);
+            case IN -> in(op, scope, mode);
+            case NOT_IN -> {
+                Term in = in(op, scope, mode);
+                yield (Guard) f -> !in.test(f);
+            }
+            case AND, OR -> junction(op, unit.terms(op.operands(), scope, mode));
+            default -> constant(op.operator(), unit.terms(op.operands(), scope, mode));
+        };
+    }
+
+    private Term junction(Expr.Op op, Term[] terms) {
+        boolean decisive = op.is(Builtin.OR);
+        if (unit.probes != null && unit.probes.disjunctions().contains(op)) {
+            return Probes.everyAlternative(terms);
+        } else if (terms.length == 2) {
+            Term a = terms[0];
+            Term b = terms[1];
+            return decisive ? (Guard) f -> a.test(f) || b.test(f) : (Guard) f -> a.test(f) && b.test(f);
+        }
+        return (Guard) f -> {
+            for (Term term : terms) {
+                if (term.test(f) == decisive) {
+                    return decisive;
+                }
+            }
+            return !decisive;
+        };
+    }
+
+    private static Term constant(Builtin operator, Term[] terms) {
+        Term none = new Term.Fixed(BoolValue.FALSE);
+        Term a = terms.length > 0 ? terms[0] : none;
+        Term b = terms.length > 1 ? terms[1] : none;
+        return switch (operator) {
+            case TRUE, FALSE -> new Term.Fixed(BoolValue.of(operator == Builtin.TRUE));
+            case BOOLEAN -> new Term.Fixed(ArraySet.BOOLEAN);
+            case STRING -> new Term.Fixed(Sets.STRING);
+            case NOT -> (Guard) f -> !a.test(f);
+            case IMPLIES -> (Guard) f -> !a.test(f) || b.test(f);
+            case EQUIVALENT -> (Guard) f -> a.test(f) == b.test(f);
+            case EQUAL -> b instanceof Term.Fixed fixed ? (Guard) f -> Comparisons.equal(a.eval(f), fixed.value())
+                    : (Guard) f -> Comparisons.equal(a.eval(f), b.eval(f));
+            case UNEQUAL -> (Guard) f -> !Comparisons.equal(a.eval(f), b.eval(f));
+            case SUBSET_OF -> (Guard) f -> Comparisons.subset(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
+            case CUP -> f -> Sets.union(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
+            case CAP -> f -> Sets.intersection(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
+            case DIFFERENCE -> f -> Sets.minus(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
+            case SUBSETS -> f -> Sets.subsets(SetValue.cast(a.eval(f)));
+            case UNION -> f -> Sets.unionOf(SetValue.cast(a.eval(f)));
+            case DOMAIN -> f -> FunctionValue.cast(a.eval(f)).domain();
+            case FUNCTIONS -> f -> Sets.functions(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
+            case IF -> f -> (a.test(f) ? b : terms[2]).eval(f);
+            case SET -> terms.length == 0 ? new Term.Fixed(ArraySet.EMPTY) : f -> ArraySet.of(Structures.values(terms, f));
+            case TUPLE -> terms.length == 0 ? new Term.Fixed(TupleValue.EMPTY) : f -> TupleValue.of(Structures.values(terms, f));
+            case PRODUCT -> {
+                ArraySet indices = Sets.interval(IntValue.of(1), IntValue.of(terms.length)).explicit();
+                yield f -> Sets.product(indices, Structures.sets(terms, f));
+            }
+            default -> throw new IllegalArgumentException(operator.name());
+        };
+    }
+
+    Term unchanged(Expr expr, Scope scope, Mode mode) {
+        if (mode.primed) {
+            return Term.failing("a primed expression is primed again", expr.position());
+        }
+        Term before = unit.term(expr, scope, mode);
+        Term after = unit.term(expr, scope, mode.prime());
+        return (Guard) f -> before.eval(f).equals(after.eval(f));
+    }
+
+    private Term enabled(Expr action, Scope scope, Mode mode) {
+        int outerReads = unit.reads;
+        Frame.Step step = unit.step(action, scope, new Mode(false, mode.state(), new Object(), mode.substituted), f -> true);
+        unit.reads = outerReads | (mode.primed ? Unit.READS_NEXT : Unit.READS_NOW);
+        int width = unit.globals.width();
+        return (Guard) f -> f.between(mode.primed ? f.next : f.now, new Value[width], List.of(), step);
+    }
+
+    private Term in(Expr.Op op, Scope scope, Mode mode) {
+        Term element = unit.term(op.operand(0), scope, mode);
+        if (unit.probes == null && isComposed(op.operand(1), scope)) {
+            int slot = unit.allocate(1);
+            Term member = member(slot, op.operand(1), scope, mode, true);
+            return (Guard) f -> {
+                f.slots[slot] = element.eval(f);
+                return member.test(f);
+            };
+        }
+        Term set = unit.term(op.operand(1), scope, mode);
+        return (Guard) f -> Comparisons.member(element.eval(f), SetValue.cast(set.eval(f)));
+    }
+
+    /** Returns whether a set depends on the state and is built from others in a way that a membership test need not follow through. */
+    private boolean isComposed(Expr set, Scope scope) {
+        Scope.Closure callee = set instanceof Expr.Call call ? unit.callee(call, scope) : null;
+        return scope.level(set) != Level.CONSTANT && (set.is(Builtin.CUP) || set.is(Builtin.CAP) || set.is(Builtin.DIFFERENCE)
+                || set instanceof Expr.Bind bind && bind.binder() == Binder.FILTER
+                || callee != null && Unit.is(callee, Definition.Kind.OPERATOR) && !(callee.body instanceof Expr.Call)
+                        && isComposed(callee.body, callee.scope));
+    }
+
+    /** Compiles the test whether the value in a slot is in a set, without building more of the set than needed. */
+    Term member(int slot, Expr set, Scope scope, Mode mode, boolean strict) {
+        unit.use(slot, 0);
+        if (!isComposed(set, scope)) {
+            Term whole = unit.term(set, scope, mode);
+            return strict ? (Guard) f -> Comparisons.member(f.slots[slot], SetValue.cast(whole.eval(f)))
+                    : (Guard) f -> SetValue.cast(whole.eval(f)).contains(f.slots[slot]);
+        } else if (set instanceof Expr.Call call) {
+            Unit.Entered entered = unit.enter(Objects.requireNonNull(unit.callee(call, scope)), call.arguments(), scope, mode, false);
+            return Names.clearing(unit.nested(set.position(), () -> member(slot, entered.body(), entered.scope(), mode, strict)), entered);
+        } else if (set instanceof Expr.Bind filter) {
+            Expr.Range range = filter.ranges().get(0);
+            Term inBase = member(slot, Objects.requireNonNull(range.set()), scope, mode, strict);
+            Unit.Pattern pattern = unit.pattern(range.symbols(), range.tuple(), scope);
+            Term body = unit.term(filter.body(), pattern.scope(), mode);
+            return (Guard) f -> {
+                if (!inBase.test(f)) {
+                    return false;
+                }
+                pattern.bind(f, f.slots[slot]);
+                return body.test(f);
+            };
+        }
+        boolean cup = set.is(Builtin.CUP);
+        Term left = member(slot, set.parts().get(0), scope, mode, strict && !cup);
+        Term right = member(slot, set.parts().get(1), scope, mode, strict && !cup);
+        boolean wanted = set.is(Builtin.CAP);
+        return cup ? (Guard) f -> left.test(f) || right.test(f) : (Guard) f -> left.test(f) && right.test(f) == wanted;
+    }
+}

@@ -1,0 +1,147 @@
+package dev.synod.engine.compile;
+
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.Value;
+import dev.synod.spec.resolved.Position;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The time budget of evaluations, and what they have met that a diagnostic or a reduction must know. One thread uses it at a time. */
+@NullMarked
+public final class Watch {
+    private static final int CLOCK_EVERY = 1023;
+
+    private int ticks;
+    private boolean limited;
+    private long deadline;
+    private boolean late;
+    private @Nullable Predicate<Value> tellsApart;
+    private boolean distinguished;
+    private boolean thorough;
+    private @Nullable Choice choice;
+    private int[] arms = new int[0];
+    private int armCount;
+
+    /**
+     * Something that depends on more than equality of values.
+     *
+     * @param ambiguous the place of a CHOOSE with several candidates; null if it is no such thing
+     * @param among     the value whose order or characters matter; null if that is accounted for
+     */
+    record Choice(@Nullable Position ambiguous, @Nullable Value among, boolean characters) {
+    }
+
+    /** Makes evaluations fail with a {@link LimitException} after some time, until {@link #unlimited} is called. */
+    public void limit(long nanoseconds) {
+        deadline = System.nanoTime() + nanoseconds;
+        limited = true;
+        late = false;
+    }
+
+    /** Removes the time limit. */
+    public void unlimited() {
+        limited = false;
+    }
+
+    /** Returns whether the last time limit was reached. */
+    public boolean isLate() {
+        return late;
+    }
+
+    void tick() {
+        if ((++ticks & CLOCK_EVERY) == 0) {
+            LimitException.checkInterrupt();
+            if (limited && System.nanoTime() - deadline > 0) {
+                late = true;
+                throw new LimitException("the evaluation takes too long");
+            }
+        }
+    }
+
+    /** Starts to look out for evaluations that depend on the order of values that pass a test, or on a string's characters. */
+    public void watchSymmetry(@Nullable Predicate<Value> test) {
+        tellsApart = test;
+        distinguished = false;
+    }
+
+    /** Returns whether there was such an evaluation since {@link #watchSymmetry}. */
+    public boolean distinguished() {
+        return distinguished;
+    }
+
+    void distinguished(boolean value) {
+        distinguished = value;
+    }
+
+    /** Starts or ends to look for a second candidate of every CHOOSE, which costs time. */
+    public void watchChoices(boolean on) {
+        thorough = on;
+        choice = null;
+    }
+
+    /** Returns the place of a CHOOSE that had several candidates since {@link #watchChoices}; null if there was none. */
+    public @Nullable Position ambiguousChoice() {
+        return choice == null ? null : choice.ambiguous();
+    }
+
+    boolean isThorough() {
+        return thorough;
+    }
+
+    void note(Choice met) {
+        if (choice == null || met.characters() || !choice.characters() && met.among() != null) {
+            choice = met.ambiguous() != null || choice == null ? met : new Choice(choice.ambiguous(), met.among(), met.characters());
+        }
+        if (tellsApart != null && (met.characters() || met.among() != null && tellsApart.test(met.among()))) {
+            distinguished = true;
+        }
+    }
+
+    /** Evaluates something whose value will be remembered, and reports what its later uses must note. */
+    Value remembering(Supplier<Value> evaluation, Consumer<Choice> met) {
+        Choice outer = choice;
+        boolean wasThorough = thorough;
+        choice = null;
+        thorough = true;
+        try {
+            Value value = evaluation.get();
+            if (choice != null) {
+                met.accept(choice);
+            }
+            return value;
+        } finally {
+            choice = outer;
+            thorough = wasThorough;
+        }
+    }
+
+    // The arms of IF, CASE and disjunctions on the way that is being tried.
+
+    /** Returns the arms that instrumented programs have taken on the way to this point. */
+    public int[] arms() {
+        return armsFrom(0);
+    }
+
+    int[] armsFrom(int mark) {
+        return Arrays.copyOfRange(arms, mark, armCount);
+    }
+
+    int mark() {
+        return armCount;
+    }
+
+    void cut(int mark) {
+        armCount = mark;
+    }
+
+    void take(int arm) {
+        if (armCount == arms.length) {
+            arms = Arrays.copyOf(arms, 2 * armCount + 16);
+        }
+        arms[armCount++] = arm;
+    }
+}

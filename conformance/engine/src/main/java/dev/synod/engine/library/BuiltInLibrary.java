@@ -1,0 +1,50 @@
+package dev.synod.engine.library;
+
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.SetValue;
+import dev.synod.spec.resolved.Definition;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The operators of the standard modules and of the modules that come with Synod. A user's own copy of a module has none of them. */
+@NullMarked
+public final class BuiltInLibrary implements Library {
+    /** The modules whose definitions are placeholders. */
+    private static final Set<String> PRIMITIVE = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "TLC", "Randomization");
+
+    @Override
+    public @Nullable Operator find(Definition.Source definition) {
+        if (!definition.builtIn()) {
+            return null;
+        }
+        String name = definition.name();
+        Operator found = switch (definition.module()) {
+            case "Naturals", "Integers", "Reals" -> NumberOperators.find(name);
+            case "Sequences" -> SequenceOperators.find(name);
+            case "FiniteSets" -> finiteSets(name);
+            case "Bags" -> BagOperators.find(name);
+            case "TLC" -> TlcOperators.find(name);
+            default -> null;
+        };
+        return found != null || !PRIMITIVE.contains(definition.module()) ? found : arguments -> {
+            throw new EvalException(name + " of module " + definition.module() + " is not supported: it has no value that is an integer"
+                    + " and the same each time");
+        };
+    }
+
+    private static @Nullable Operator finiteSets(String name) {
+        return switch (name) {
+            case "Cardinality" -> a -> a.set(0).cardinality();
+            case "IsFiniteSet" -> a -> {
+                SetValue set = a.set(0);
+                if (!set.isEnumerable() && !set.isInfinite()) {
+                    throw new EvalException("it is not known whether " + set + " is finite");
+                }
+                return BoolValue.of(set.isEnumerable());
+            };
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,96 @@
+package dev.synod.engine.library;
+
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.LazyFunction;
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The operators of the module TLC that have a value. Print and PrintT print nothing. */
+@NullMarked
+final class TlcOperators {
+    private static final int MOST_PERMUTED = 10;
+
+    private TlcOperators() {
+    }
+
+    static @Nullable Operator find(String name) {
+        return switch (name) {
+            case ":>" -> a -> FunctionValue.of(ArraySet.of(a.get(0)), new Value[] {a.get(1)});
+            case "@@" -> a -> merged(a.function(0), a.function(1));
+            case "Print" -> a -> a.get(1);
+            case "PrintT" -> a -> BoolValue.TRUE;
+            case "TLCEval" -> a -> a.get(0).settled();
+            case "ToString" -> a -> a.string(a.text(a.string(ValueText.whole(a.get(0)))));
+            case "Assert" -> a -> {
+                if (!BoolValue.truth(a.get(0))) {
+                    throw new EvalException.FailedAssertion(ValueText.brief(a.get(1)));
+                }
+                return BoolValue.TRUE;
+            };
+            case "Permutations" -> a -> permutations(a.set(0).explicit());
+            case "SortSeq" -> TlcOperators::sorted;
+            default -> null;
+        };
+    }
+
+    private static Value merged(FunctionValue first, FunctionValue second) {
+        if (first.domain().bound() == 1 && second.domain().isEnumerable()) {
+            return second.put(first.keys().get(0), first.values()[0]);
+        } else if (second.domain().bound() == 1 && first.domain().isEnumerable()) {
+            Value key = second.keys().get(0);
+            return first.get(key) == null ? first.put(key, second.apply(key)) : first;
+        }
+        SetValue domain = Sets.union(first.domain(), second.domain());
+        UnaryOperator<Value> rule = key -> {
+            Value own = first.get(key);
+            return own == null ? second.apply(key) : own;
+        };
+        return domain.isEnumerable() ? FunctionValue.over(domain.explicit(), rule) : new LazyFunction(domain, (self, key) -> rule.apply(key));
+    }
+
+    private static Value permutations(ArraySet set) {
+        if (set.size() > MOST_PERMUTED) {
+            throw new LimitException("a set of " + set.size() + " elements has too many permutations");
+        }
+        Sets.Builder all = new Sets.Builder();
+        permute(set, IntStream.range(0, set.size()).mapToObj(set::get).toArray(Value[]::new), 0, all);
+        return all.build();
+    }
+
+    private static void permute(ArraySet set, Value[] images, int from, Sets.Builder all) {
+        if (from == images.length) {
+            all.add(FunctionValue.of(set, images));
+        }
+        for (int i = from; i < images.length; i++) {
+            Value[] swapped = images.clone();
+            swapped[from] = images[i];
+            swapped[i] = images[from];
+            permute(set, swapped, from + 1, all);
+        }
+    }
+
+    /** Sorts by insertion, as TLC does, so that the result is the same for an operator that is no strict order. */
+    private static Value sorted(Operator.Arguments a) {
+        Value[] items = a.sequence(0).values().clone();
+        for (int i = 1; i < items.length; i++) {
+            Value item = items[i];
+            int at = i;
+            for (; at > 0 && BoolValue.truth(a.invoke(1, item, items[at - 1])); at--) {
+                items[at] = items[at - 1];
+            }
+            items[at] = item;
+        }
+        return TupleValue.of(items);
+    }
+}

@@ -1,0 +1,76 @@
+package dev.synod.engine.search;
+
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.Renaming;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
+import dev.synod.spec.resolved.Expr;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+
+/** Computes the fingerprint by which a model tells states apart: that of its view, and the least under its symmetry. */
+@NullMarked
+public final class StateIdentity {
+    private final Model model;
+    private final Evaluator evaluator;
+    private final List<UnaryOperator<Value>> permutations = new ArrayList<>();
+
+    /** Creates an object for one thread. */
+    public StateIdentity(Model model, Evaluator evaluator) {
+        this.model = model;
+        this.evaluator = evaluator;
+        List<Map<Value, Value>> generators = new ArrayList<>();
+        for (Expr set : model.symmetry()) {
+            SetValue.cast(evaluator.value(set)).forEach(function -> {
+                Map<Value, Value> moved = new HashMap<>();
+                FunctionValue.cast(function).domain().forEach(key -> moved.put(key, FunctionValue.cast(function).apply(key)));
+                generators.add(moved);
+            });
+        }
+        List<Map<Value, Value>> group = new ArrayList<>(List.of(Map.of()));
+        Set<Map<Value, Value>> seen = new HashSet<>(group);
+        for (int i = 0; i < group.size(); i++) {
+            for (Map<Value, Value> generator : generators) {
+                Map<Value, Value> product = new HashMap<>(generator);
+                group.get(i).forEach((key, image) -> product.put(key, generator.getOrDefault(image, image)));
+                product.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
+                if (seen.add(product)) {
+                    group.add(product);
+                    permutations.add(atom -> product.getOrDefault(atom, atom));
+                }
+            }
+        }
+    }
+
+    /** Returns the fingerprint of a complete state. */
+    public long of(State state) {
+        if (permutations.isEmpty() && model.view() == null) {
+            return state.hash();
+        }
+        Value[] values = model.view() == null ? state.toArray()
+                : new Value[] {evaluator.value(model.view(), model.engine().top(), state, model.engine().unknown())};
+        long[] least = Arrays.stream(values).mapToLong(Value::hash).toArray();
+        for (UnaryOperator<Value> permutation : permutations) {
+            // Most images lose at their first variable.
+            boolean better = false;
+            for (int i = 0; i < values.length; i++) {
+                long hash = Renaming.apply(values[i], permutation).hash();
+                if (!better && hash > least[i]) {
+                    break;
+                }
+                better |= hash < least[i];
+                least[i] = hash;
+            }
+        }
+        return Arrays.stream(least).reduce(0, (hash, next) -> Value.mix(hash + Value.mix(next)));
+    }
+}

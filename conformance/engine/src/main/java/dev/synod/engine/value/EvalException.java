@@ -1,0 +1,52 @@
+package dev.synod.engine.value;
+
+import dev.synod.spec.resolved.Position;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Thrown if an expression has no value that the engine can compute. It carries no stack trace, and its message is for the user. */
+@NullMarked
+public class EvalException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private transient @Nullable Position position;
+
+    /** Creates an exception that does not know its place yet. */
+    public EvalException(String message) {
+        super(message, null, false, false);
+    }
+
+    /** Records where the evaluation failed, unless a more precise place is known. */
+    public EvalException at(Position where) {
+        if (position == null && where.line() > 0) {
+            position = where;
+        }
+        return this;
+    }
+
+    @Override
+    public String getMessage() {
+        return super.getMessage() + (position == null ? "" : " (" + position + ")");
+    }
+
+    /** Thrown where a CHOOSE has candidates whose order in TLC depends on the run. */
+    public static final class UndeterminedChoice extends EvalException {
+        private static final long serialVersionUID = 1L;
+
+        /** Creates the exception. */
+        public UndeterminedChoice() {
+            super("the CHOOSE has several candidates with strings that occur only in traces or are computed, so TLC's choice is not"
+                    + " determined. List the strings in a constant, or make the choice unique");
+        }
+    }
+
+    /** Thrown where the condition of an {@code Assert} is false. */
+    public static final class FailedAssertion extends EvalException {
+        private static final long serialVersionUID = 1L;
+
+        /** Creates the exception with the text of the assertion's second argument. */
+        public FailedAssertion(String text) {
+            super("an assertion is false: " + text);
+        }
+    }
+}

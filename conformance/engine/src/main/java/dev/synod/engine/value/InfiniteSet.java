@@ -1,0 +1,60 @@
+package dev.synod.engine.value;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/** Nat, Int, STRING, or the sequences over a set that is not empty. */
+@NullMarked
+final class InfiniteSet extends LazySet {
+    private final String name;
+    private final Kind elementKind;
+    private final List<Object> parts;
+    private final Predicate<Value> member;
+
+    InfiniteSet(String name, Kind elementKind, List<Object> parts, Predicate<Value> member) {
+        this.name = name;
+        this.elementKind = elementKind;
+        this.parts = parts;
+        this.member = member;
+    }
+
+    @Override
+    public boolean contains(Value value) {
+        return Comparisons.known(value).kind() == elementKind && member.test(value);
+    }
+
+    @Override
+    boolean enumerate(Predicate<Value> test) {
+        throw new IllegalStateException("an infinite set");
+    }
+
+    @Override
+    public double bound() {
+        return Double.POSITIVE_INFINITY;
+    }
+
+    @Override
+    public boolean isInfinite() {
+        return true;
+    }
+
+    @Override
+    void requireComparable(Value outsider) {
+        Comparisons.requireKind(outsider, elementKind, this);
+        if (!parts.isEmpty() && parts.get(0) instanceof SetValue items && outsider instanceof TupleValue sequence) {
+            Arrays.stream(sequence.values()).forEach(item -> Comparisons.member(item, items));
+        }
+    }
+
+    @Override
+    String rule() {
+        return parts.isEmpty() ? name : name + "(" + parts.get(0) + ")";
+    }
+
+    @Override
+    List<Object> parts() {
+        return List.of(name, parts);
+    }
+}

@@ -1,0 +1,70 @@
+package dev.synod.engine.value;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/** The integers from one number to another. */
+@NullMarked
+final class Interval extends LazySet {
+    final IntValue low;
+    final IntValue high;
+
+    /** The interval is not empty. */
+    Interval(IntValue low, IntValue high) {
+        this.low = low;
+        this.high = high;
+    }
+
+    @Override
+    public boolean contains(Value value) {
+        return Comparisons.known(value) instanceof IntValue number && low.compare(number) <= 0 && number.compare(high) <= 0;
+    }
+
+    @Override
+    boolean enumerate(Predicate<Value> test) {
+        IntValue one = IntValue.of(1);
+        for (IntValue number = low; number.compare(high) <= 0; number = number.plus(one)) {
+            if (test.test(number)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public ArraySet explicit() {
+        LimitException.checkSize(bound());
+        Value[] all = new Value[(int) bound()];
+        for (int i = 0; i < all.length; i++) {
+            all[i] = low.plus(IntValue.of(i));
+        }
+        return low.isSmall() && high.isSmall() ? new ArraySet(all) : ArraySet.of(all);
+    }
+
+    @Override
+    public IntValue cardinality() {
+        return high.minus(low).plus(IntValue.of(1));
+    }
+
+    @Override
+    public double bound() {
+        IntValue size = cardinality();
+        return size.isSmall() ? (double) size.value() : Math.min(Double.MAX_VALUE, size.toBig().doubleValue());
+    }
+
+    @Override
+    void requireComparable(Value outsider) {
+        Comparisons.requireKind(outsider, Kind.INTEGER, this);
+    }
+
+    @Override
+    String rule() {
+        return low + ".." + high;
+    }
+
+    @Override
+    List<Object> parts() {
+        return List.of(low, high);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.synod.engine.value;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * TLC's order of values, in which CHOOSE takes the first candidate. Strings and model values are ordered by their first occurrence. Sets
+ * are ordered by size and then by elements, and functions by the size of their domain, then by the domain, then by their values.
+ */
+@NullMarked
+public final class Order implements Comparator<Value> {
+    private boolean guessed;
+
+    /** Returns the elements of a set in this order. */
+    public static List<Value> sorted(SetValue set) {
+        return new Order().sort(set);
+    }
+
+    /** Returns the elements of a set in this order. */
+    public List<Value> sort(SetValue set) {
+        Value[] all = set.explicit().elements.clone();
+        Arrays.sort(all, this);
+        return Arrays.asList(all);
+    }
+
+    /** Returns whether a comparison has met two strings whose order in TLC depends on the run. They are ordered alphabetically. */
+    public boolean hasGuessed() {
+        return guessed;
+    }
+
+    @Override
+    public int compare(Value a, Value b) {
+        if (a.kind() != b.kind()) {
+            return a.kind().compareTo(b.kind());
+        } else if (a instanceof IntValue number) {
+            return number.compare((IntValue) b);
+        } else if (a instanceof BoolValue bool) {
+            return Boolean.compare(bool.value(), ((BoolValue) b).value());
+        } else if (a instanceof Atom left && b instanceof Atom right) {
+            if (left.rank() != right.rank()) {
+                return left.equals(right) ? 0 : Integer.compare(left.rank(), right.rank());
+            }
+            guessed |= !left.equals(right);
+            return left.text().compareTo(right.text());
+        } else if (a.equals(b)) {
+            return 0;
+        }
+        return a instanceof SetValue set ? sets(set, (SetValue) b) : functions((FunctionValue) a, (FunctionValue) b);
+    }
+
+    private int sets(SetValue a, SetValue b) {
+        if (!a.isEnumerable() || !b.isEnumerable()) {
+            guessed = true;
+            return a.isEnumerable() == b.isEnumerable() ? a.toString().compareTo(b.toString()) : a.isEnumerable() ? -1 : 1;
+        }
+        int bySize = a.cardinality().compare(b.cardinality());
+        return bySize != 0 ? bySize : lists(sort(a), sort(b));
+    }
+
+    private int functions(FunctionValue a, FunctionValue b) {
+        if (a instanceof TupleValue left && b instanceof TupleValue right) {
+            return left.size() != right.size() ? Integer.compare(left.size(), right.size())
+                    : lists(Arrays.asList(left.values()), Arrays.asList(right.values()));
+        }
+        int byDomain = compare(a.domain(), b.domain());
+        if (byDomain != 0) {
+            return byDomain;
+        }
+        Value first = null;
+        for (Value key : a.keys().elements) {
+            if (!a.apply(key).equals(b.apply(key)) && (first == null || compare(key, first) < 0)) {
+                first = key;
+            }
+        }
+        return first == null ? 0 : compare(a.apply(first), b.apply(first));
+    }
+
+    private int lists(List<Value> a, List<Value> b) {
+        int result = 0;
+        for (int i = 0; result == 0 && i < a.size(); i++) {
+            result = compare(a.get(i), b.get(i));
+        }
+        return result;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.synod.engine.value;
+
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
+
+/** Replaces strings or model values by others, everywhere in a value. */
+@NullMarked
+public final class Renaming {
+    private Renaming() {
+    }
+
+    /** Returns the image of a value; the value itself if nothing in it changes. Fails on an infinite set that may have atoms. */
+    @SuppressWarnings("ReferenceEquality")
+    public static Value apply(Value value, UnaryOperator<Value> atoms) {
+        if (value instanceof Atom) {
+            return atoms.apply(value);
+        } else if (value instanceof SetValue set && !isNumeric(set)) {
+            Value[] elements = set.explicit().elements;
+            Value[] images = all(elements, atoms);
+            return images == elements ? value : ArraySet.of(images);
+        } else if (!(value instanceof FunctionValue)) {
+            return value;
+        }
+        FunctionValue function = ((FunctionValue) value).table();
+        Value[] values = function.values();
+        Value[] images = all(values, atoms);
+        if (!(function instanceof MapValue map)) {
+            return images == values ? value : TupleValue.of(images);
+        }
+        Value[] keys = all(map.domain().elements, atoms);
+        if (keys == map.domain().elements) {
+            return images == values ? value : new MapValue(map.domain(), images);
+        }
+        ArraySet domain = Arrays.stream(keys).allMatch(map.domain()::contains) ? map.domain() : ArraySet.of(keys.clone());
+        Value[] moved = new Value[keys.length];
+        for (int i = 0; i < keys.length; i++) {
+            moved[domain.indexOf(keys[i])] = images[i];
+        }
+        return new MapValue(domain, moved);
+    }
+
+    /** Returns whether a set is a range of integers. */
+    @SuppressWarnings("ReferenceEquality")
+    public static boolean isNumeric(SetValue set) {
+        return set instanceof Interval || set == Sets.NAT || set == Sets.INT;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private static Value[] all(Value[] values, UnaryOperator<Value> atoms) {
+        Value[] images = values;
+        for (int i = 0; i < values.length; i++) {
+            Value image = apply(values[i], atoms);
+            if (image != values[i]) {
+                images = images == values ? values.clone() : images;
+                images[i] = image;
+            }
+        }
+        return images;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.synod.engine.value;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** The union of sets of which at least one is large or infinite. */
+@NullMarked
+public final class UnionSet extends LazySet {
+    private final List<SetValue> operands;
+
+    UnionSet(List<SetValue> operands) {
+        this.operands = operands;
+    }
+
+    /** Returns the sets that are united. */
+    public List<SetValue> operands() {
+        return operands;
+    }
+
+    @Override
+    public boolean contains(Value value) {
+        for (SetValue operand : operands) {
+            if (operand.contains(value)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    boolean enumerate(Predicate<Value> test) {
+        return operands.stream().anyMatch(operand -> operand.anyMatch(test));
+    }
+
+    @Override
+    boolean repeats() {
+        return true;
+    }
+
+    @Override
+    public double bound() {
+        return operands.stream().allMatch(SetValue::isEnumerable)
+                ? Math.min(Double.MAX_VALUE, operands.stream().mapToDouble(SetValue::bound).reduce(0, Double::sum))
+                : Double.POSITIVE_INFINITY;
+    }
+
+    @Override
+    public boolean isInfinite() {
+        return operands.stream().anyMatch(SetValue::isInfinite);
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return operands.stream().allMatch(SetValue::isEmpty);
+    }
+
+    @Override
+    void requireComparable(Value outsider) {
+        operands.forEach(operand -> operand.requireComparable(outsider));
+    }
+
+    @Override
+    String rule() {
+        return operands.stream().map(ValueText::operand).collect(Collectors.joining(" \\cup "));
+    }
+
+    @Override
+    List<Object> parts() {
+        return List.of(operands);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.synod.explore.opinion;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.search.Model;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.Sets;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.sany.ResolvedReader;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.SharedModules;
+import dev.synod.tlc.result.TlaValue;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/** Loads a module with a TLC configuration into the engine. */
+@NullMarked
+public final class ConfiguredModel {
+    private ConfiguredModel() {
+    }
+
+    /**
+     * Loads a model.
+     *
+     * @param library  folders with other modules
+     * @param deadlock whether to look for deadlocks, unless the configuration says otherwise
+     * @throws ResolutionException if the module does not parse or the configuration does not fit it
+     * @throws EvalException       if the engine cannot search the model
+     */
+    public static Model load(Path module, Path config, List<Path> library, boolean deadlock) {
+        Configuration configuration = Configuration.read(config);
+        Map<Overrides.Name, String> replaced = new LinkedHashMap<>();
+        configuration.substitutions().forEach((name, definition) -> replaced.put(Overrides.Name.of(name), definition));
+        configuration.within().forEach(w -> replaced.put(new Overrides.Name(w.module(), w.name()), w.definition()));
+        Set<Overrides.Name> assigned = new LinkedHashSet<>(configuration.values().keySet().stream().map(Overrides.Name::of).toList());
+        ResolvedSpec spec = ResolvedReader.read(module, SharedModules.library(module, library).stream().filter(Files::isDirectory).toList(),
+                new Overrides(replaced, assigned), false);
+        List<String> words = new ArrayList<>();
+        configuration.values().values().forEach(value -> words(value, words));
+        words.addAll(spec.words());
+        Atoms atoms = new Atoms(words);
+        Map<String, Value> constants = new HashMap<>();
+        configuration.values().forEach((name, value) -> constants.put(name, value(value, atoms)));
+        return Model.of(new Engine(spec, constants, atoms, definition -> null), keyword -> configuration.names(Keyword.valueOf(keyword)),
+                deadlock && !"FALSE".equals(configuration.name(Keyword.CHECK_DEADLOCK)));
+    }
+
+    private static void words(TlaValue value, List<String> found) {
+        if (value instanceof TlaValue.Model model) {
+            found.add(model.name());
+        } else if (value instanceof TlaValue.Str string) {
+            found.add(string.value());
+        } else if (value instanceof TlaValue.SetOf set) {
+            set.elements().forEach(element -> words(element, found));
+        }
+    }
+
+    /** Returns the engine's value for one that TLC reads or prints. */
+    static Value value(TlaValue value, Atoms atoms) {
+        Function<List<TlaValue>, List<Value>> all = values -> values.stream().map(each -> value(each, atoms)).toList();
+        Map<Value, Value> entries = new HashMap<>();
+        if (value instanceof TlaValue.Int number) {
+            return IntValue.of(number.value());
+        } else if (value instanceof TlaValue.Bool bool) {
+            return BoolValue.of(bool.value());
+        } else if (value instanceof TlaValue.Str string) {
+            return atoms.string(string.value());
+        } else if (value instanceof TlaValue.Model model) {
+            return atoms.model(model.name());
+        } else if (value instanceof TlaValue.SetOf set) {
+            return ArraySet.of(all.apply(set.elements()));
+        } else if (value instanceof TlaValue.Interval range) {
+            return Sets.interval(IntValue.of(range.low()), IntValue.of(range.high()));
+        } else if (value instanceof TlaValue.Tuple tuple) {
+            return TupleValue.of(all.apply(tuple.elements()));
+        } else if (value instanceof TlaValue.Rec fields) {
+            fields.fields().forEach((name, field) -> entries.put(atoms.string(name), value(field, atoms)));
+        } else if (value instanceof TlaValue.Function function) {
+            function.entries().forEach((key, image) -> entries.put(value(key, atoms), value(image, atoms)));
+        } else {
+            throw new EvalException("the value " + value + " cannot be read");
+        }
+        return FunctionValue.of(entries);
+    }
+}
