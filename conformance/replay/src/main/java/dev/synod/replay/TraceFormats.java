@@ -93,7 +93,7 @@ public final class TraceFormats {
 
     /** Returns whether a file gives states, of which none can be left out, rather than events. */
     public boolean hasStates(Path file) {
-        return mapping == null ? LogFiles.format(file) == LogFiles.Format.STATES : mapping.hasStates();
+        return mapping == null ? file.toString().endsWith(ITF) || LogFiles.format(file) == LogFiles.Format.STATES : mapping.hasStates();
     }
 
     /**

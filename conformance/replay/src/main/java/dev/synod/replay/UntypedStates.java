@@ -1,12 +1,13 @@
 package dev.synod.replay;
 
+import dev.synod.replay.source.PrintedValues;
+import dev.synod.tlc.result.TlaValue;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.TraceSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,15 +82,28 @@ final class UntypedStates extends ForwardingTrace {
 
     private static boolean matches(Value value, @Nullable Value json) {
         if (value instanceof Value.SetOf set) {
-            return json instanceof Value.Tup array && pairUp(set.elements(), array.elements(), UntypedStates::matches);
+            List<Value> elements = json instanceof Value.Tup array ? array.elements()
+                    : json instanceof Value.SetOf printed ? printed.elements() : null;
+            return elements != null && pairUp(set.elements(), elements, UntypedStates::matches);
         }
         List<Value.Entry> entries = entries(value);
         List<Value.Entry> written = json == null ? null : entries(json);
         if (entries == null || written == null) {
             return value.equals(json) || value instanceof Value.Model model && Value.of(model.name()).equals(json);
         }
-        return pairUp(entries, written, (entry, other) -> (isComposite(entry.key()) ? words(entry.key()).equals(words(other.key()))
-                : key(entry.key()).equals(key(other.key()))) && matches(entry.value(), other.value()));
+        return pairUp(entries, written, (entry, other) -> matchesKey(entry.key(), other.key()) && matches(entry.value(), other.value()));
+    }
+
+    /** The key of an object is a string as it is, or any other value as TLC prints it. */
+    private static boolean matchesKey(Value key, Value json) {
+        if (key instanceof Value.Str || !(json instanceof Value.Str text)) {
+            return matches(key, json);
+        }
+        try {
+            return matches(key, PrintedValues.read(TlaValue.parse(text.value())).orElse(null));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private static <T> boolean pairUp(List<T> some, List<T> others, BiPredicate<T, T> same) {
@@ -115,19 +129,5 @@ final class UntypedStates extends ForwardingTrace {
             return record.fields().entrySet().stream().map(e -> new Value.Entry(Value.of(e.getKey()), e.getValue())).toList();
         }
         return value instanceof Value.Fun function ? function.entries() : null;
-    }
-
-    private static String key(Value key) {
-        return key instanceof Value.Str string ? string.value() : key.toString();
-    }
-
-    private static boolean isComposite(Value key) {
-        return key instanceof Value.SetOf || key instanceof Value.Rec || key instanceof Value.Fun
-                || key instanceof Value.Tup tuple && tuple.elements().stream().anyMatch(UntypedStates::isComposite);
-    }
-
-    /** TLC prints the elements of a set and the fields of a record in an order of its own, so such keys are compared without order. */
-    private static List<String> words(Value key) {
-        return Arrays.stream(key(key).split("[\\s,\\[\\]{}()<>]+")).sorted().toList();
     }
 }

@@ -31,7 +31,7 @@ class RealLogsTest {
                 ---- MODULE Desk ----
                 EXTENDS Integers, FiniteSets
                 VARIABLES holders, loans, last
-                Init == holders = {} /\\ loans = 0 /\\ last = [k \\in {0} |-> <<>>]
+                Init == holders = {} /\\ loans = 0 /\\ last = [k \\in {1..2} |-> <<>>]
                 Borrow(r) == holders = {} /\\ holders' = {r} /\\ loans' = loans + 1 /\\ last' = [k \\in {"by"} |-> <<r>>]
                 Return(r) == holders = {r} /\\ holders' = {} /\\ UNCHANGED <<loans, last>>
                 Next == \\E r \\in {"ann", "bob"} : Borrow(r) \\/ Return(r)
@@ -111,21 +111,21 @@ class RealLogsTest {
     @Test
     void counterexamplesOfTlcAreValidated() throws IOException {
         String text = "Error: The behavior up to this point is:\nState 1: <Initial predicate>\n/\\ holders = {}\n/\\ loans = 0\n"
-                + "/\\ last = (0 :> <<>>)\n\nState 2: <Borrow('ann') line 5, col 1>\n/\\ holders = {'ann'}\n/\\ loans = 1\n"
+                + "/\\ last = (1..2 :> <<>>)\n\nState 2: <Borrow('ann') line 5, col 1>\n/\\ holders = {'ann'}\n/\\ loans = 1\n"
                 + "/\\ last = [ by |->\n    <<'ann'>> ]\n\n2 states generated\n";
         expect(replay(null, text), 0);
         expect(replay(null, text.replace("State ", "@!@!@STARTMSG 2217:4 @!@!@\n")), 0);
         expect(replay(null, text.replace("loans = 1", "loans = 2")), 1);
         expect(replay(null, text + "Back to state 1: <Return>\n"), 1);
         String dump = "{'counterexample':{'action':[],'state':[[2,{'holders':['bob'],'loans':1,'last':{'by':['bob']}}],"
-                + "[1,{'holders':[],'loans':0,'last':{'0':[]}}]]},'vars':['loans','holders','last']}";
+                + "[1,{'holders':[],'loans':0,'last':{'1..2':[]}}]]},'vars':['loans','holders','last']}";
         expect(replay(null, dump), 0);
         expect(replay(null, dump.replace("'by':['bob']", "'by':['ann']")), 1);
     }
 
     @Test
     void variantsAndShiVizLogsAreRead() throws IOException {
-        String itf = "{'vars':['last'],'states':[{'last':{'#map':[[0,[]]]}},{'last':{'tag':'by','value':['ann']}}]}";
+        String itf = "{'vars':['last'],'states':[{'last':{'#map':[[{'#set':[1,2]},[]]]}},{'last':{'tag':'by','value':['ann']}}]}";
         expect(replay(null, itf), 0);
         expect(replay(null, itf.replace("ann", "eve")), 1);
         String shiviz = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\nReturn(r = 'ann')\nb {'a':1,'b':1}\nBorrow(r = 'ann')\na {'a':1}\n";

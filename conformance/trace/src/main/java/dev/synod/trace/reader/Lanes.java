@@ -27,7 +27,7 @@ final class Lanes {
     /** Reads a log to its end, and returns at least one sequence. */
     static List<TraceSource> of(TraceSource log) {
         Map<String, List<Entry>> byNode = new LinkedHashMap<>();
-        Map<Entry, Long> ranks = new IdentityHashMap<>();
+        IdentityHashMap<Entry, Long> ranks = new IdentityHashMap<>();
         Entry previous = null;
         for (TraceEvent event = log.next(); event != null; event = log.next()) {
             Entry entry = new Entry(event, log.line());
