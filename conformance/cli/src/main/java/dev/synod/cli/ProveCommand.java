@@ -80,6 +80,10 @@ final class ProveCommand implements Callable<Integer> {
             description = "The solver's time limit per formula. Default: ${DEFAULT-VALUE}")
     private int seconds;
 
+    @Option(names = "--export-smt", paramLabel = "DIR",
+            description = "Write the obligations of structured proofs to this folder as SMT-LIB scripts, for other solvers.")
+    private Path export;
+
     @Option(names = "--tlapm", paramLabel = "PROGRAM", arity = "0..1", fallbackValue = "tlapm",
             description = "Also check structured proofs with the TLA+ proof system, and show its verdicts. Default: ${FALLBACK-VALUE}")
     private String tlapm;
@@ -99,13 +103,17 @@ final class ProveCommand implements Callable<Integer> {
             }
             ProofResults.Attempt attempt = new ProofResults(WorkFiles.defaultFolder(specs.named())).begin(module, library);
             if (ProofChecker.isFor(module, library)) {
-                ProofVerdict verdict = WrittenProofs.check(new ProofChecker().within(Duration.ofSeconds(seconds))
-                        .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs")), module, library, tlapm, out);
+                ProofChecker checker = new ProofChecker().within(Duration.ofSeconds(seconds))
+                        .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
+                ProofVerdict verdict = WrittenProofs.check(export == null ? checker : checker.exporting(export), module, library, tlapm, out);
                 attempt.record(ProofResults.Result.valueOf(verdict.name()));
                 worst = worse(worst, verdict);
                 continue;
             } else if (tlapm != null) {
                 out.println("  warning: " + tlapm + " is not run, because the module has no written proofs");
+            }
+            if (export != null) {
+                out.println("  warning: nothing is exported, because the module has no written proofs");
             }
             Set<String> reasons = new HashSet<>();
             ProofResult result = prover.prove(module, library, each -> tell(each, reasons, out));

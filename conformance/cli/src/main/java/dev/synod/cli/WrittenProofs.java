@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Checks proofs that are written in TLA+'s own proof language, and prints the results. */
 final class WrittenProofs {
@@ -26,7 +27,7 @@ final class WrittenProofs {
      * @param tlapm the TLA+ proof system's program, whose verdicts are laid beside; null if nobody wants them
      */
     static ProofVerdict check(ProofChecker checker, Path module, List<Path> library, String tlapm, PrintWriter out) throws IOException {
-        CheckedProof proof = checker.check(module, library, leaf -> tell(leaf, out));
+        CheckedProof proof = checker.check(module, library, new Progress(out).andThen(leaf -> tell(leaf, out)));
         for (CheckedTheorem theorem : proof.theorems()) {
             long proved = theorem.leaves().stream().filter(l -> l.standing() == CheckedLeaf.Standing.PROVED).count();
             out.println("  " + theorem.name() + (!theorem.isProved() ? " is not proved: " + proved + " of " + theorem.leaves().size()
@@ -59,6 +60,29 @@ final class WrittenProofs {
                 leaf.place() + " " + leaf.step(), leaf.standing().name().toLowerCase(Locale.ROOT), said.get().of(leaf).orElse("nothing"))));
         said.get().failure().ifPresent(why -> out.println("  " + tlapm + " did not prove the module: " + why));
         return said.get().failure().isEmpty();
+    }
+
+    /** Reports how far a long check has come. */
+    private static final class Progress implements Consumer<CheckedLeaf> {
+        private static final long INTERVAL = Duration.ofSeconds(10).toNanos();
+
+        private final PrintWriter out;
+        private long reported = System.nanoTime();
+        private int leaves;
+
+        Progress(PrintWriter out) {
+            this.out = out;
+        }
+
+        @Override
+        public void accept(CheckedLeaf leaf) {
+            leaves++;
+            if (System.nanoTime() - reported > INTERVAL) {
+                reported = System.nanoTime();
+                out.println("  " + leaves + " leaves checked, up to line " + leaf.place().beginLine());
+                out.flush();
+            }
+        }
     }
 
     private static void tell(CheckedLeaf leaf, PrintWriter out) {

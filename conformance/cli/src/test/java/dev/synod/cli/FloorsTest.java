@@ -41,6 +41,8 @@ class FloorsTest {
             // The grammar of TLA+: a formula may define operators in a LET, a definition has a formula, a theorem has a proof.
             files("spec", "Binding", "Formula", "Module", "Proof", "Statement", "Unit"),
             files("spec.resolved", "Definition", "Expr", "Symbol"),
+            // A term calls names, and a name is defined by a term.
+            files("prove.logic", "Name", "Term"),
             // What a value is: sets are equal if their elements are, and so are functions, which are sets of pairs.
             files("evaluate", "Equality", "FunctionValue", "SetValue", "Sort", "Value"));
 

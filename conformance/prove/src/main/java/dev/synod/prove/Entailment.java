@@ -7,6 +7,10 @@ import com.microsoft.z3.Status;
 import dev.synod.evaluate.Evaluator;
 import dev.synod.evaluate.Truth;
 import dev.synod.files.OutputFile;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.solver.Z3;
+import dev.synod.prove.solver.Z3Library;
+import dev.synod.prove.solver.ProofCache;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
@@ -122,6 +126,7 @@ public final class Entailment {
         Map<String, Specification.Meaning> meanings = new HashMap<>();
         Set<Formula> meant = new HashSet<>();
         for (int i = 0; i < MOST; i++) {
+            Deadline.checkNow();
             try (Context z3 = Z3Library.open()) {
                 return new Translation(z3, null, known, meanings, meant, claim).proved();
             } catch (Knowledge.Again e) {
@@ -148,6 +153,7 @@ public final class Entailment {
             Knowledge known = new Knowledge(true);
             Map<String, Specification.Meaning> meanings = new HashMap<>();
             for (int i = 0; i < MOST && left[0] > 0; i++) {
+                Deadline.checkNow();
                 try (Context z3 = Z3Library.open()) {
                     Optional<Structure> found = new Translation(z3, new Universe(size[0], size[1], size[2], texts()), known, meanings,
                             Set.of(), claim).refuted(left);
@@ -625,7 +631,7 @@ public final class Entailment {
                 solver.setParameters(Solving.limit(logic.z3, left[0]));
                 solver.add(all.toArray(BoolExpr[]::new));
                 solver.add(logic.facts(names).stream().map(Logic.Fact::is).toArray(BoolExpr[]::new));
-                Status status = solver.check();
+                Status status = Z3.check(logic.z3, solver);
                 left[0] -= Solving.milliseconds(Solving.spent(solver));
                 if (status == Status.SATISFIABLE) {
                     return Optional.of(structure(new Reading(logic, values, solver.getModel()), way, names));

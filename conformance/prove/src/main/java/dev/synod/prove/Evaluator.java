@@ -3,6 +3,7 @@ package dev.synod.prove;
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.IntSort;
+import dev.synod.prove.logic.Deadline;
 import dev.synod.spec.Binding;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
@@ -42,6 +43,8 @@ final class Evaluator implements StandardModules.Operands {
     private static final int ENDLESS = 600;
     private static final Set<Builtin> OF_SETS = EnumSet.of(Builtin.SUBSET_OF, Builtin.CUP, Builtin.CAP, Builtin.DIFFERENCE, Builtin.SUBSETS,
             Builtin.UNION, Builtin.FUNCTIONS, Builtin.PRODUCT, Builtin.DOMAIN);
+
+    private static final Set<Operator> SET_USES = Set.of(Builtin.IN, Builtin.SUBSET_OF, Builtin.SUBSETS, Builtin.FUNCTIONS);
 
     final Specification specification;
     final Values values;
@@ -191,6 +194,28 @@ final class Evaluator implements StandardModules.Operands {
         return (Val.Group) as(value, Val.Group.class, () -> new Kind.SetOf(known.fresh()), at);
     }
 
+    /** A constant that is compared with a set, and that the specification uses as a set elsewhere, has no second kind of value. */
+    private BoolExpr equal(List<Formula> sides, Scope scope) {
+        List<Val> both = sides.stream().map(side -> value(side, scope)).toList();
+        for (int i = 0; i < 2; i++) {
+            if (both.get(i) instanceof Val.Thing thing && both.get(1 - i) instanceof Val.Group && known.isOpen(thing.sort())
+                    && isConstantSet(sides.get(i))) {
+                throw known.use(thing.sort(), new Kind.SetOf(known.fresh()));
+            }
+        }
+        return values.equal(both.get(0), both.get(1));
+    }
+
+    private boolean isConstantSet(Formula name) {
+        return name instanceof Formula.Apply constant && constant.operator() instanceof Operator.Declared declared
+                && declared.declaration() == Operator.Declaration.CONSTANT
+                && specification.modules().values().stream().flatMap(m -> m.units().stream()).flatMap(u -> u.parts().stream())
+                        .flatMap(Formula::all).anyMatch(f -> f instanceof Formula.Bind bind
+                                ? bind.bindings().stream().anyMatch(b -> b.set().filter(name::equals).isPresent())
+                                : f instanceof Formula.Apply use && SET_USES.contains(use.operator())
+                                        && use.arguments().get(use.operator() == Builtin.FUNCTIONS ? 0 : use.arguments().size() - 1).equals(name));
+    }
+
     private Val.Group set(Formula formula, Scope scope) {
         return set(value(formula, scope), formula.origin());
     }
@@ -244,6 +269,7 @@ final class Evaluator implements StandardModules.Operands {
 
     /** Returns a formula's value. */
     Val value(Formula formula, Scope scope) {
+        Deadline.check();
         if (++depth > ENDLESS) {
             depth = 0;
             throw new UntranslatableException("is defined by itself", formula.origin());
@@ -324,9 +350,9 @@ final class Evaluator implements StandardModules.Operands {
             case EQUIVALENT:
                 return new Val.Truth(logic.same(truth(arguments.get(0), scope), truth(arguments.get(1), scope)));
             case EQUAL:
-                return new Val.Truth(values.equal(value(arguments.get(0), scope), value(arguments.get(1), scope)));
+                return new Val.Truth(equal(arguments, scope));
             case UNEQUAL:
-                return new Val.Truth(logic.not(values.equal(value(arguments.get(0), scope), value(arguments.get(1), scope))));
+                return new Val.Truth(logic.not(equal(arguments, scope)));
             case IN:
                 return new Val.Truth(in(arguments, scope));
             case NOT_IN:

@@ -3,6 +3,7 @@ package dev.synod.prove;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Version;
 import dev.synod.files.OutputFile;
+import dev.synod.prove.solver.ProofCache;
 import dev.synod.spec.Specification;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -8,6 +8,8 @@ import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Statistics;
 import com.microsoft.z3.Status;
+import dev.synod.prove.solver.Z3;
+import dev.synod.prove.solver.Z3Library;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -99,7 +101,7 @@ final class Solving {
             Solver solver = z3.mkSolver();
             solver.setParameters(limit(z3, milliseconds));
             solver.add(formulas.stream().map(Part::is).toArray(BoolExpr[]::new));
-            Status status = solver.check();
+            Status status = Z3.check(z3, solver);
             // A question costs something even if the solver gives up at once: else there would be no end of them.
             spent = Math.max(spent(solver), spent + LEAST * PACE);
             return status == Status.UNSATISFIABLE ? Answer.PROVED : status == Status.SATISFIABLE ? Answer.REFUTED

@@ -67,6 +67,7 @@ final class Suggesting {
         formulas.forEach((name, formula) -> text.append(name).append(" == ").append(formula).append('\n'));
         text.append(NAME).append("s ==\n");
         formulas.keySet().forEach(name -> text.append("  /\\ ").append(name).append('\n'));
+        text.append(formulas.isEmpty() ? "  TRUE\n" : "");
         return text.append("====\n").toString();
     }
 
@@ -75,7 +76,7 @@ final class Suggesting {
         folders.addAll(SharedModules.library(module, library));
         Specification with = SpecificationReader.read(written, folders);
         Induction induction = new Induction(with, invariant, Map.of(), without, Map.of());
-        List<ProofModule.Conjunct> candidates = ProofModule.conjuncts(with, NAME + "s");
+        List<ProofModule.Conjunct> candidates = formulas.isEmpty() ? List.of() : ProofModule.conjuncts(with, NAME + "s");
         induction.translate(Context::new, null, candidates).logic.z3.close();
         try (Worlds worlds = new Worlds(with, written, folders, induction)) {
             List<ProofModule.Conjunct> held = new ArrayList<>(induction.proof().conjuncts());

@@ -4,6 +4,7 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
+import dev.synod.prove.solver.Z3Library;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

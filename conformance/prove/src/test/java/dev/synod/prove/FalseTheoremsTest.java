@@ -27,6 +27,9 @@ class FalseTheoremsTest {
             Left; LOCAL I == INSTANCE Box WITH Size <- 2; left == I!Last
             Right; LOCAL I == INSTANCE Box WITH Size <- 9; right == I!Last
             Shared; VARIABLE z
+            Lemmas; THEOREM Wrong == 1 = 2 OBVIOUS; THEOREM Unproved == 2 = 3; THEOREM Fine == 1 = 1 OBVIOUS
+            Assuming; CONSTANT d; ASSUME One == d = 1; THEOREM Two == d + 1 = 2 BY One
+            Pair; VARIABLES u, w; Differ == u' # w'; Can == ENABLED Differ
             Zero; EXTENDS Shared; LOCAL P == z = 0; Zeros == []P
             Unit; EXTENDS Shared; LOCAL P == z = 1; Ones == []P
             Mover; VARIABLE v; x[i \\in {1}] == v; Move == x' = [i \\in {1} |-> 0]
@@ -180,6 +183,56 @@ class FalseTheoremsTest {
 
             a theorem two inner modules down
             ---- MODULE A ----; ---- MODULE B ----; THEOREM 3 = 4; ====; ====; THEOREM 4 = 4 OBVIOUS
+
+            a theorem of an instance whose assumption is false
+            ---- MODULE In ----; CONSTANT d; ASSUME Is == d = 1; ====; I == INSTANCE In WITH d <- «2|1»; THEOREM «2|1» = 1 BY I!Is
+
+            a theorem of another module that has no proof, or a wrong one
+            EXTENDS Lemmas; THEOREM «Wrong!: /\\ Unproved!:|Fine!:» BY «Wrong, Unproved|Fine»
+
+            a theorem of an instance that rests on an assumption
+            CONSTANT c; ASSUME Known == c = «2|1»; I == INSTANCE Assuming WITH d <- c; THEOREM c + 1 = 2 BY I!Two
+
+            NatInduction without its base case
+            EXTENDS NaturalsInduction; P(n) == n > «0|-1»; THEOREM \\A n \\in Nat : P(n)
+            <1>1. «TRUE|P(0)» BY DEF P; <1>2. \\A n \\in Nat : P(n) => P(n + 1) BY DEF P; <1> QED BY <1>1, <1>2, NatInduction
+
+            a schema over constant operators, instantiated by one that primes
+            VARIABLES a, b; S(v) == v«'|» = 1; LEMMA L == ASSUME NEW Q(_), NEW i, NEW k, i = k, Q(i) PROVE Q(k) OBVIOUS
+            THEOREM ASSUME a = b, S(a) PROVE S(b) BY L
+
+            ENABLED of an instance, where two of its variables have the same value
+            VARIABLES a, b; I == INSTANCE Pair WITH u <- a, w <- «a|b»
+            THEOREM I!Can => ENABLED I!Differ BY ExpandENABLED DEF I!Can, I!Differ
+
+            ENABLED of an action that an assumption about the step makes true
+            VARIABLE x; A == x' = 1 /\\ x' = «2|1»; THEOREM ASSUME x' # 3 PROVE ENABLED A BY ExpandENABLED DEF A
+
+            monotonicity of ENABLED from an assumption about one step
+            VARIABLE x; A == x' = 1; B == x' = 1 /\\ x = 0
+            THEOREM ASSUME «~A|x = 0» PROVE ENABLED A => ENABLED B; <1>1. A => B BY DEF A, B; <1> QED BY <1>1, ENABLEDaxioms
+
+            SUFFICES under an assumption about the first state
+            VARIABLE x; THEOREM ASSUME «x = 0|[](x = 0)» PROVE [](x = 0); <1> SUFFICES x = 0 BY PTL; <1> QED BY PTL
+
+            weak fairness taken for strong fairness
+            VARIABLE x; A == x' = x + 1; THEOREM «W|S»F_x(A) /\\ []<>ENABLED <<A>>_x => []<><<A>>_x BY PTL
+
+            a quantifier moved out of an eventuality
+            VARIABLE x; THEOREM [](«\\E|\\A» n \\in Nat : x # n) => «\\E|\\A» n \\in Nat : [](x # n) OBVIOUS
+
+            overlapping arms of a CASE
+            THEOREM (CASE TRUE -> 1 [] «TRUE|FALSE» -> 2) = 1 OBVIOUS
+
+            the tail of the empty sequence
+            EXTENDS Sequences; THEOREM Len(Tail(<<«|1»>>)) = «-1|0» OBVIOUS
+
+            division by zero
+            THEOREM 1 \\div «0|1» \\in Int OBVIOUS
+
+            induction: a constant set that is assumed not to be empty
+            CONSTANT G; ASSUME G # {}; VARIABLE s; Next == \\E g \\in G : s' = s \\cup {g}; Spec == s = {} /\\ [][Next]_s
+            Invariant == s \\in SUBSET «{}|G»; THEOREM Spec => []Invariant
 
             induction: two nested instances
             A == INSTANCE Crate WITH N <- «1|8»; B == INSTANCE Crate WITH N <- 8

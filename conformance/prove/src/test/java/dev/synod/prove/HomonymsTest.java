@@ -101,8 +101,7 @@ class HomonymsTest {
                   BY DEF Invariant, Next
                 <1> QED
                   BY <1>1, <1>2, PTL DEF %<sSpec""";
-        assertThatThrownBy(() -> extending(BEHAVIOURS.formatted("LOCAL", "LOCAL"), proof.formatted("")))
-                .isInstanceOf(UnusableInputException.class).hasMessageContaining("call one of the two something else");
+        assertThat(extending(BEHAVIOURS.formatted("LOCAL", "LOCAL"), proof.formatted("")).verdict()).isEqualTo(ProofVerdict.UNKNOWN);
 
         CheckedProof instance = check(BEHAVIOURS.formatted("", ""), "VARIABLE x; I == INSTANCE Other; " + proof.formatted("I!"));
         assertThat(instance.verdict()).isNotEqualTo(ProofVerdict.PROVED);

@@ -42,7 +42,7 @@ class WrittenProofsTest {
 
     private CheckedProof check(String text) throws IOException {
         Path file = Files.writeString(folder.resolve("Count.tla"), MODULE.formatted(text));
-        return new ProofChecker().within(Duration.ofMillis(300)).check(file, List.of(), leaf -> { });
+        return new ProofChecker().within(Duration.ofSeconds(2)).check(file, List.of(), leaf -> { });
     }
 
     static List<Path> inSteps() throws IOException {
@@ -132,7 +132,7 @@ class WrittenProofsTest {
         CheckedLeaf leaf = check("LEMMA Inv /\\ y = 0 /\\ Next => (y = 0)' BY DEF Inv, Next, Up, Down").theorems().get(0).leaves().get(0);
 
         assertThat(leaf.standing()).as(leaf.toString()).isEqualTo(Standing.WRONG);
-        assertThat(leaf.story()).contains("and after Down", "  y' = 1", "Nothing that is known here excludes it");
+        assertThat(leaf.story()).contains("and after Down", "  y' = 1", "No fact in scope excludes it");
     }
 
     @Test

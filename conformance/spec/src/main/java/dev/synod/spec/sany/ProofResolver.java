@@ -97,7 +97,8 @@ final class ProofResolver {
             return new Scoped<>(new Step(null, label, use(use, outside), null, at), outside);
         }
         if (!(node instanceof TheoremNode theorem)) {
-            Scoped<List<Definition>> defined = resolver.nested(node instanceof DefStepNode step ? step.getDefs() : new SymbolNode[0], outside);
+            Scoped<List<Definition>> defined = resolver.nested(node instanceof DefStepNode step ? step.getDefs()
+                    : new SymbolNode[0], outside);
             return new Scoped<>(new Step(null, label, new Step.Define(defined.value()), null, at), defined.scope());
         }
         Scoped<Step.Claim> claim = claim(theorem, outside);

@@ -315,7 +315,8 @@ final class Resolver {
             int named = Math.min(path.size() - 1, i == layers.size() - 1 ? path.size() : i + 1);
             scope = enter(layers.get(i), scope, outside.instance().prefix + String.join("", path.subList(0, named)));
         }
-        boolean affected = modules.affects(scope.instance(), source);
+        // A theorem of an instance rests on that module's assumptions, even if the substitution does not change its statement.
+        boolean affected = modules.affects(scope.instance(), source) || source instanceof ThmOrAssumpDefNode && !layers.isEmpty();
         Map<Symbol, Expr> given = new HashMap<>();
         for (int i = 0; i < leading; i++) {
             given.put((Symbol) Objects.requireNonNull(formal.lookup(Nodes.parameters(symbol)[i])), arguments.get(i));
@@ -386,13 +387,26 @@ final class Resolver {
         List<Expr> premises = new ArrayList<>();
         for (Instance at = scope.instance(); source instanceof ThmOrAssumpDefNode && at != null; at = at.outer) {
             for (AssumeNode assumption : at.module == null ? new AssumeNode[0] : at.module.getAssumptions()) {
-                if (!assumption.getIsAxiom()) {
-                    premises.add(expr(assumption.getAssume(), Scope.of(at)));
+                premises.add(expr(assumption.getAssume(), Scope.of(at)));
+            }
+            for (Map.Entry<OpDeclNode, Expr> entry : at.substitution.entrySet()) {
+                // A theorem about steps or behaviours may rest on a constant having the same value in all states.
+                if (entry.getKey().getKind() == ASTConstants.ConstantDeclKind && Nodes.body(source).getLevel() > 0) {
+                    premises.add(rigid(entry.getValue()));
                 }
             }
         }
         definition.define(expr(Nodes.body(source), scope), premises);
         definitions.add(definition);
+    }
+
+    private static Expr rigid(Expr value) {
+        Position at = value.position();
+        if (value instanceof Expr.Lambda operator) {
+            return new Expr.Bind(Binder.FOR_ALL, operator.parameters().stream().map(p -> new Expr.Range(List.of(p), false, null)).toList(),
+                    rigid(operator.body()), at);
+        }
+        return new Expr.Op(Builtin.ALWAYS, List.of(new Expr.Op(Builtin.UNCHANGED, List.of(value), at)), at);
     }
 
     /** Translates the definitions of a LET or of a proof step. Those of an instance are translated where they are used. */

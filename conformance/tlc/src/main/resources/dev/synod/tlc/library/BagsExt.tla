@@ -6,7 +6,7 @@ LOCAL INSTANCE Folds
 
 \* One more copy of e, one copy less, and no copy.
 BagAdd(P, e) == [a \in (DOMAIN P) \cup {e} |-> IF a # e THEN P[a] ELSE IF e \in DOMAIN P THEN P[e] + 1 ELSE 1]
-BagRemove(P, e) == [a \in {b \in DOMAIN P : b # e \/ P[b] # 1} |-> IF a = e THEN P[a] - 1 ELSE P[a]]
+BagRemove(P, e) == IF e \notin DOMAIN P THEN P ELSE [a \in {b \in DOMAIN P : b # e \/ P[b] # 1} |-> IF a = e THEN P[a] - 1 ELSE P[a]]
 BagRemoveAll(P, e) == [a \in (DOMAIN P) \ {e} |-> P[a]]
 
 \* The element of a finite set that repeated CHOOSE takes last. With it, a fold starts at the element that CHOOSE takes first.

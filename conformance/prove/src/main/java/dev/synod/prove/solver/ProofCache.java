@@ -1,4 +1,4 @@
-package dev.synod.prove;
+package dev.synod.prove.solver;
 
 import com.microsoft.z3.Version;
 import java.nio.file.Path;
@@ -6,14 +6,14 @@ import org.jspecify.annotations.NullMarked;
 
 /** Names the files that record which formulas the solver has proved. */
 @NullMarked
-final class ProofCache {
+public final class ProofCache {
     /** Increase this after a soundness fix: entries of other generations are ignored, so their formulas are proved again. */
     private static final int GENERATION = 2;
 
     private ProofCache() {}
 
     /** Returns the file whose existence says that the formulas with this digest were proved. */
-    static Path entry(Path cache, String digest) {
+    public static Path entry(Path cache, String digest) {
         return cache.resolve("g" + GENERATION + "-" + Version.getFullVersion().replace(' ', '-') + "-" + digest);
     }
 }

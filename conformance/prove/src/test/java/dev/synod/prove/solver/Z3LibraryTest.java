@@ -1,4 +1,4 @@
-package dev.synod.prove;
+package dev.synod.prove.solver;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,4 +1,4 @@
-package dev.synod.prove;
+package dev.synod.prove.solver;
 
 import com.microsoft.z3.Context;
 import dev.synod.tlc.UnusableInputException;
@@ -7,12 +7,13 @@ import org.jspecify.annotations.NullMarked;
 
 /** Opens Z3, whose native library exists for some platforms only. */
 @NullMarked
-final class Z3Library {
+public final class Z3Library {
 
     private Z3Library() {
     }
 
-    static Context open() {
+    /** Returns a new context. */
+    public static Context open() {
         return loading(Context::new);
     }
 

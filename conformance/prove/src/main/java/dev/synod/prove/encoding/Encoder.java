@@ -1,0 +1,493 @@
+package dev.synod.prove.encoding;
+
+import static dev.synod.prove.logic.Terms.all;
+import static dev.synod.prove.logic.Terms.and;
+import static dev.synod.prove.logic.Terms.apply;
+import static dev.synod.prove.logic.Terms.call;
+import static dev.synod.prove.logic.Terms.eq;
+import static dev.synod.prove.logic.Terms.implies;
+import static dev.synod.prove.logic.Terms.in;
+import static dev.synod.prove.logic.Terms.of;
+import static dev.synod.prove.logic.Terms.or;
+
+import dev.synod.prove.encoding.Style.Option;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import dev.synod.prove.logic.UnsupportedException;
+import dev.synod.spec.resolved.Level;
+import java.math.BigInteger;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Writes an obligation as an SMT-LIB script that is unsatisfiable only if the obligation is valid.
+ *
+ * <p>A value is used as a formula by comparing it with TRUE. Each binder that is not a quantifier becomes a function of its closed
+ * subterms, with an axiom that defines it. The polarity of a formula is 1 where it is assumed, -1 where it is to be shown, else 0.
+ */
+@NullMarked
+public final class Encoder {
+    private static final Map<Op, String> FIXED = Map.ofEntries(Map.entry(Op.DOMAIN, "dom"), Map.entry(Op.APPLY, "app"),
+            Map.entry(Op.EXCEPT, "except"), Map.entry(Op.PLUS, "plus"), Map.entry(Op.MINUS, "minus"), Map.entry(Op.TIMES, "times"),
+            Map.entry(Op.DIV, "quotient"), Map.entry(Op.MOD, "modulo"), Map.entry(Op.POWER, "power"), Map.entry(Op.LEN, "len"),
+            Map.entry(Op.APPEND, "append"), Map.entry(Op.CONCAT, "cat"), Map.entry(Op.TAIL, "tail"), Map.entry(Op.SUB_SEQ, "subseq"),
+            Map.entry(Op.RANGE, "range"), Map.entry(Op.STRING, "strings"));
+    private static final Map<Op, String> ARITHMETIC = Map.of(Op.PLUS, "+", Op.MINUS, "-", Op.TIMES, "*", Op.DIV, "div", Op.MOD, "mod");
+    private static final int PAIRS = 12;
+
+    private final Style style;
+    private final Script script = new Script();
+    private final Map<Term, String> ground = new LinkedHashMap<>();
+    private final Set<String> strings = new LinkedHashSet<>();
+    /** The terms that are integers wherever their encoding matters. */
+    private final Set<Term> integers = new HashSet<>();
+    /** The variables of sort Int. */
+    private final Set<Term> sorted = new HashSet<>();
+    private final Set<Term> constructors = new LinkedHashSet<>();
+    private final Deque<Term> undefined = new ArrayDeque<>();
+    private final Set<Term> calls = new LinkedHashSet<>();
+    private int variables;
+    private boolean extensional;
+
+    private Encoder(Style style) {
+        this.style = style;
+    }
+
+    /** Returns the script, without {@code check-sat}, for first-order facts and a goal. */
+    public static String encode(List<Term> facts, Term goal, Style style) {
+        Encoder encoder = new Encoder(style);
+        for (Term fact : facts.stream().flatMap(each -> Terms.conjuncts(each).stream()).toList()) {
+            Term number = fact.is(Op.IN) && isNumbers(fact.arg(1)) || fact.is(Op.EQ) && encoder.isInteger(fact.arg(1)) ? fact.arg(0)
+                    : fact.is(Op.EQ) && encoder.isInteger(fact.arg(0)) ? fact.arg(1) : null;
+            if (number != null && !encoder.isInteger(number)) {
+                encoder.script.add(form("isint", encoder.term(number)));
+                encoder.integers.add(number);
+            }
+        }
+        encoder.extensional = style.has(Option.EXTENSIONAL);
+        facts.forEach(fact -> encoder.script.add(encoder.formula(fact, 1)));
+        encoder.extensional = true;
+        encoder.script.add(form("not", encoder.formula(goal, -1)));
+        encoder.extensional = style.has(Option.EXTENSIONAL);
+        encoder.compareChoices();
+        encoder.defineAll();
+        encoder.compareArguments();
+        encoder.defineAll();
+        if (encoder.strings.size() > 1) {
+            encoder.script.add(Script.form("distinct", List.copyOf(encoder.strings)));
+        }
+        return encoder.script.text();
+    }
+
+    private static String form(String head, String... args) {
+        return Script.form(head, args);
+    }
+
+    private static boolean isNumbers(Term set) {
+        return set.is(Op.NAT) || set.is(Op.INT) || set.is(Op.RANGE);
+    }
+
+    // Formulas
+
+    private String formula(Term t, int polarity) {
+        Deadline.check();
+        return switch (t.op()) {
+            case TRUE -> "true";
+            case FALSE -> "false";
+            case NOT -> form("not", formula(t.arg(0), -polarity));
+            case AND, OR -> junction(t.is(Op.AND), t.args().stream().map(arg -> formula(arg, polarity)).toList());
+            case IMPLIES -> form("=>", formula(t.arg(0), -polarity), formula(t.arg(1), polarity));
+            case IFF -> polarity == 0 ? form("=", formula(t.arg(0), 0), formula(t.arg(1), 0))
+                    : formula(and(implies(t.arg(0), t.arg(1)), implies(t.arg(1), t.arg(0))), polarity);
+            case IF -> formula(byCases(t, UnaryOperator.identity()), polarity);
+            case EQ -> equal(t.arg(0), t.arg(1), polarity);
+            case IN -> member(t.arg(0), t.arg(1), polarity);
+            case SUBSET_OF -> formula(all(e -> implies(in(e, t.arg(0)), in(e, t.arg(1)))), polarity);
+            case LE, LT -> compared(t);
+            case IS_FUNCTION -> form("isfcn", term(t.arg(0)));
+            case IS_SEQUENCE -> form("isseq", term(t.arg(0)));
+            case ALL, EXISTS -> style.has(Option.NAMED) && polarity != 0
+                    ? form(polarity > 0 ? "and" : "or", proposition(t), quantified(t, polarity)) : quantified(t, polarity);
+            default -> form("=", term(t), "tt");
+        };
+    }
+
+    private static String junction(boolean conjunction, List<String> parts) {
+        return parts.isEmpty() ? String.valueOf(conjunction)
+                : parts.size() == 1 ? parts.get(0) : Script.form(conjunction ? "and" : "or", parts);
+    }
+
+    private static Term byCases(Term conditional, UnaryOperator<Term> context) {
+        return and(implies(conditional.arg(0), context.apply(conditional.arg(1))),
+                or(conditional.arg(0), context.apply(conditional.arg(2))));
+    }
+
+    private String member(Term x, Term set, int polarity) {
+        if (set.is(Op.INT)) {
+            return isInteger(x) ? "true" : form("isint", term(x));
+        } else if (set.is(Op.IF)) {
+            return formula(byCases(set, branch -> in(x, branch)), polarity);
+        } else if (set.op().isSet() && (style.has(Option.INLINE) || set.is(Op.NAT) || set.is(Op.BOOLEAN))) {
+            return formula(SetTheory.member(x, set, polarity > 0), polarity);
+        } else if (set.is(Op.RANGE)) {
+            // Both are equivalent. The membership serves as a trigger.
+            return form(polarity > 0 ? "and" : "or", form("mem", term(x), term(set)), formula(SetTheory.member(x, set, true), polarity));
+        }
+        return form("mem", term(x), term(set));
+    }
+
+    private String equal(Term a, Term b, int polarity) {
+        if (a.equals(b)) {
+            return "true";
+        } else if (isInteger(a) && isInteger(b)) {
+            return form("=", integer(a), integer(b));
+        } else if (a.op().isBoolean() && b.op().isBoolean()) {
+            return formula(of(Op.IFF, a, b), polarity);
+        } else if (a.op() == b.op() && (a.is(Op.TUPLE) || a.is(Op.RECORD))) {
+            return !a.label().equals(b.label()) || a.args().size() != b.args().size() ? "false"
+                    : junction(true, IntStream.range(0, a.args().size()).mapToObj(i -> equal(a.arg(i), b.arg(i), polarity)).toList());
+        }
+        for (List<Term> sides : List.of(List.of(a, b), List.of(b, a))) {
+            Term other = sides.get(0);
+            Term value = sides.get(1);
+            if (value.is(Op.TRUE) || value.is(Op.FALSE)) {
+                return form("=", term(other), term(value));
+            } else if (value.op().isBoolean() && !other.op().isBoolean()) {
+                return formula(byCases(of(Op.IF, value, Terms.TRUE, Terms.FALSE), branch -> eq(other, branch)), polarity);
+            } else if (value.is(Op.IF) && polarity < 0) {
+                return formula(byCases(value, branch -> eq(other, branch)), polarity);
+            }
+        }
+        String plain = form("=", term(a), term(b));
+        if (polarity > 0 || isAtomic(a) || isAtomic(b)) {
+            return plain;
+        }
+        Term unfolded = SetTheory.extensional(a, b);
+        unfolded = unfolded != null ? unfolded : SetTheory.extensional(b, a);
+        if (unfolded != null && (polarity < 0 || b.args().isEmpty())) {
+            // Under a quantifier the equation would become a trigger, and match only values that are constructed in the same way.
+            return style.has(Option.EXTENSIONAL) && !(a.isGround() && b.isGround()) ? formula(unfolded, polarity)
+                    : form("or", plain, formula(unfolded, polarity));
+        }
+        return unfolded != null || extensional || a.is(Op.EXCEPT) || b.is(Op.EXCEPT) ? form("equal2", term(a), term(b)) : plain;
+    }
+
+    /** Returns whether extensionality is unlikely to help. */
+    private boolean isAtomic(Term t) {
+        return t.is(Op.TEXT) || isInteger(t) || ARITHMETIC.containsKey(t.op()) || t.is(Op.LEN);
+    }
+
+    private String compared(Term t) {
+        Term a = t.arg(0);
+        Term b = t.arg(1);
+        String numbers = form(t.is(Op.LE) ? "<=" : "<", integer(a), integer(b));
+        List<String> conditions = t.args().stream().filter(arg -> !isInteger(arg)).map(arg -> form("isint", term(arg))).toList();
+        if (conditions.isEmpty()) {
+            return numbers;
+        }
+        // Module Naturals defines a < b as a <= b /\ a # b.
+        String others = form("leq", term(a), term(b));
+        return form("ite", junction(true, conditions), numbers, t.is(Op.LE) ? others
+                : form("and", others, form("distinct", term(a), term(b))));
+    }
+
+    private Term variable(String hint) {
+        return Terms.leaf(Op.VAR, "x" + variables++ + "_" + hint.replaceAll("[^A-Za-z0-9]", ""));
+    }
+
+    /** Returns an atom that means the same as a quantified formula. */
+    private String proposition(Term t) {
+        List<Term> parts = new ArrayList<>();
+        Term shape = Terms.lift(t, part -> !part.op().isBoolean(), parts);
+        String function = script.function(List.of("proposition", shape), "holds", parts.size());
+        return form("=", Script.form(function, parts.stream().map(this::term).toList()), "tt");
+    }
+
+    private String quantified(Term t, int polarity) {
+        Term simpler = style.has(Option.INLINE) ? SetTheory.distributed(t) : null;
+        if (simpler != null) {
+            return formula(simpler, polarity);
+        }
+        boolean universal = t.is(Op.ALL);
+        boolean instantiated = polarity != (universal ? -1 : 1);
+        List<String> declared = new ArrayList<>();
+        List<String> guards = new ArrayList<>();
+        StringBuilder attributes = new StringBuilder();
+        Term body = t;
+        do {
+            Term x = variable(body.hint());
+            body = Terms.open(body, x);
+            Term guard = body.is(universal ? Op.IMPLIES : Op.AND) && body.args().size() == 2 && body.arg(0).is(Op.IN) ? body.arg(0) : null;
+            if (guard != null && guard.arg(0).equals(x) && isNumbers(guard.arg(1)) && !guard.arg(1).has(x::equals)) {
+                integers.add(x);
+                if (style.has(Option.INTEGERS) || !instantiated) {
+                    sorted.add(x);
+                } else {
+                    guards.add(form("isint", term(x)));
+                    attributes.append(" :no-pattern (isint ").append(term(x)).append(") :no-pattern (num ").append(term(x)).append(')');
+                }
+            }
+            declared.add("(" + x.label() + (sorted.contains(x) ? " Int)" : " U)"));
+            if (style.has(Option.SPARSE) && instantiated && !sorted.contains(x)) {
+                Stream.of("isfcn", "dom").filter(test -> guard != null && guard.arg(1).is(Op.FUNCTIONS))
+                        .forEach(test -> attributes.append(" :no-pattern ").append(form(test, term(x))));
+                if (guard != null && isTrigger(guard.arg(1)) && guard.arg(1).isGround() && guard.arg(0).equals(x)) {
+                    attributes.append(" :no-pattern ").append(form("mem", term(x), term(guard.arg(1))));
+                }
+            }
+            if (guard != null) {
+                guards.add(formula(guard, universal ? -polarity : polarity));
+                body = body.arg(1);
+            }
+        } while (body.op() == t.op() && (guards.isEmpty() || style.has(Option.MERGED))
+                && !(style.has(Option.INLINE) && SetTheory.distributed(body) != null));
+        String matrix = form(universal ? "=>" : "and", junction(true, guards), formula(body, polarity));
+        return form(universal ? "forall" : "exists", "(" + String.join(" ", declared) + ")",
+                attributes.isEmpty() || !style.has(Option.MERGED) ? matrix : "(! " + matrix + attributes + ")");
+    }
+
+    // Terms
+
+    private boolean isInteger(Term t) {
+        return integers.contains(t) || t.is(Op.NUMBER) || isComputed(t);
+    }
+
+    private boolean isComputed(Term t) {
+        return !style.has(Option.SYMBOLIC) && switch (t.op()) {
+            case PLUS, MINUS, TIMES -> isInteger(t.arg(0)) && isInteger(t.arg(1));
+            case DIV, MOD -> isInteger(t.arg(0)) && t.arg(1).label() instanceof BigInteger divisor && divisor.signum() > 0;
+            case POWER -> isInteger(t.arg(0)) && t.arg(1).label() instanceof BigInteger exponent && exponent.signum() > 0
+                    && exponent.bitLength() <= (t.arg(0).is(Op.NUMBER) ? 8 : 3);
+            default -> false;
+        };
+    }
+
+    /** Returns a term of sort Int that is the value if that is an integer. */
+    private String integer(Term t) {
+        if (t.label() instanceof BigInteger value) {
+            return value.signum() < 0 ? form("-", value.negate().toString()) : value.toString();
+        } else if (isComputed(t)) {
+            return t.is(Op.POWER) ? "(* 1" + (" " + integer(t.arg(0))).repeat(((BigInteger) t.arg(1).label()).intValue()) + ")"
+                    : form(Objects.requireNonNull(ARITHMETIC.get(t.op())), integer(t.arg(0)), integer(t.arg(1)));
+        }
+        return sorted.contains(t) ? t.label().toString() : form("num", term(t));
+    }
+
+    private String term(Term t) {
+        String known = t.isGround() ? ground.get(t) : null;
+        if (known != null) {
+            return known;
+        }
+        String text = written(t);
+        if (t.isGround()) {
+            // A name keeps the script short, and keeps conditionals and arithmetic out of triggers.
+            if (!t.args().isEmpty() && (text.length() > 60 || text.contains("(ite ") || text.contains("(num "))) {
+                String name = script.function(List.of("named", t), "", 0);
+                script.add(form("=", name, text));
+                text = name;
+            }
+            ground.put(t, text);
+        }
+        return text;
+    }
+
+    private String written(Term t) {
+        if (t.op().isBoolean()) {
+            return t.is(Op.TRUE) ? "tt" : t.is(Op.FALSE) ? "ff" : form("ite", formula(t, 0), "tt", "ff");
+        } else if (t.is(Op.NUMBER) || isComputed(t) || sorted.contains(t)) {
+            return form("int", integer(t));
+        } else if (t.is(Op.VAR)) {
+            return t.label().toString();
+        } else if (t.is(Op.IF)) {
+            return form("ite", formula(t.arg(0), 0), term(t.arg(1)), term(t.arg(2)));
+        } else if (t.is(Op.TEXT)) {
+            String name = script.function(t, t.label().toString(), 0);
+            if (strings.add(name)) {
+                script.add(form("mem", name, "strings"));
+            }
+            return name;
+        } else if (t.op().isModal() || t.is(Op.SCHEMA) || t.loose() > 0 || t.is(Op.CALL) && t.name().level() != Level.CONSTANT) {
+            throw new UnsupportedException("A nested assumption about all operators");
+        } else if (FIXED.containsKey(t.op())) {
+            if (t.is(Op.RANGE) && !style.has(Option.INLINE)) {
+                construct(t);
+            } else if (t.is(Op.APPLY) && t.isGround() && t.arg(0).is(Op.FUNCTION) && constructors.add(t)) {
+                undefined.add(t);
+            }
+            return Script.form(FIXED.get(t.op()), t.args().stream().map(this::term).toList());
+        }
+        List<Term> parts = new ArrayList<>();
+        Term shape = Terms.lift(t, part -> true, parts);
+        if (!t.is(Op.CALL)) {
+            construct(t);
+        } else if (t.args().stream().noneMatch(arg -> arg.is(Op.LAMBDA))) {
+            calls.add(t);
+        }
+        String name = t.is(Op.CALL) ? t.name().toString() : t.op().name().toLowerCase(Locale.ROOT);
+        return Script.form(script.function(List.of("function", shape), name, parts.size()), parts.stream().map(this::term).toList());
+    }
+
+    // Axioms for the constructors that occur
+
+    /** Notes that a constructed value needs an axiom: for its ground parts as they are, and for all values of the others. */
+    private void construct(Term t) {
+        List<Term> parts = new ArrayList<>();
+        Term shape = Terms.lift(t, part -> true, parts);
+        boolean general = t.is(Op.TUPLE) || t.is(Op.RECORD);
+        Term generic = Terms.fill(shape, IntStream.range(0, parts.size())
+                .mapToObj(i -> parts.get(i).isGround() && !general ? parts.get(i) : Terms.leaf(Op.VAR, "p" + i)).iterator());
+        if (constructors.add(generic)) {
+            undefined.add(generic);
+        }
+    }
+
+    private void axiom(Term constructor, List<Term> bound, String body, List<String> patterns) {
+        Set<Term> all = new LinkedHashSet<>(bound);
+        constructor.visit(part -> {
+            if (part.is(Op.VAR)) {
+                all.add(part);
+            }
+        });
+        String whole = constructor.isGround() ? "" : term(constructor) + " ";
+        // A trigger that does not mention the constructor's parameters needs the constructor beside it.
+        String triggers = (patterns.isEmpty() ? List.of("") : patterns).stream()
+                .map(pattern -> " :pattern (" + (pattern.contains(whole.strip()) ? "" : whole) + pattern + ")")
+                        .collect(Collectors.joining());
+        script.add(all.isEmpty() ? body : form("forall", declared(all),
+                "(! " + body + triggers + ")"));
+    }
+
+    private static String declared(Collection<Term> variables) {
+        return variables.stream().map(x -> "(" + x.label() + " U)").collect(Collectors.joining(" ", "(", ")"));
+    }
+
+    private void axiom(Term constructor, Term formula) {
+        axiom(constructor, List.of(), formula(formula, 1), List.of());
+    }
+
+    private void defineAll() {
+        while (!undefined.isEmpty()) {
+            define(undefined.remove());
+        }
+    }
+
+    private void define(Term c) {
+        Term x = variable("e");
+        List<Term> args = c.args();
+        switch (c.op()) {
+            case TUPLE, RECORD -> {
+                List<Term> keys = SetTheory.keys(c);
+                axiom(c, and(SetTheory.hasShape(c, c),
+                        of(Op.AND, IntStream.range(0, keys.size()).mapToObj(i -> eq(of(Op.APPLY, c, keys.get(i)), args.get(i))).toList())));
+            }
+            case FUNCTION -> {
+                axiom(c, and(of(Op.IS_FUNCTION, c), eq(of(Op.DOMAIN, c), args.get(0))));
+                List<String> patterns = new ArrayList<>(List.of(term(apply(c, x))));
+                if (style.has(Option.EXTENSIONAL) && c.isGround() && isTrigger(args.get(0))) {
+                    patterns.add(form("mem", term(x), term(args.get(0))));
+                }
+                axiom(c, List.of(x), formula(implies(in(x, args.get(0)), eq(apply(c, x), Terms.open(c, x))), 1), patterns);
+            }
+            case APPLY -> axiom(c, implies(in(args.get(1), args.get(0).arg(0)), eq(c, Terms.open(args.get(0), args.get(1)))));
+            case CHOOSE -> axiom(c, implies(of(Op.EXISTS, c.body()), Terms.open(c, c)));
+            case CASE -> axiom(c, implies(of(Op.OR, IntStream.range(0, args.size() / 2).mapToObj(i -> args.get(2 * i)).toList()),
+                    of(Op.OR, IntStream.range(0, args.size() / 2).mapToObj(i -> and(args.get(2 * i), eq(c, args.get(2 * i + 1))))
+                            .toList())));
+            case SELECT_SEQ -> axiom(c, SetTheory.selection(c));
+            default -> defineSet(c, x);
+        }
+    }
+
+    private void defineSet(Term c, Term x) {
+        String member = form("mem", term(x), term(c));
+        List<String> patterns = new ArrayList<>(List.of(member));
+        int sources = c.is(Op.CUP) ? 2 : c.is(Op.CAP) || c.is(Op.DIFFERENCE) || c.is(Op.FILTER) ? 1 : 0;
+        c.args().subList(0, sources).stream().filter(this::isTrigger).forEach(set -> patterns.add(form("mem", term(x), term(set))));
+        if (c.is(Op.INT)) {
+            axiom(c, List.of(x), form("=", member, form("isint", term(x))), patterns);
+            return;
+        }
+        axiom(c, List.of(x), form("=>", member, formula(SetTheory.member(x, c, true), 1)), List.of(member));
+        axiom(c, List.of(x), form("=>", formula(SetTheory.member(x, c, false), -1), member), patterns);
+        if (c.is(Op.SET) && !c.args().isEmpty()) {
+            axiom(c, List.of(), junction(true, c.args().stream().map(element -> form("mem", term(element), term(c))).toList()), List.of());
+        } else if (c.is(Op.IMAGE)) {
+            List<Term> sets = c.args().subList(0, c.args().size() - 1);
+            List<Term> bound = sets.stream().map(set -> variable("e")).toList();
+            List<String> guards = IntStream.range(0, sets.size()).mapToObj(i -> member(bound.get(i), sets.get(i), -1)).toList();
+            String body = form("=>", junction(true, guards), form("mem", term(Terms.open(c, bound)), term(c)));
+            if (guards.stream().allMatch(guard -> guard.startsWith("(mem "))) {
+                axiom(c, bound, body, List.of(String.join(" ", guards)));
+            } else if (c.isGround()) {
+                script.add(form("forall", declared(bound), body));
+            }
+        }
+    }
+
+    private boolean isTrigger(Term set) {
+        return !set.op().isSet() || !style.has(Option.INLINE);
+    }
+
+    /** Makes the solver compare the constructed values that are passed to the same operator. */
+    private void compareArguments() {
+        Set<String> axioms = new LinkedHashSet<>();
+        for (Term t : style.has(Option.EXTENSIONAL) ? List.copyOf(calls) : List.<Term>of()) {
+            for (int i = 0; i < t.args().size(); i++) {
+                List<Term> bound = IntStream.range(0, t.args().size()).mapToObj(k -> Terms.leaf(Op.VAR, "p" + k)).toList();
+                if (t.arg(i).isGround() && isConstructed(t.arg(i)) && axioms.size() < 4 * PAIRS) {
+                    String same = form("equal2", term(t.arg(i)), "p" + i);
+                    axioms.add(form("forall", declared(bound),
+                            "(! " + form("=>", same, form("=", term(t.arg(i)), "p" + i)) + " :pattern (" + term(call(t.name(), bound))
+                                    + "))"));
+                }
+            }
+        }
+        for (Term t : style.has(Option.EXTENSIONAL) && !style.has(Option.INLINE) ? List.copyOf(calls) : List.<Term>of()) {
+            for (int i = 0; i < t.args().size(); i++) {
+                if (!t.arg(i).isGround() && isConstructed(t.arg(i))) {
+                    List<Term> one = IntStream.range(0, t.args().size()).mapToObj(k -> Terms.leaf(Op.VAR, "p" + k)).toList();
+                    List<Term> other = new ArrayList<>(one);
+                    other.set(i, Terms.leaf(Op.VAR, "q"));
+                    axioms.add(form("forall", declared(Stream.concat(one.stream(), other.stream()).distinct().toList()),
+                            "(! (=> (equal2 q p" + i + ") (= q p" + i + ")) :pattern (" + term(call(t.name(), one)) + " "
+                                    + term(call(t.name(), other)) + "))"));
+                }
+            }
+        }
+        axioms.forEach(script::add);
+    }
+
+    private static boolean isConstructed(Term t) {
+        return t.op().isSet() || t.is(Op.FUNCTION) || t.is(Op.EXCEPT) || t.is(Op.TUPLE) || t.is(Op.DOMAIN) || t.is(Op.APPEND)
+                || t.is(Op.CONCAT) || t.is(Op.TAIL) || t.is(Op.SUB_SEQ);
+    }
+
+    /** States that CHOOSE gives the same value for equivalent conditions. */
+    private void compareChoices() {
+        List<Term> choices = ground.keySet().stream().filter(t -> t.is(Op.CHOOSE)).limit(style.has(Option.EXTENSIONAL) ? PAIRS / 2 : 0)
+                .toList();
+        for (int i = 0; i < choices.size(); i++) {
+            Term one = choices.get(i);
+            for (Term other : choices.subList(0, i)) {
+                script.add(formula(implies(all(e -> of(Op.IFF, Terms.open(one, e), Terms.open(other, e))), eq(one, other)), 1));
+            }
+        }
+    }
+}

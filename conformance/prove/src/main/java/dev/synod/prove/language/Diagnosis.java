@@ -1,0 +1,209 @@
+package dev.synod.prove.language;
+
+import dev.synod.prove.Entailment;
+import dev.synod.prove.language.CheckedLeaf.Standing;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.logic.Name;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.UnsupportedException;
+import dev.synod.prove.obligations.Fact;
+import dev.synod.prove.obligations.Leaf;
+import dev.synod.prove.solver.Search;
+import dev.synod.prove.temporal.Temporal;
+import dev.synod.spec.ModulePrinter;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Explains why a leaf is not proved: by a confirmed counterexample, or by the facts and definitions with which it would follow. */
+@NullMarked
+final class Diagnosis {
+    private static final int ROUNDS = 6;
+    private static final int WIDTH = 100;
+    private static final int LINES = 12;
+
+    private final ResolvedSpec spec;
+    private final Sorted sorted;
+    private final Duration limit;
+    private final Leaf leaf;
+    private final List<Fact> missing = new ArrayList<>();
+    private Entailment.@Nullable Structure counterexample;
+    private boolean excluded = true;
+
+    /** How far a leaf is proved, and the lines of the report. */
+    record Result(Standing standing, List<String> lines) {
+    }
+
+    Diagnosis(ResolvedSpec spec, Sorted sorted, Duration limit, Leaf leaf) {
+        this.spec = spec;
+        this.sorted = sorted;
+        this.limit = limit;
+        this.leaf = leaf;
+    }
+
+    /** Returns the report for a leaf that cannot be checked. */
+    Result obstacle(String why) {
+        List<String> lines = new ArrayList<>(List.of(why));
+        if (leaf.omitted()) {
+            lines.addAll(lines("to show", text(leaf.goal(), Position.NONE)));
+        }
+        return new Result(leaf.omitted() ? Standing.OMITTED : Standing.UNCHECKED, lines);
+    }
+
+    /** Returns the report for a leaf that was tried in vain. */
+    Result explain() {
+        // A counterexample has only one step. A fact of an instance is weakened by assumptions that the proof may take for granted.
+        if (!Backends.isTemporal(leaf) && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
+            Deadline.within(limit.dividedBy(2), this::refute, false);
+        }
+        String help = excluded ? Deadline.within(limit.dividedBy(2), this::help, "") : "";
+        List<String> lines = new ArrayList<>(List.of((counterexample != null ? "This step does not follow from the facts that it uses"
+                : "No proof was found") + (leaf.what().isEmpty() ? "" : " (" + leaf.what() + ")")));
+        lines.addAll(lines("to show", text(leaf.goal(), Position.NONE)));
+        List<String> known = leaf.facts().stream().map(this::text).distinct().toList();
+        for (int i = 0; i < known.size(); i++) {
+            lines.addAll(lines(i == 0 ? "known" : "", known.get(i)));
+        }
+        if (known.isEmpty()) {
+            lines.add("known     nothing: no fact is cited, and none is usable without citation");
+        }
+        String names = missing.stream().map(this::called).collect(Collectors.joining(", "));
+        if (counterexample != null) {
+            lines.addAll(lines(counterexample));
+            lines.add(!help.isEmpty() ? help : excluded && !names.isEmpty() ? "It would be excluded by " + names
+                    : "No fact in scope excludes it" + (names.isEmpty() ? "" : ", not even " + names));
+            return new Result(Standing.WRONG, lines);
+        }
+        List<String> present = leaf.facts().stream().filter(fact -> !fact.isAlways()).map(this::called).distinct().toList();
+        if (Backends.isTemporal(leaf) && !present.isEmpty()) {
+            lines.add("Temporal reasoning uses these only in the current state: " + String.join(", ", present));
+        }
+        leaf.facts().stream().filter(fact -> fact.formula() == null)
+                .forEach(fact -> lines.add("The solver cannot use " + called(fact) + ", so the step may still be valid"));
+        lines.add(help.isEmpty() ? "Check the step, split it, cite fewer facts, or raise the time limit" : help);
+        return new Result(Standing.OPEN, lines);
+    }
+
+    private Leaf with(List<Fact> more, Set<Name> definitions) {
+        return leaf.from(Stream.concat(leaf.allFacts().stream(), more.stream()).toList(), definitions);
+    }
+
+    /** Looks for counterexamples, and collects the uncited facts that exclude them. */
+    private boolean refute() {
+        for (int i = 0; i < ROUNDS && excluded; i++) {
+            Leaf current = with(missing, leaf.definitions());
+            Optional<Sorted.Refutation> found = sorted.refute(current);
+            if (found.isEmpty()) {
+                break;
+            }
+            counterexample = counterexample == null ? found.get().structure() : counterexample;
+            Optional<Fact> excluding = uncited().filter(fact -> !missing.contains(fact)).filter(found.get().isExcludedBy()).findFirst();
+            excluding.ifPresent(missing::add);
+            if (excluding.isEmpty()) {
+                counterexample = found.get().structure();
+                excluded = false;
+            }
+        }
+        return true;
+    }
+
+    private Stream<Fact> uncited() {
+        return leaf.scope().facts().stream().filter(fact -> fact.formula() != null && !leaf.allFacts().contains(fact)
+                && (fact.source() == null || fact.position().module().equals(spec.name()) || fact.source().kind() == Fact.Kind.ASSUMPTION));
+    }
+
+    private String help() {
+        for (List<Fact> candidates : new LinkedHashSet<>(List.of(missing, uncited().toList()))) {
+            Set<Name> hidden = new LinkedHashSet<>();
+            Stream.concat(Stream.of(leaf.goal()), with(candidates, Set.of()).facts().stream().map(Fact::formula).filter(Objects::nonNull))
+                    .forEach(term -> Leaf.expand(term, name -> name.symbol() instanceof Definition definition && name.body() != null
+                            && (leaf.isUsable(name) || !definition.source().builtIn() && (hidden.add(name) || hidden.contains(name)))));
+            if (!(candidates.isEmpty() && hidden.isEmpty()) && follows(candidates, hidden)) {
+                List<Fact> facts = new ArrayList<>(candidates);
+                for (Fact fact : candidates) {
+                    facts.remove(fact);
+                    if (!follows(facts, hidden)) {
+                        facts.add(fact);
+                    }
+                }
+                for (Name name : List.copyOf(hidden)) {
+                    hidden.remove(name);
+                    if (!follows(facts, hidden)) {
+                        hidden.add(name);
+                    }
+                }
+                String by = facts.isEmpty() ? "" : " BY " + facts.stream().map(this::called).collect(Collectors.joining(", "));
+                String def = hidden.isEmpty() ? "" : " DEF " + hidden.stream().map(Name::toString).sorted()
+                        .collect(Collectors.joining(", "));
+                return (by + def).isEmpty() ? "" : "It follows if you add:" + by + def;
+            }
+        }
+        return "";
+    }
+
+    private boolean follows(List<Fact> facts, Set<Name> definitions) {
+        Deadline.checkNow();
+        Leaf changed = with(facts, Stream.concat(leaf.definitions().stream(), definitions.stream()).collect(Collectors.toSet()));
+        try {
+            return Deadline.within(limit.dividedBy(ROUNDS * 2L),
+                    () -> Backends.isTemporal(changed) ? Temporal.proves(changed) : new Search(changed).prove(), false);
+        } catch (UnsupportedException e) {
+            return false;
+        }
+    }
+
+    private String called(Fact fact) {
+        return fact.label().isEmpty() ? text(fact).replaceAll("\\s+", " ") : fact.label();
+    }
+
+    private String text(Fact fact) {
+        return fact.source() != null && !fact.label().isEmpty() && (fact.formula() == null || fact.source().kind() == Fact.Kind.LIBRARY)
+                ? fact.label() : text(fact.formula(), fact.source() == null ? fact.position() : Position.NONE);
+    }
+
+    private String text(@Nullable Term term, Position written) {
+        String source = spec.text(written);
+        if (term == null || !source.isEmpty() && !source.contains("\n")) {
+            return source;
+        }
+        try {
+            String printed = ModulePrinter.print(new Formulas(spec, leaf.position(), name -> false, false).formula(term)).strip();
+            String line = printed.replaceAll("\\s+", " ");
+            return line.length() <= WIDTH ? line : printed;
+        } catch (UnsupportedException e) {
+            return source.isEmpty() ? "(see the module)" : source;
+        }
+    }
+
+    private static List<String> lines(String heading, String text) {
+        List<String> all = text.lines().toList();
+        List<String> shown = all.size() <= LINES ? all : List.of(all.get(0), all.get(1), "and " + (all.size() - 2) + " more lines");
+        return IntStream.range(0, shown.size()).mapToObj(i -> String.format("%-9s %s", i == 0 ? heading : "", shown.get(i))).toList();
+    }
+
+    private static List<String> lines(Entailment.Structure structure) {
+        List<String> lines = new ArrayList<>(List.of("counterexample"));
+        structure.constants().forEach((name, value) -> lines.add("  " + name + " = " + value));
+        structure.before().forEach((name, value) -> lines.add("  " + name + " = " + value));
+        List<String> changed = structure.after().entrySet().stream().filter(e -> !e.getValue().equals(structure.before().get(e.getKey())))
+                .map(e -> "  " + e.getKey() + "' = " + e.getValue()).toList();
+        if (!changed.isEmpty() || !structure.step().isEmpty()) {
+            lines.add("and after " + (structure.step().isEmpty() ? "the step" : structure.step()) + (changed.isEmpty() ? " the same" : ""));
+            lines.addAll(changed);
+        }
+        lines.add("there this is false: " + structure.wrong());
+        return lines;
+    }
+}

@@ -1,0 +1,125 @@
+package dev.synod.prove.language;
+
+import dev.synod.files.OutputFile;
+import dev.synod.prove.language.CheckedLeaf.Standing;
+import dev.synod.prove.logic.Name;
+import dev.synod.prove.logic.Terms;
+import dev.synod.prove.logic.UnsupportedException;
+import dev.synod.prove.obligations.Fact;
+import dev.synod.prove.obligations.Leaf;
+import dev.synod.prove.obligations.Walk;
+import dev.synod.spec.Origin;
+import dev.synod.spec.Specification;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The proofs of one module. Leaves are checked in parallel, and only when their theorem is asked for. */
+@NullMarked
+final class ModuleProofs {
+    private static final Duration GLANCE = Duration.ofMillis(150);
+
+    private final ResolvedSpec spec;
+    private final Sorted sorted;
+    private final Backends backends;
+    private final Settings settings;
+    private final ExecutorService pool;
+    private final Map<Position, Walk.Theorem> theorems = new LinkedHashMap<>();
+    private final Map<Position, List<Future<CheckedLeaf>>> started = new HashMap<>();
+
+    /**
+     * How to check.
+     *
+     * @param limit     the processor time for proving a leaf
+     * @param diagnosis that for explaining why a leaf is not proved
+     * @param export    where to write the obligations as SMT-LIB; null for nowhere
+     */
+    record Settings(@Nullable Path cache, Duration limit, Duration diagnosis, @Nullable Path export) {
+    }
+
+    ModuleProofs(ResolvedSpec spec, Specification syntax, Settings settings, ExecutorService pool) {
+        this.spec = spec;
+        this.settings = settings;
+        this.pool = pool;
+        sorted = new Sorted(spec, syntax, settings.limit());
+        backends = new Backends(sorted, settings.cache(), settings.limit());
+        Walk.theorems(spec).forEach(theorem -> theorems.put(theorem.source().position(), theorem));
+    }
+
+    /** Returns the theorems by the positions of their statements. */
+    Map<Position, Walk.Theorem> theorems() {
+        return theorems;
+    }
+
+    /** Starts to check a theorem's leaves, unless that has been done. */
+    List<Future<CheckedLeaf>> start(Walk.Theorem theorem) {
+        return started.computeIfAbsent(theorem.source().position(),
+                key -> theorem.leaves().stream().map(leaf -> pool.submit(() -> checked(theorem.source().name(), leaf))).toList());
+    }
+
+    static Origin origin(Position at) {
+        return new Origin(at.module(), at.line(), at.column(), at.endLine(), at.endColumn(), Origin.Level.UNKNOWN, null);
+    }
+
+    private CheckedLeaf checked(String theorem, Leaf leaf) {
+        Diagnosis diagnosis = new Diagnosis(spec, sorted, settings.diagnosis(), leaf);
+        Diagnosis.Result result;
+        try {
+            if (!leaf.obstacle().isEmpty()) {
+                result = diagnosis.obstacle(leaf.obstacle());
+            } else if (backends.proves(leaf, settings.export() == null ? null : scripts -> export(leaf, scripts))) {
+                result = new Diagnosis.Result(Standing.PROVED, List.of());
+            } else {
+                result = diagnosis.explain();
+            }
+        } catch (UnsupportedException e) {
+            result = diagnosis.obstacle(String.valueOf(e.getMessage()));
+        } catch (StackOverflowError e) {
+            result = new Diagnosis.Result(Standing.UNCHECKED, List.of("The formulas of this step are nested too deeply to be checked"));
+        }
+        return new CheckedLeaf(theorem, leaf.step(), origin(leaf.position()), result.standing(), result.lines());
+    }
+
+    private void export(Leaf leaf, List<String> scripts) {
+        try {
+            Path folder = Files.createDirectories(Objects.requireNonNull(settings.export()));
+            Position at = leaf.position();
+            for (int i = 0; i < scripts.size(); i++) {
+                OutputFile.writeString(folder.resolve(at.module() + "-" + at.line() + "-" + at.column() + "-" + (i + 1) + ".smt2"),
+                        "; " + at + " " + leaf.step() + "\n(set-logic UFNIA)\n" + scripts.get(i) + "(check-sat)\n");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns whether some assumptions are seen at once to contradict each other. */
+    boolean contradict(Leaf any, List<Fact> assumptions) {
+        Set<Name> definitions = new HashSet<>();
+        assumptions.stream().map(Fact::formula).filter(Objects::nonNull).forEach(formula -> Leaf.expand(formula,
+                name -> name.symbol() instanceof Definition definition && !definition.source().builtIn()
+                        && (definitions.add(name) || definitions.contains(name))));
+        Leaf leaf = new Leaf("", "", any.position(), any.scope(), assumptions, List.of(), definitions, Set.of(), Terms.FALSE, "", false);
+        try {
+            return new Backends(sorted, null, GLANCE).proves(leaf, null);
+        } catch (UnsupportedException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package dev.synod.prove.language;
+
+import dev.synod.prove.Claim;
+import dev.synod.prove.Entailment;
+import dev.synod.prove.logic.Name;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import dev.synod.prove.logic.UnsupportedException;
+import dev.synod.prove.obligations.Fact;
+import dev.synod.prove.obligations.Leaf;
+import dev.synod.spec.Formula;
+import dev.synod.spec.Specification;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.tlc.UnusableInputException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Gives leaves to the sorted encoding, which proves some that the one-sorted encoding does not, and finds counterexamples. */
+@NullMarked
+final class Sorted {
+    private final ResolvedSpec spec;
+    private final @Nullable Entailment entailment;
+
+    /** A counterexample that the reference evaluator has confirmed, and a test of whether a fact is false in it. */
+    record Refutation(Entailment.Structure structure, Predicate<Fact> isExcludedBy) {
+    }
+
+    Sorted(ResolvedSpec spec, Specification syntax, Duration limit) {
+        this.spec = spec;
+        entailment = entailment(syntax, limit);
+    }
+
+    private static @Nullable Entailment entailment(Specification syntax, Duration limit) {
+        try {
+            return new Entailment(syntax, null, limit);
+        } catch (UnusableInputException e) {
+            // It resolves names by their spelling, and refuses modules in which one has two meanings.
+            return null;
+        }
+    }
+
+    /** Returns the text of all modules. */
+    String sources() {
+        return spec.sources().toString();
+    }
+
+    /** Returns whether a leaf follows from those of its facts that this encoding can express. */
+    boolean proves(Leaf leaf) {
+        Claim claim = claim(leaf, new Formulas(spec, leaf.position(), leaf::isUsable, true), false);
+        return entailment != null && claim != null && entailment.prove(claim).proved();
+    }
+
+    /** Returns values for which all facts of a leaf are true and its goal is false. */
+    Optional<Refutation> refute(Leaf leaf) {
+        Formulas formulas = new Formulas(spec, leaf.position(), name -> true, true);
+        Claim claim = claim(leaf, formulas, true);
+        if (entailment == null || claim == null) {
+            return Optional.empty();
+        }
+        return entailment.refute(claim).map(structure -> new Refutation(structure, fact -> {
+            Formula formula = converted(fact.formula(), formulas);
+            return formula != null && entailment.excludes(claim, structure, formula);
+        }));
+    }
+
+    private static @Nullable Formula converted(@Nullable Term term, Formulas formulas) {
+        try {
+            return term == null || term.level() == Level.TEMPORAL ? null : formulas.formula(term);
+        } catch (UnsupportedException e) {
+            return null;
+        }
+    }
+
+    private static @Nullable Claim claim(Leaf leaf, Formulas formulas, boolean complete) {
+        List<Claim.Fact> facts = new ArrayList<>();
+        for (Fact fact : leaf.facts()) {
+            Formula formula = converted(fact.formula(), formulas);
+            if (formula != null) {
+                facts.add(new Claim.Fact(fact.label(), formula));
+            } else if (complete) {
+                return null;
+            }
+        }
+        // The evaluator cannot range over an infinite set, but it can check one element.
+        Term goal = leaf.goal();
+        List<Term> premises = new ArrayList<>();
+        while (complete && (goal.is(Op.ALL) || goal.is(Op.IMPLIES))) {
+            if (goal.is(Op.IMPLIES)) {
+                premises.add(goal.arg(0));
+            }
+            goal = goal.is(Op.ALL) ? Terms.open(goal, Terms.fresh(goal.hint())) : goal.body();
+        }
+        for (Term premise : premises) {
+            Formula formula = converted(premise, formulas);
+            if (formula == null) {
+                return null;
+            }
+            facts.add(new Claim.Fact("", formula));
+        }
+        Formula formula = converted(goal, formulas);
+        return formula == null ? null
+                : new Claim(formulas.constants(), facts, formula,
+                        leaf.definitions().stream().filter(name -> name.symbol() instanceof Definition
+                        definition && !definition.isNested()).map(Name::toString).collect(Collectors.toSet()));
+    }
+}

@@ -1,0 +1,31 @@
+package dev.synod.prove.obligations;
+
+import static dev.synod.prove.logic.Terms.implies;
+import static dev.synod.prove.logic.Terms.of;
+
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import dev.synod.spec.resolved.Level;
+import org.jspecify.annotations.NullMarked;
+
+/** The monotonicity of ENABLED, which proofs ask for by the pragmas ENABLEDaxioms and ENABLEDrules. */
+@NullMarked
+public final class Enabledness {
+    private Enabledness() {
+    }
+
+    /** Returns what follows for ENABLED from a formula that is true whatever the next state is. */
+    public static Term consequence(Term formula) {
+        if (formula.level() != Level.ACTION) {
+            return Terms.TRUE;
+        }
+        return switch (formula.op()) {
+            case AND, ALL -> Terms.mapOpened(formula, Enabledness::consequence);
+            case IMPLIES -> formula.arg(0).level().atMost(Level.STATE) ? implies(formula.arg(0), consequence(formula.arg(1)))
+                    : implies(of(Op.ENABLED, formula.arg(0)), of(Op.ENABLED, formula.arg(1)));
+            case IFF, EQ -> of(Op.IFF, of(Op.ENABLED, formula.arg(0)), of(Op.ENABLED, formula.arg(1)));
+            default -> Terms.TRUE;
+        };
+    }
+}

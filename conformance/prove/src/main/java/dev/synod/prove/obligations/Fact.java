@@ -1,0 +1,96 @@
+package dev.synod.prove.obligations;
+
+import dev.synod.prove.logic.Modal;
+import dev.synod.prove.logic.Term;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Position;
+import java.util.Collection;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Something that is known at a place in a proof. Facts are equal only if they are identical. */
+@NullMarked
+public final class Fact {
+    /**
+     * The assumption, theorem or USE of a module on which a fact rests.
+     *
+     * @param position where its statement is written
+     */
+    public record Source(Kind kind, String name, Position position) {
+    }
+
+    /** Why a statement of a module may be believed. */
+    public enum Kind {
+        /** It is assumed. */
+        ASSUMPTION,
+        /** It is a theorem of a bundled module, and so an axiom. */
+        LIBRARY,
+        /** It counts only if its proof is checked. */
+        THEOREM
+    }
+
+    /**
+     * Where a fact holds besides the current step.
+     *
+     * @param later   in all later states and steps
+     * @param anyNext in all other steps from the current state
+     */
+    record Extent(boolean later, boolean anyNext) {
+        static final Extent HERE = new Extent(false, false);
+        static final Extent EVERYWHERE = new Extent(true, true);
+
+        /** Returns the extent of what follows from some facts. */
+        static Extent common(Collection<Fact> premises) {
+            return new Extent(premises.stream().allMatch(Fact::isAlways), premises.stream().allMatch(Fact::holdsForAnyNextState));
+        }
+    }
+
+    private final String label;
+    private final @Nullable Term formula;
+    private final Extent extent;
+    private final @Nullable Source source;
+    private final Position position;
+
+    Fact(String label, @Nullable Term formula, Extent extent, @Nullable Source source, Position position) {
+        this.label = label;
+        this.formula = formula;
+        this.extent = formula == null ? extent
+                : new Extent(extent.later() || Modal.isStable(formula), extent.anyNext() || formula.level().atMost(Level.STATE));
+        this.source = source;
+        this.position = position;
+    }
+
+    /** Returns the name of the step or statement; empty if it has none. */
+    public String label() {
+        return label;
+    }
+
+    /** Returns what is true; null if it cannot be translated. */
+    public @Nullable Term formula() {
+        return formula;
+    }
+
+    /** Returns whether it is true in all later states too. */
+    public boolean isAlways() {
+        return extent.later();
+    }
+
+    /** Returns whether it is true of every step from the current state, and not only of the one that is taken. */
+    public boolean holdsForAnyNextState() {
+        return extent.anyNext();
+    }
+
+    /** Returns this fact with a source, unless it has one. */
+    Fact restingOn(Source statement) {
+        return source != null ? this : new Fact(label, formula, extent, statement, position);
+    }
+
+    /** Returns what it rests on; null if the proof itself states it. */
+    public @Nullable Source source() {
+        return source;
+    }
+
+    public Position position() {
+        return position;
+    }
+}

@@ -1,0 +1,60 @@
+package dev.synod.prove.obligations;
+
+import dev.synod.prove.logic.Name;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Position;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A proof obligation: the goal must follow from the facts.
+ *
+ * @param step        the step's number; empty if the theorem's proof has no steps
+ * @param what        what is shown, if it is a side condition and not the step itself
+ * @param reserve     further facts, to be tried if the others do not suffice
+ * @param definitions the definitions that may be unfolded
+ * @param pragmas     the cited operators of module TLAPS
+ * @param obstacle    why it cannot be checked; empty if it can
+ */
+@NullMarked
+public record Leaf(String step, String what, Position position, Scope scope, List<Fact> facts, List<Fact> reserve, Set<Name> definitions,
+        Set<String> pragmas, Term goal, String obstacle, boolean omitted) {
+    /** Returns the facts and the reserve. */
+    public List<Fact> allFacts() {
+        return Stream.concat(facts.stream(), reserve.stream()).distinct().toList();
+    }
+
+    /** Returns the same goal with other facts and definitions. */
+    public Leaf from(List<Fact> others, Set<Name> unfolded) {
+        return new Leaf(step, what, position, scope, others, List.of(), unfolded, pragmas, goal, obstacle, omitted);
+    }
+
+    /** Returns the same facts with another goal. */
+    public Leaf showing(Term other) {
+        return new Leaf(step, what, position, scope, facts, reserve, definitions, pragmas, other, obstacle, omitted);
+    }
+
+    /** Returns a term with the usable definitions unfolded. */
+    public Term expand(Term term) {
+        return expand(term, this::isUsable);
+    }
+
+    /** Returns a term with some definitions unfolded. */
+    public static Term expand(Term term, Predicate<Name> which) {
+        Term unfolded = term.is(Op.CALL) && which.test(term.name()) ? Terms.unfold(term) : null;
+        return unfolded != null ? expand(unfolded, which) : Terms.map(term, (arg, binds) -> expand(arg, which));
+    }
+
+    /** Returns whether a definition may be unfolded. An instance has a second copy of its definitions, for use under ENABLED. */
+    public boolean isUsable(Name name) {
+        return definitions.contains(name) || name.symbol() instanceof Definition copy && !copy.isNested()
+                && definitions.stream().anyMatch(cited -> cited.symbol() instanceof Definition other && other.name().equals(copy.name())
+                        && other.position().equals(copy.position()));
+    }
+}

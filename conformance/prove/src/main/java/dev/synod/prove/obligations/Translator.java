@@ -1,0 +1,245 @@
+package dev.synod.prove.obligations;
+
+import static dev.synod.prove.logic.Terms.call;
+import static dev.synod.prove.logic.Terms.eq;
+import static dev.synod.prove.logic.Terms.implies;
+import static dev.synod.prove.logic.Terms.in;
+import static dev.synod.prove.logic.Terms.number;
+import static dev.synod.prove.logic.Terms.of;
+
+import dev.synod.prove.logic.Modal;
+import dev.synod.prove.logic.Name;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import dev.synod.prove.logic.UnsupportedException;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Symbol;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Translates expressions into terms. LET definitions are unfolded; all others become names that can be unfolded later. */
+@NullMarked
+final class Translator {
+    private static final Map<String, Op> STANDARD = Map.ofEntries(Map.entry("Naturals.Nat", Op.NAT), Map.entry("Integers.Int", Op.INT),
+            Map.entry("Naturals.+", Op.PLUS), Map.entry("Naturals.-", Op.MINUS), Map.entry("Naturals.*", Op.TIMES),
+            Map.entry("Naturals.\\div", Op.DIV), Map.entry("Naturals.%", Op.MOD), Map.entry("Naturals.^", Op.POWER),
+            Map.entry("Naturals.\\leq", Op.LE), Map.entry("Naturals.<", Op.LT), Map.entry("Naturals...", Op.RANGE),
+            Map.entry("Sequences.Seq", Op.SEQ), Map.entry("Sequences.Len", Op.LEN), Map.entry("Sequences.Append", Op.APPEND),
+            Map.entry("Sequences.\\o", Op.CONCAT), Map.entry("Sequences.Tail", Op.TAIL), Map.entry("Sequences.SubSeq", Op.SUB_SEQ),
+            Map.entry("Sequences.SelectSeq", Op.SELECT_SEQ));
+    /** The modules whose definitions are only placeholders. */
+    private static final Set<String> PRIMITIVE = Set.of("Naturals", "Integers", "Reals", "Sequences");
+
+    private final Map<Symbol, Name> names = new HashMap<>();
+    private final Set<Symbol> introduced = new HashSet<>();
+    private final Map<Symbol, Term> steps = new HashMap<>();
+
+    /** The meanings of the bound symbols: a term, or the environment of a LET definition. */
+    private record Environment(Symbol symbol, @Nullable Term value, @Nullable Environment outer) {
+    }
+
+    /** Notes that a proof step introduces a symbol, which is then free in later steps. */
+    void introduce(Symbol symbol) {
+        introduced.add(symbol);
+    }
+
+    /** Notes what the name of a step means within a formula. */
+    void step(Symbol name, Term statement) {
+        steps.put(name, statement);
+    }
+
+    Term term(Expr expr) {
+        return term(expr, null);
+    }
+
+    /** Returns an expression of a definition, such as its body, for given arguments. */
+    Term within(Definition definition, List<Expr> arguments, Expr expr) {
+        return term(expr, bound(definition.parameters(), terms(arguments, null), null));
+    }
+
+    /** Returns the name of a free symbol. */
+    Name name(Symbol symbol) {
+        Name known = names.get(symbol);
+        if (known != null) {
+            return known;
+        }
+        boolean local = symbol instanceof Symbol.Bound || symbol instanceof Definition definition && definition.isNested();
+        if (local && !introduced.contains(symbol)) {
+            throw new UnsupportedException("A reference to " + symbol + " outside its scope");
+        }
+        boolean variable = symbol instanceof Symbol.Declared declared && declared.isVariable();
+        Name name = new Name(symbol.name(), symbol.arity(), symbol.level(), variable ? Name.Kind.VARIABLE : Name.Kind.OPERATOR, symbol);
+        names.put(symbol, name);
+        if (symbol instanceof Definition definition && definition.kind() != Definition.Kind.RECURSIVE
+                && !(definition.source().builtIn() && PRIMITIVE.contains(definition.source().module()))) {
+            define(name, definition);
+        }
+        return name;
+    }
+
+    private void define(Name name, Definition definition) {
+        List<Name> parameters = definition.parameters().stream()
+                .map(p -> new Name(p.name(), p.arity(), Level.CONSTANT, Name.Kind.PARAMETER, null)).toList();
+        try {
+            Term body = body(definition, parameters.stream().map(Translator::argument).toList(), null);
+            name.define(new Name.Body(parameters, body,
+                    parameters.stream().map(p -> Modal.isLeibniz(body, part -> part.label().equals(p))).toList()));
+        } catch (UnsupportedException e) {
+            // The name stays opaque, which is sound.
+        }
+    }
+
+    private static Term argument(Name name) {
+        List<Term> parameters = Stream.generate(Modal::parameter).limit(name.arity()).toList();
+        return parameters.isEmpty() ? call(name) : Terms.bind(Op.LAMBDA, List.of(), parameters, call(name, parameters));
+    }
+
+    private Term body(Definition definition, List<Term> arguments, @Nullable Environment outer) {
+        Environment inner = bound(definition.parameters(), arguments, outer);
+        if (definition.kind() != Definition.Kind.RECURSIVE_FUNCTION) {
+            return term(definition.body(), inner);
+        }
+        Term self = Terms.fresh(definition.source().name());
+        return Terms.bind(Op.CHOOSE, List.of(), List.of(self), eq(self, term(definition.body(), new Environment(definition, self, inner))));
+    }
+
+    private static @Nullable Environment bound(List<? extends Symbol> symbols, List<Term> values, @Nullable Environment outer) {
+        Environment inner = outer;
+        for (int i = 0; i < symbols.size(); i++) {
+            inner = new Environment(symbols.get(i), values.get(i), inner);
+        }
+        return inner;
+    }
+
+    private List<Term> terms(List<Expr> exprs, @Nullable Environment env) {
+        return exprs.stream().map(expr -> term(expr, env)).toList();
+    }
+
+    private Term term(Expr expr, @Nullable Environment env) {
+        if (expr instanceof Expr.Call call) {
+            return called(call.symbol(), terms(call.arguments(), env), env);
+        } else if (expr instanceof Expr.Op op) {
+            return Operators.term(op.operator(), terms(op.operands(), env));
+        } else if (expr instanceof Expr.Literal literal) {
+            if (!(literal.value() instanceof BigInteger || literal.value() instanceof String)) {
+                throw new UnsupportedException("A decimal number");
+            }
+            return Terms.leaf(literal.value() instanceof String ? Op.TEXT : Op.NUMBER, literal.value());
+        } else if (expr instanceof Expr.Index index) {
+            return of(Op.APPLY, term(index.function(), env), term(index.argument(), env));
+        } else if (expr instanceof Expr.Fields fields) {
+            List<String> sorted = fields.names().stream().sorted().distinct().toList();
+            if (sorted.size() < fields.names().size()) {
+                throw new UnsupportedException("A record with a repeated field");
+            }
+            return new Term(fields.set() ? Op.RECORDS : Op.RECORD, sorted,
+                    sorted.stream().map(field -> term(fields.values().get(fields.names().indexOf(field)), env)).toList(), "");
+        } else if (expr instanceof Expr.Except except) {
+            return except(except, term(except.function(), env), 0, env);
+        } else if (expr instanceof Expr.Case arms) {
+            Term chosen = of(Op.CASE, terms(arms.parts().subList(0, 2 * arms.guards().size()), env));
+            return arms.other() == null ? chosen : of(Op.IF, of(Op.OR, terms(arms.guards(), env)), chosen, term(arms.other(), env));
+        } else if (expr instanceof Expr.Bind bind) {
+            return binder(bind, env);
+        } else if (expr instanceof Expr.Let let) {
+            Environment inner = env;
+            for (Definition definition : let.definitions()) {
+                inner = new Environment(definition, null, inner);
+            }
+            return term(let.body(), inner);
+        } else if (expr instanceof Expr.Lambda lambda) {
+            List<Term> parameters = Stream.generate(Modal::parameter).limit(lambda.parameters().size()).toList();
+            return Terms.bind(Op.LAMBDA, List.of(), parameters, term(lambda.body(), bound(lambda.parameters(), parameters, env)));
+        } else if (expr instanceof Expr.Instantiated instance) {
+            return Operators.instantiate(instance.variables().stream().map(this::name).toList(), terms(instance.values(), env),
+                    term(instance.body(), env));
+        }
+        return sequent((Expr.Sequent) expr, 0, env);
+    }
+
+    private Term called(Symbol symbol, List<Term> args, @Nullable Environment env) {
+        for (Environment at = env; at != null; at = at.outer()) {
+            if (at.symbol().equals(symbol)) {
+                if (at.value() != null) {
+                    return at.value().is(Op.LAMBDA) ? Terms.open(at.value(), args) : at.value();
+                } else if (((Definition) symbol).kind() == Definition.Kind.RECURSIVE) {
+                    throw new UnsupportedException("The recursive operator " + symbol + " in a LET");
+                }
+                return body((Definition) symbol, args, at);
+            }
+        }
+        if (!(symbol instanceof Definition definition)) {
+            return call(name(symbol), args);
+        } else if (definition.kind() == Definition.Kind.STEP) {
+            return Optional.ofNullable(steps.get(symbol)).orElseThrow(() -> new UnsupportedException(symbol + " as a formula"));
+        } else if (definition.kind() == Definition.Kind.THEOREM || definition.kind() == Definition.Kind.ASSUMPTION) {
+            return body(definition, args, null);
+        }
+        String standard = definition.source().builtIn() ? definition.source().module() + "." + definition.source().name() : "";
+        return switch (standard) {
+            case "Naturals.>" -> new Term(Op.LT, "", List.of(args.get(1), args.get(0)), ">");
+            case "Naturals.\\geq" -> new Term(Op.LE, "", List.of(args.get(1), args.get(0)), "\\geq");
+            case "Integers.-." -> args.get(0).label() instanceof BigInteger value ? Terms.leaf(Op.NUMBER, value.negate())
+                    : of(Op.MINUS, number(0), args.get(0));
+            case "Sequences.Head" -> of(Op.APPLY, args.get(0), number(1));
+            case "TLC.:>", "TLC.@@" -> body(definition, args, null);
+            default -> STANDARD.containsKey(standard) ? of(STANDARD.get(standard), args) : call(name(symbol), args);
+        };
+    }
+
+    private Term except(Expr.Except except, Term old, int depth, @Nullable Environment env) {
+        if (depth == except.path().size()) {
+            return term(except.value(), new Environment(except.old(), old, env));
+        }
+        Term key = term(except.path().get(depth), env);
+        return of(Op.EXCEPT, old, key, except(except, of(Op.APPLY, old, key), depth + 1, env));
+    }
+
+    private Term sequent(Expr.Sequent sequent, int from, @Nullable Environment env) {
+        if (sequent.boxed()) {
+            throw new UnsupportedException("[]ASSUME");
+        } else if (from == sequent.hypotheses().size()) {
+            return term(sequent.goal(), env);
+        }
+        Expr.Hypothesis hypothesis = sequent.hypotheses().get(from);
+        Symbol.Declared symbol = hypothesis.symbol();
+        Term given = hypothesis.expression() == null ? null : term(hypothesis.expression(), env);
+        if (symbol == null) {
+            return implies(Objects.requireNonNull(given), sequent(sequent, from + 1, env));
+        }
+        Name name = new Name("NEW " + symbol.name(), symbol.arity(), symbol.level(), Name.Kind.OPERATOR, null);
+        Term rest = sequent(sequent, from + 1, new Environment(symbol, argument(name), env));
+        Term body = given == null ? rest : implies(in(call(name), given), rest);
+        return symbol.arity() == 0 && symbol.level() == Level.CONSTANT ? Terms.bind(Op.ALL, List.of(), List.of(call(name)), body)
+                : new Term(Op.SCHEMA, name, List.of(body), "");
+    }
+
+    private Term binder(Expr.Bind bind, @Nullable Environment env) {
+        List<Symbol.Bound> symbols = bind.ranges().stream().flatMap(range -> range.symbols().stream()).toList();
+        if (bind.binder() == Binder.TEMPORAL_EXISTS || bind.binder() == Binder.TEMPORAL_FOR_ALL) {
+            return new Term(Op.TEMPORAL, bind.binder().name(), List.of(term(new Expr.Lambda(symbols, bind.body(), bind.position()), env)),
+                    "");
+        }
+        List<Term> values = symbols.stream().map(symbol -> Terms.fresh(symbol.name())).toList();
+        List<Binders.Range> ranges = new ArrayList<>();
+        for (Expr.Range range : bind.ranges()) {
+            ranges.add(new Binders.Range(range.symbols().stream().map(symbol -> values.get(symbols.indexOf(symbol))).toList(),
+                    range.tuple(), range.set() == null ? null : term(range.set(), env)));
+        }
+        return Binders.term(bind.binder(), ranges, term(bind.body(), bound(symbols, values, env)));
+    }
+}

@@ -1,0 +1,83 @@
+package dev.synod.prove.solver;
+
+import static dev.synod.prove.logic.Terms.and;
+import static dev.synod.prove.logic.Terms.call;
+import static dev.synod.prove.logic.Terms.implies;
+import static dev.synod.prove.logic.Terms.not;
+import static dev.synod.prove.logic.Terms.of;
+
+import dev.synod.prove.logic.Modal;
+import dev.synod.prove.logic.Name;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import dev.synod.spec.resolved.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** First-order facts and a goal. */
+@NullMarked
+record Sequent(List<Term> facts, Term goal) {
+    private static final int LEMMAS = 3;
+
+    /** Returns an equivalent sequent in which the goal's premises and universal variables are facts and constants. */
+    Sequent opened() {
+        List<Term> all = new ArrayList<>();
+        facts.forEach(fact -> assume(fact, all));
+        Term rest = goal;
+        while (rest.is(Op.IMPLIES) || rest.is(Op.ALL) || rest.is(Op.SCHEMA) || rest.is(Op.AND) && rest.args().size() == 1) {
+            if (rest.is(Op.IMPLIES)) {
+                assume(rest.arg(0), all);
+            } else if (rest.is(Op.SCHEMA)) {
+                Name operator = new Name(rest.name().toString(), rest.name().arity(), Level.CONSTANT, Name.Kind.OPERATOR, null);
+                List<Term> parameters = Stream.generate(Modal::parameter).limit(operator.arity()).toList();
+                rest = Terms.substitute(rest, Map.of(rest.name(),
+                        Terms.bind(Op.LAMBDA, List.of(), parameters, call(operator, parameters))));
+            }
+            rest = rest.is(Op.ALL) ? Terms.open(rest, Terms.fresh(rest.hint())) : rest.body();
+        }
+        return new Sequent(all.stream().distinct().toList(), rest);
+    }
+
+    private static void assume(Term fact, List<Term> all) {
+        if (fact.is(Op.AND) || fact.is(Op.OR) && fact.args().size() == 1) {
+            fact.args().forEach(part -> assume(part, all));
+        } else if (fact.is(Op.EXISTS)) {
+            assume(Terms.open(fact, Terms.fresh(fact.hint())), all);
+        } else {
+            all.add(fact);
+        }
+    }
+
+    boolean isTrivial() {
+        return goal.is(Op.TRUE) || facts.containsAll(Terms.conjuncts(goal));
+    }
+
+    /** Returns sequents that together imply this one, by the goal's conjuncts or a fact's disjuncts; empty if there are none. */
+    List<Sequent> split() {
+        if (goal.is(Op.AND)) {
+            List<Term> parts = Terms.conjuncts(goal);
+            // The conjuncts of a short goal are often lemmas for each other.
+            return IntStream.range(0, parts.size()).mapToObj(i -> new Sequent(facts,
+                    parts.size() > LEMMAS ? parts.get(i) : implies(of(Op.AND, parts.subList(0, i)), parts.get(i))).opened()).toList();
+        } else if (goal.is(Op.IFF)) {
+            return new Sequent(facts, and(implies(goal.arg(0), goal.arg(1)), implies(goal.arg(1), goal.arg(0)))).split();
+        }
+        for (int i = facts.size() - 1; i >= 0; i--) {
+            Term fact = facts.get(i);
+            // Only the disjunctions of actions are worth a run of the solver for each case.
+            if ((fact.is(Op.OR) || fact.is(Op.IF)) && fact.has(part -> part.is(Op.CALL) && part.name().toString().endsWith("'"))) {
+                List<Term> others = facts.stream().filter(other -> !other.equals(fact)).toList();
+                List<Term> cases = fact.is(Op.OR) ? fact.args()
+                        : List.of(and(fact.arg(0), fact.arg(1)), and(not(fact.arg(0)), fact.arg(2)));
+                return cases.stream().map(each -> new Sequent(Stream.concat(others.stream(), Stream.of(each)).toList(), goal).opened())
+                        .toList();
+            }
+        }
+        return List.of();
+    }
+}

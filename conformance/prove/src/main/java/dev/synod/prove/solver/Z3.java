@@ -1,0 +1,79 @@
+package dev.synod.prove.solver;
+
+import com.microsoft.z3.Context;
+import com.microsoft.z3.Params;
+import com.microsoft.z3.Solver;
+import com.microsoft.z3.Status;
+import com.microsoft.z3.Z3Exception;
+import dev.synod.prove.logic.Deadline;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/** Calls Z3 so that it keeps to the current {@link Deadline}. */
+@NullMarked
+public final class Z3 {
+    private static final int POLL_MILLIS = 10;
+    private static final int MEGABYTES = 4096;
+    private static final ScheduledExecutorService WATCH = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "synod-solver-limit");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private Z3() {
+    }
+
+    /** Runs a solver, and interrupts it when the current task's time is up. */
+    public static Status check(Context context, Solver solver) {
+        Deadline deadline = Deadline.current();
+        if (deadline == null) {
+            return solver.check();
+        }
+        Deadline.checkNow();
+        Object lock = new Object();
+        boolean[] running = {true};
+        ScheduledFuture<?> watch = WATCH.scheduleWithFixedDelay(() -> {
+            synchronized (lock) {
+                if (running[0] && deadline.isOver()) {
+                    context.interrupt();
+                }
+            }
+        }, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        Status status = Status.UNKNOWN;
+        try {
+            status = solver.check();
+        } catch (Z3Exception e) {
+            // It was interrupted, or has run out of memory.
+        } finally {
+            synchronized (lock) {
+                running[0] = false;
+            }
+            watch.cancel(false);
+        }
+        if (status != Status.UNSATISFIABLE) {
+            Deadline.checkNow();
+        }
+        return status;
+    }
+
+    /**
+     * Returns whether a script is unsatisfiable.
+     *
+     * @param models whether to instantiate quantifiers from candidate models too, and not only by triggers
+     */
+    static boolean refutes(String script, boolean models) {
+        try (Context context = Z3Library.open()) {
+            Solver solver = context.mkSimpleSolver();
+            Params params = context.mkParams();
+            params.add("auto_config", false);
+            params.add("mbqi", models);
+            params.add("max_memory", MEGABYTES);
+            solver.setParameters(params);
+            solver.fromString(script);
+            return check(context, solver) == Status.UNSATISFIABLE;
+        }
+    }
+}
