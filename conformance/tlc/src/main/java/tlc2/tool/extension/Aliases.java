@@ -22,6 +22,7 @@ import tlc2.value.impl.Value;
 public final class Aliases {
     private static @Nullable Alias alias;
     private static @Nullable Pending pending;
+    private static boolean warned;
     private static final Map<Integer, TLCState> PRINTED = new HashMap<>();
 
     private record Alias(Tool tool, OpDefNode definition) {
@@ -76,8 +77,11 @@ public final class Aliases {
                 text = fields(used, state, successor != null && successor.allAssigned() ? successor : state);
             }
         } catch (RuntimeException e) {
-            Launch.print(EC.GENERAL, MP.WARNING, "ALIAS " + used.definition().getName() + " is not shown where it has no value: "
-                    + String.valueOf(e.getMessage()).replaceAll("@!@!@.*", "").strip());
+            if (!warned) {
+                Launch.print(EC.GENERAL, MP.WARNING, "ALIAS " + used.definition().getName() + " is not shown where it has no value: "
+                        + String.valueOf(e.getMessage()).replaceAll("@!@!@.*", "").strip());
+            }
+            warned = true;
         }
         MP.printState(EC.TLC_STATE_PRINT2, new String[] {Integer.toString(held.number()), held.info().info.toString(), text, "-1"},
                 held.info(), held.number());

@@ -3,9 +3,11 @@ package tlc2.tool.extension;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.SemanticNode;
 import tlc2.tool.EvalControl;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
@@ -32,6 +34,7 @@ final class Call {
     private final String operator;
     private final @Nullable Value[] values;
     private final Function<Integer, Value> evaluate;
+    private @Nullable SemanticNode constant;
 
     Call(String operator, Tool tool, TLCState state, int control, int arity, Function<Integer, Value> evaluate) {
         this.operator = operator;
@@ -40,6 +43,16 @@ final class Call {
         this.control = control;
         this.values = new Value[arity];
         this.evaluate = evaluate;
+    }
+
+    /** Notes that the first argument is this expression, and that it depends on no variable. */
+    void setConstant(SemanticNode expression) {
+        constant = expression;
+    }
+
+    /** Returns the expression of the first argument, if it is a constant one. */
+    Optional<SemanticNode> constant() {
+        return Optional.ofNullable(constant);
     }
 
     String operator() {

@@ -17,6 +17,7 @@ import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.Defns;
 import tlc2.tool.EvalControl;
+import tlc2.tool.Specs;
 import tlc2.tool.TLCState;
 import tlc2.tool.coverage.CostModel;
 import tlc2.tool.impl.SpecProcessor;
@@ -68,7 +69,7 @@ public final class Overrides {
             for (Operator operator : operators(name)) {
                 OpDefNode definition = module.getOpDef(operator.name());
                 if (operator.module().equals(name) && definition != null && definition.getArity() == operator.arity()
-                        && definition.getOriginallyDefinedInModuleNode() == module) {
+                        && module.equals(definition.getOriginallyDefinedInModuleNode())) {
                     found.put(definition, operator);
                 }
             }
@@ -80,7 +81,7 @@ public final class Overrides {
                 if (ofLibrary || isCopy && operator.kind() != Operator.Kind.DEFINED) {
                     Implemented value = new Implemented(operator, definition, tool);
                     Object named = names.get(operator.name());
-                    if (named instanceof MethodValue && name.equals("TLC") || named instanceof OpDefNode same && same == definition) {
+                    if (named instanceof MethodValue && name.equals("TLC") || definition.equals(named)) {
                         names.put(operator.name(), value);
                     }
                     definition.getBody().setToolObject(toolId, value);
@@ -135,8 +136,12 @@ public final class Overrides {
         public Value eval(Tool tool, ExprOrOpArgNode[] arguments, Context context, TLCState state, TLCState next, int control,
                 CostModel costs) {
             int strict = control & ~EvalControl.KeepLazy;
-            Value value = hasBuiltInOperator(tool, arguments, context) ? null : compute(new Call(operator.name(), tool, state, control,
-                    arguments.length, index -> tool.eval(arguments[index], context, state, next, strict, costs)));
+            Call call = new Call(operator.name(), tool, state, control, arguments.length,
+                    index -> tool.eval(arguments[index], context, state, next, strict, costs));
+            if (operator.name().equals(Registers.CACHE) && Specs.getLevel(arguments[0], context) == LevelConstants.ConstantLevel) {
+                call.setConstant(arguments[0]);
+            }
+            Value value = hasBuiltInOperator(tool, arguments, context) ? null : compute(call);
             return value != null ? value : tool.eval(definition.getBody(),
                     tool.getOpContext(definition, arguments, context, true, costs, tool.getId()), state, next, control, costs);
         }

@@ -3,12 +3,14 @@ package tlc2.tool.extension;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import tla2sany.semantic.SemanticNode;
 import tlc2.TLCGlobals;
 import tlc2.output.EC;
 import tlc2.tool.EvalException;
@@ -29,6 +31,8 @@ import util.Assert;
 /** {@code TLCGet} and {@code TLCSet} with the keys of current TLC, and the operators of module TLCExt. */
 @NullMarked
 final class Registers {
+    static final String CACHE = "TLCCache";
+
     private static final String EXT = "TLCExt";
     private static final String NAMED = "s:";
     private static final String COMPOSITION = "-Dtlc2.tool.impl.Tool.cdot";
@@ -36,6 +40,8 @@ final class Registers {
     private static final int NO_WORKER = -1;
     /** The named registers of each worker. What is set before the search is every worker's first value. */
     private static final Map<Integer, Map<String, Value>> BY_WORKER = new ConcurrentHashMap<>();
+    /** The values of TLCCache, by the expression and the fingerprint of the key. */
+    private static final Map<List<Object>, Value> CACHED = new HashMap<>();
 
     private Registers() {
     }
@@ -58,6 +64,7 @@ final class Registers {
                 Operator.constant(EXT, "AssertError", 2, Registers::fails),
                 Operator.constant(EXT, "TLCModelValue", 1, Registers::modelValue),
                 Operator.constant(EXT, "TLCFP", 1, call -> IntValue.gen(FP64.Hash(call.value(0).fingerPrint(FP64.New())))),
+                Operator.defined(EXT, CACHE, 2, call -> call.constant().map(expression -> cached(call, expression)).orElse(null)),
                 Operator.changing(EXT, "Trace", 0, Registers::trace),
                 lacking("CounterExample", 0), lacking("ToTrace", 1), lacking("TLCDefer", 1), lacking("TLCEvalDefinition", 1),
                 Operator.changing(EXT, "PickSuccessor", 1, call -> {
@@ -115,6 +122,20 @@ final class Registers {
             return tlc2.module.TLC.TLCSet(call.value(0), call.value(1));
         }
         return BoolValue.ValTrue;
+    }
+
+    /** Evaluates a constant expression once for each key, so that even a random value stays the same. */
+    private static Value cached(Call call, SemanticNode expression) {
+        List<Object> key = List.of(expression.getUid(), call.value(1).fingerPrint(FP64.New()));
+        synchronized (CACHED) {
+            Value value = CACHED.get(key);
+            if (value == null) {
+                value = tlc2.module.TLC.TLCEval(call.value(0));
+                value.deepNormalize();
+                CACHED.put(key, value);
+            }
+            return value;
+        }
     }
 
     private static synchronized Value modelValue(Call call) {

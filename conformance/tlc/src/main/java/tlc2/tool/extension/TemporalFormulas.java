@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.ExprOrOpArgNode;
 import tla2sany.semantic.LabelNode;
@@ -18,6 +19,7 @@ import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
 import tlc2.TLCGlobals;
+import tlc2.tool.Action;
 import tlc2.tool.BuiltInOPs;
 import tlc2.tool.EvalControl;
 import tlc2.tool.IContextEnumerator;
@@ -30,6 +32,7 @@ import tlc2.tool.impl.SpecProcessor;
 import tlc2.tool.impl.Tool;
 import tlc2.tool.liveness.Liveness;
 import tlc2.util.Context;
+import tlc2.util.Vect;
 import tlc2.value.impl.LazyValue;
 
 /**
@@ -56,6 +59,12 @@ public final class TemporalFormulas {
             tlc2.util.List instances) {
         Tool tool = tool(processor);
         Part whole = new Part(formula, inside(tool, context, instances));
+        if (formula instanceof OpApplNode applied && applied.getOperator().getKind() == ASTConstants.VariableDeclKind) {
+            // A Boolean variable is a predicate of the initial state.
+            add(processor, "impliedInitVec", new Action(formula, whole.context()));
+            add(processor, "impliedInitNameVec", name);
+            return formula;
+        }
         List<Part> parts = opcode(formula) == ToolGlobals.OPCODE_bf && restrictsSteps(tool, whole) ? quantified(tool, whole)
                 : unfolded(tool, whole).map(List::of).orElse(null);
         if (parts != null) {
@@ -115,6 +124,10 @@ public final class TemporalFormulas {
 
     private static Tool tool(SpecProcessor processor) {
         return (Tool) Members.get(SpecProcessor.class, "symbolNodeValueLookupProvider", processor);
+    }
+
+    private static void add(SpecProcessor processor, String list, Object element) {
+        Members.call(Members.method(Vect.class, "addElement", Object.class), Members.get(SpecProcessor.class, list, processor), element);
     }
 
     private static int opcode(SemanticNode formula) {

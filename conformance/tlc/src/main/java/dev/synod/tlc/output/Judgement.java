@@ -229,7 +229,8 @@ public final class Judgement {
     private Optional<CheckResult> fromLibrary(String module) {
         return ToolFeatures.libraryOf(module).map(library -> new CheckResult.Unsupported(
                 "module " + module + " is not on the library path; it comes with " + library
-                        + "; name that with --library (in Maven, -Dsynod.libraryPath)", details));
+                        + "; " + (module.startsWith("_") ? ToolFeatures.REMEDY : "name that with --library (in Maven, -Dsynod.libraryPath)"),
+                details));
     }
 
     /**

@@ -10,7 +10,7 @@ FoldRight(Op(_, _), p, start) ==
 FoldLeftDomain(Op(_, _), start, p) == FoldLeft(Op, start, [k \in DOMAIN p |-> k])
 FoldRightDomain(Op(_, _), p, start) == FoldRight(Op, [k \in DOMAIN p |-> k], start)
 \* Op(element, accumulated), in an order that a specification should not rely on.
-FoldSeq(Op(_, _), start, p) == FoldFunction(Op, start, p)
+FoldSeq(Op(_, _), start, p) == FoldLeft(LAMBDA before, e : Op(e, before), start, p)
 
 \* Conversions
 ToSet(p) == {p[k] : k \in DOMAIN p}

@@ -71,6 +71,27 @@ class CurrentLanguageTest {
     }
 
     @Test
+    void aVariableMayBeAPropertyAndAnInstanceMayHaveFairness() throws Exception {
+        String definitions = """
+                ---- MODULE Wire ----
+                VARIABLE on
+                Go == on' = TRUE
+                ====
+                ---- MODULE Lamp ----
+                VARIABLE lit
+                W == INSTANCE Wire WITH on <- lit
+                Fair == WF_lit(W!Go)
+                ====
+                L == INSTANCE Lamp WITH lit <- x
+                Spec == x = FALSE /\\ y = TRUE /\\ [][x' = ~x /\\ y' = y]_vars
+                Fair == y /\\ L!Fair
+                Off == x
+                """;
+        outcome(ResultKind.LIVENESS_FAILURE, definitions, "SPECIFICATION Spec PROPERTY Fair");
+        outcome(ResultKind.SAFETY_FAILURE, definitions, "SPECIFICATION Spec PROPERTY Off");
+    }
+
+    @Test
     void theLevelIsThatOfTheStateAtHand() throws Exception {
         assertThat(outcome(ResultKind.SUCCESS, """
                 Init == x = 1 /\\ y = TLCGet("level")

@@ -111,6 +111,8 @@ class LibraryTest {
                 Twice(Op(_), A) == Op(A) \\o Op(A)
                 ASSUME SumSet(1..20000) = 200010000 /\\ FoldLeft(+, 0, SetToSeq(1..20000)) = 200010000
                 ASSUME Twice(SetToSeq, {2, 1}) = <<1, 2, 1, 2>>
+                Drawn(k) == TLCCache(RandomElement(1..1000), k)
+                ASSUME \\A k \\in 1..5 : Drawn(k) = Drawn(k)
                 ASSUME TLCGetOrDefault(5, 7) = 7 /\\ TLCSet("s:a", 1) /\\ TLCGetAndSet("s:a", +, 2, 0) = 1 /\\ TLCGet("s:a") = 3
                 ASSUME IJson!ToJson([a |-> <<1, {TRUE}>>]) = "{\\"a\\":[1,[true]]}"
                 ASSUME IIOUtils!zeroPadN(IIOUtils!atoi("42"), 4) = "0042"
@@ -122,7 +124,9 @@ class LibraryTest {
     void theUsersDefinitionsWin() throws Exception {
         Files.writeString(folder.resolve("Bitwise.tla"), "---- MODULE Bitwise ----\na & b == \"mine\"\n====\n");
         Files.writeString(folder.resolve("Json.tla"), "---- MODULE Json ----\nToJson(v) == <<v>>\n====\n");
-        holds("SequencesExt, Bitwise, Json", "Max(a, b) == a\nRange == 3\nASSUME 1 & 2 = \"mine\" /\\ ToJson(1) = <<1>>\n"
+        // An old copy, which the bundled modules then use too.
+        Files.writeString(folder.resolve("Functions.tla"), "---- MODULE Functions ----\n====\n");
+        holds("SequencesExt, VectorClocks, Bitwise, Json", "Max(a, b) == a\nRange == 3\nASSUME 1 & 2 = \"mine\" /\\ ToJson(1) = <<1>>\n"
                 + "ASSUME SetToSeq({Max(1, 2), Range}) = <<1, 3>>");
     }
 
