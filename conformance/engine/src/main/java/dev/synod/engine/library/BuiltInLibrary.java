@@ -26,7 +26,8 @@ public final class BuiltInLibrary implements Library {
             case "FiniteSets" -> finiteSets(name);
             case "Bags" -> BagOperators.find(name);
             case "TLC" -> TlcOperators.find(name);
-            default -> null;
+            case "Json", "CSV", "IOUtils", "TLCExt", "SVG", "Statistics", "GraphViz" -> InputOperators.find(definition.module(), name);
+            default -> CommunityOperators.find(definition.module(), name);
         };
         return found != null || !PRIMITIVE.contains(definition.module()) ? found : arguments -> {
             throw new EvalException(name + " of module " + definition.module() + " is not supported: it has no value that is an integer"
