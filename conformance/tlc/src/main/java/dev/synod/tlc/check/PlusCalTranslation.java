@@ -7,6 +7,7 @@ import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.config.SourceText;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.source.ModuleText;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
@@ -42,7 +43,7 @@ final class PlusCalTranslation {
     /** Returns why a model cannot be checked if one of its modules has a translation that is out of date. */
     static Optional<String> stale(Model model, List<Path> library, TlaTools tools) throws IOException {
         for (Path module : ModuleScan.files(model.module(), library)) {
-            String source = SourceText.read(module);
+            String source = ModuleText.inAscii(SourceText.read(module));
             if (algorithm(source).isEmpty() || translation(source).isEmpty()) {
                 continue;
             }

@@ -46,6 +46,11 @@ public record ModuleText(Optional<String> rewritten, Map<String, String> appende
         return new ModuleText(rewritten, appended);
     }
 
+    /** Returns a text with ASCII for all Unicode operators, also those in comments, where a PlusCal algorithm stands, and in strings. */
+    public static String inAscii(String text) {
+        return UnicodeOperators.toAscii(text, text);
+    }
+
     /** Returns whether the file's encoding matters only to comments. */
     private static boolean sameCode(String text, String plain) {
         return text.equals(plain) || TlaSource.ofModule(text).strip().equals(TlaSource.ofModule(plain).strip());

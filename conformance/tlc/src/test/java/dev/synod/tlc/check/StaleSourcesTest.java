@@ -67,6 +67,8 @@ class StaleSourcesTest {
             true  | --fair algorithm  | --algorithm
             true  | n := n + 1;       | n := n + 1;;; goto
             true  | IF n < 2          | IF n < 1
+            false | n < 2             | n ≤ 1 ∧ n ∈ ℕ
+            true  | while (n < 2)     | while (n ≤ 2)
             false | n, pc             | pc, n
             false | n' = n$           | UNCHANGED n
             false | variable n = 0;   | variable n = 0; (* the count *)
