@@ -12,6 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -85,8 +88,33 @@ final class HistoryReader implements TraceSource {
         Value initial = constants.getOrDefault("Initial", Value.of(map ? "" : "nil"));
         all.putAll(constants);
         all.put("Initial", initial instanceof Value.Str ? initial : Value.of(initial.toString()));
+        if (map) {
+            addResults(all);
+        }
         header = TraceHeader.of(map ? "histories/AppendMap" : "histories/Register").withConstants(all)
                 .withHidden(List.of("Linearize", "LinearizeAbandoned")).withSource(Map.of("partition", Value.of("k")));
+    }
+
+    /** Adds the constants with which the specification of the map ignores strings that no get returns. */
+    private void addResults(Map<String, Value> constants) {
+        Map<String, TreeSet<String>> results = new TreeMap<>();
+        for (Call call : calls) {
+            TreeSet<String> ofKey = results.computeIfAbsent(key(call), key -> new TreeSet<>());
+            if (call.reads() && call.outcome.equals("ok")) {
+                ofKey.add(call.value.asText(""));
+            }
+        }
+        Map<Value, Value> longest = new LinkedHashMap<>();
+        results.forEach((key, strings) -> longest.put(Value.of(key),
+                Value.set(strings.stream().filter(string -> !begins(strings.higher(string), string)).map(Value::of).toList())));
+        constants.put("Results", Value.fun(longest));
+        constants.put("Unread", Value.of(Stream.iterate("(a string that no get returns)", unread -> unread + "'")
+                .filter(unread -> results.values().stream().noneMatch(strings -> begins(strings.ceiling(unread), unread)))
+                .findFirst().orElseThrow()));
+    }
+
+    private static boolean begins(@Nullable String string, String prefix) {
+        return string != null && string.startsWith(prefix);
     }
 
     private void read(Records records) {

@@ -3,12 +3,19 @@
 (* The linearizable histories of a map from keys to strings, with get, put *)
 (* and append.  The events and the hidden actions are those of Register.   *)
 (* An operation includes its result: that of a get is its value.           *)
+(*                                                                         *)
+(* Two choices keep the search small and exclude no history.  A get takes  *)
+(* effect as early as it can.  A string with which no result of the        *)
+(* history begins is replaced by Unread: whatever is appended to it, no    *)
+(* get can return it, so the order of its parts does not matter.           *)
 (***************************************************************************)
-EXTENDS Bags, Sequences
+EXTENDS Bags, Naturals, Sequences
 
 CONSTANTS
   Key,      \* the keys
-  Initial   \* the string of a key that was never written
+  Initial,  \* the string of a key that was never written
+  Results,  \* for each key, a set of strings; each result of a get is a prefix of one of them
+  Unread    \* a string that is a prefix of none of them
 
 Process == STRING
 Operation == [f : {"get", "put", "append"}, value : STRING]
@@ -25,18 +32,27 @@ Init ==
   /\ waiting   = [k \in Key |-> [p \in {} |-> Initial]]
   /\ abandoned = [k \in Key |-> EmptyBag]
 
-Apply(k, op) ==
-  /\ op.f = "get" => map[k] = op.value
-  /\ map' = [map EXCEPT ![k] = IF op.f = "append" THEN @ \o op.value ELSE op.value]
+Reads(op, s) == op.f = "get" /\ op.value = s
+
+(* The string of a key that is s, after a put or an append. *)
+After(op, s, k) ==
+  LET t == IF op.f = "append" THEN s \o op.value ELSE op.value
+  IN  IF \E r \in Results[k] : Len(t) <= Len(r) /\ SubSeq(r, 1, Len(t)) = t THEN t ELSE Unread
+
+(* The calls that still wait when those of the processes in done, and all gets of s, have taken effect. *)
+Rest(calls, done, s) == [p \in {q \in DOMAIN calls \ done : ~Reads(calls[q], s)} |-> calls[p]]
 
 Invoke(p, k, op) ==
   /\ p \notin DOMAIN waiting[k]
-  /\ waiting' = [waiting EXCEPT ![k] = [q \in DOMAIN @ \cup {p} |-> IF q = p THEN op ELSE @[q]]]
+  /\ waiting' = [waiting EXCEPT ![k] =
+                   IF Reads(op, map[k]) THEN @ ELSE [q \in DOMAIN @ \cup {p} |-> IF q = p THEN op ELSE @[q]]]
   /\ UNCHANGED <<map, abandoned>>
 
 Linearize(p, k) ==
-  /\ Apply(k, waiting[k][p])
-  /\ waiting' = [waiting EXCEPT ![k] = [q \in DOMAIN @ \ {p} |-> @[q]]]
+  /\ waiting[k][p].f # "get"
+  /\ LET s == After(waiting[k][p], map[k], k)
+     IN  /\ map'     = [map EXCEPT ![k] = s]
+         /\ waiting' = [waiting EXCEPT ![k] = Rest(@, {p}, s)]
   /\ UNCHANGED abandoned
 
 Return(p, k, op) ==
@@ -47,10 +63,13 @@ Abandon(k, op) ==
   /\ abandoned' = [abandoned EXCEPT ![k] = @ (+) SetToBag({op})]
   /\ UNCHANGED <<map, waiting>>
 
+(* An abandoned call that leaves a string which no get returns might as well never take effect. *)
 LinearizeAbandoned(k, op) ==
-  /\ Apply(k, op)
-  /\ abandoned' = [abandoned EXCEPT ![k] = @ (-) SetToBag({op})]
-  /\ UNCHANGED waiting
+  LET s == After(op, map[k], k)
+  IN  /\ s # Unread
+      /\ map'       = [map EXCEPT ![k] = s]
+      /\ waiting'   = [waiting EXCEPT ![k] = Rest(@, {}, s)]
+      /\ abandoned' = [abandoned EXCEPT ![k] = @ (-) SetToBag({op})]
 
 Next ==
   \E k \in Key :

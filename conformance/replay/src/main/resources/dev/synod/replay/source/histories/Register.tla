@@ -7,6 +7,10 @@
 (*                                                                         *)
 (* An operation includes its result: that of a read is its value.  Failed  *)
 (* calls have no effect and are not part of the history.                   *)
+(*                                                                         *)
+(* Two choices keep the search small and exclude no history: a read takes  *)
+(* effect as early as it can, and an abandoned call only right before a    *)
+(* call that needs its value.                                              *)
 (***************************************************************************)
 EXTENDS Bags
 
@@ -31,22 +35,25 @@ Init ==
   /\ waiting   = [k \in Key |-> [p \in {} |-> Initial]]
   /\ abandoned = [k \in Key |-> EmptyBag]
 
-Possible(op, v) ==
-  CASE op.f = "read"  -> v = op.value
-    [] op.f = "write" -> TRUE
-    [] op.f = "cas"   -> v = op.expected
+Needs(op, v) == (op.f = "read" /\ op.value = v) \/ (op.f = "cas" /\ op.expected = v)
+Possible(op, v) == op.f = "write" \/ Needs(op, v)
+Reads(op, v) == op.f = "read" /\ op.value = v
+
+(* The calls that still wait when those of the processes in done, and all reads of v, have taken effect. *)
+Rest(calls, done, v) == [p \in {q \in DOMAIN calls \ done : ~Reads(calls[q], v)} |-> calls[p]]
 
 (* A process starts a call that will succeed. *)
 Invoke(p, k, op) ==
   /\ p \notin DOMAIN waiting[k]
-  /\ waiting' = [waiting EXCEPT ![k] = [q \in DOMAIN @ \cup {p} |-> IF q = p THEN op ELSE @[q]]]
+  /\ waiting' = [waiting EXCEPT ![k] =
+                   IF Reads(op, value[k]) THEN @ ELSE [q \in DOMAIN @ \cup {p} |-> IF q = p THEN op ELSE @[q]]]
   /\ UNCHANGED <<value, abandoned>>
 
 (* The call takes effect. *)
 Linearize(p, k) ==
   /\ Possible(waiting[k][p], value[k])
   /\ value'   = [value EXCEPT ![k] = waiting[k][p].value]
-  /\ waiting' = [waiting EXCEPT ![k] = [q \in DOMAIN @ \ {p} |-> @[q]]]
+  /\ waiting' = [waiting EXCEPT ![k] = Rest(@, {p}, waiting[k][p].value)]
   /\ UNCHANGED abandoned
 
 (* The call returns, which it can only after it has taken effect. *)
@@ -59,13 +66,18 @@ Abandon(k, op) ==
   /\ abandoned' = [abandoned EXCEPT ![k] = @ (+) SetToBag({op})]
   /\ UNCHANGED <<value, waiting>>
 
-(* Such a call takes effect.  If it changes nothing, it might as well not. *)
+(* Such a call takes effect, for a waiting call that needs another value: its own, or one that an abandoned cas makes of it. *)
 LinearizeAbandoned(k, op) ==
   /\ Possible(op, value[k])
   /\ op.value # value[k]
+  /\ \E p \in DOMAIN waiting[k] :
+       /\ ~Possible(waiting[k][p], value[k])
+       /\ \/ Needs(waiting[k][p], op.value)
+          \/ /\ \E next \in BagToSet(abandoned[k]) : Needs(next, op.value)
+             /\ \E last \in BagToSet(abandoned[k]) : last.f = "cas" /\ Needs(waiting[k][p], last.value)
   /\ value'     = [value EXCEPT ![k] = op.value]
+  /\ waiting'   = [waiting EXCEPT ![k] = Rest(@, {}, op.value)]
   /\ abandoned' = [abandoned EXCEPT ![k] = @ (-) SetToBag({op})]
-  /\ UNCHANGED waiting
 
 Next ==
   \E k \in Key :
