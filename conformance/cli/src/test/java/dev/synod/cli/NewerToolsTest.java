@@ -48,7 +48,10 @@ class NewerToolsTest {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "target", "classes"))) {
                 for (Path file : files.filter(file -> file.toString().endsWith(".class")).toList()) {
                     ClassReader read = new ClassReader(Files.readAllBytes(file));
-                    used(read).forEach(use -> USES.computeIfAbsent(use, unused -> new TreeSet<>()).add(read.getClassName()));
+                    // These classes give the bundled TLC what newer releases have, and are never loaded with one of those.
+                    if (!read.getClassName().startsWith("tlc2/tool/extension/")) {
+                        used(read).forEach(use -> USES.computeIfAbsent(use, unused -> new TreeSet<>()).add(read.getClassName()));
+                    }
                 }
             }
         }

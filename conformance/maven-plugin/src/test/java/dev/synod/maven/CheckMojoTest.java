@@ -201,11 +201,11 @@ class CheckMojoTest {
 
     @Test
     void unsupportedModelFailsUnlessAskedNotTo() throws Exception {
-        Files.writeString(folder.resolve("specs/light/Light.tla"), "---- MODULE Light ----\nEXTENDS Json\n====\n");
+        Files.writeString(folder.resolve("specs/light/Light.tla"), "---- MODULE Light ----\nEXTENDS ShiViz\n====\n");
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class)
                 .hasMessageContaining("not supported by the tools at hand");
         set("failOnUnsupported", false);
         mojo.execute();
-        assertThat(log.lines).anySatisfy(line -> assertThat(line).contains("NOT SUPPORTED: module Json"));
+        assertThat(log.lines).anySatisfy(line -> assertThat(line).contains("NOT SUPPORTED: module ShiViz"));
     }
 }
