@@ -38,6 +38,7 @@ final class HistoryReader implements TraceSource {
     private final Map<String, Long> skipped = new LinkedHashMap<>();
     private final boolean cutShort;
     private final boolean independent;
+    private final boolean withoutEffect;
     private int next;
     private long events;
     private long line = 1;
@@ -82,6 +83,7 @@ final class HistoryReader implements TraceSource {
         independent = calls.stream().allMatch(call -> isPair(call.invocation.path("value")) && !call.invocation.has("key"))
                 && calls.stream().anyMatch(call -> call.function.equals("cas") ? isPair(call.invocation.at("/value/1"))
                         : call.reads() && call.invocation.at("/value/1").isNull());
+        withoutEffect = calls.stream().allMatch(call -> call.outcome.equals("fail"));
         Map<String, Value> all = new LinkedHashMap<>();
         all.put("Key", Value.set(calls.isEmpty() ? List.of(Value.of(ONLY_KEY))
                 : calls.stream().map(this::key).distinct().sorted().map(Value::of).toList()));
@@ -202,6 +204,11 @@ final class HistoryReader implements TraceSource {
                 args.put("op", operation(call));
                 line = returns ? call.completed : call.invoked;
                 return new TraceEvent(++events, call.process, null, returns ? "Return" : ok ? "Invoke" : "Abandon", args, Map.of());
+            }
+            if (withoutEffect) {
+                // Such a history is linearizable, whereas a trace without events says nothing.
+                line = call.invoked;
+                return new TraceEvent(++events, call.process, null, "Fail", Map.of("k", Value.of(key(call))), Map.of());
             }
             skipped.merge("of calls without effect", call.completed > 0 ? 2L : 1L, Long::sum);
         }

@@ -71,10 +71,14 @@ LinearizeAbandoned(k, op) ==
       /\ waiting'   = [waiting EXCEPT ![k] = Rest(@, {}, s)]
       /\ abandoned' = [abandoned EXCEPT ![k] = @ (-) SetToBag({op})]
 
+(* A call fails.  That is an event only in a history in which no call has an effect. *)
+Fail(k) == UNCHANGED vars
+
 Next ==
   \E k \in Key :
     \/ \E p \in Process, op \in Operation : Invoke(p, k, op) \/ Return(p, k, op)
     \/ \E op \in Operation : Abandon(k, op)
+    \/ Fail(k)
     \/ \E p \in DOMAIN waiting[k] : Linearize(p, k)
     \/ \E op \in BagToSet(abandoned[k]) : LinearizeAbandoned(k, op)
 
