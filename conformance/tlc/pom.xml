@@ -29,4 +29,22 @@
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>${slf4j.version}</version><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- A newer TLC has these features itself, and the classes that add them to 2.18 do not compile against it. -->
+      <id>upstream-tla2tools</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <excludes>
+                <exclude>%regex[tlc2.tool.extension.(?!Launch).*]</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

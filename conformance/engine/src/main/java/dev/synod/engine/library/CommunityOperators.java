@@ -6,7 +6,6 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
-import dev.synod.engine.value.ProductSet;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.TupleValue;

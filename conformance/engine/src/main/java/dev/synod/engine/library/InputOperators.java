@@ -42,9 +42,9 @@ final class InputOperators {
         return switch (name) {
             case "atoi" -> InputOperators::atoi;
             case "IOEnv" -> InputOperators::environment;
-            case "JsonDeserialize" -> a -> json(a, a.text(a.get(0)), text(a));
+            case "JsonDeserialize" -> a -> json(a, text(a));
             case "ndJsonDeserialize" -> a -> TupleValue.of(text(a).lines().filter(line -> !line.isBlank())
-                    .map(line -> json(a, a.text(a.get(0)), line)).toList());
+                    .map(line -> json(a, line)).toList());
             // The body of every operator without a definition applies this one to a tuple that begins with its name.
             case "Unspecified" -> a -> {
                 throw new EvalException(Atom.string(a.sequence(0).item(0)) + " of module " + module + " is supported only in model"
@@ -78,7 +78,7 @@ final class InputOperators {
         }
     }
 
-    private static Value json(Operator.Arguments a, String file, String text) {
+    private static Value json(Operator.Arguments a, String text) {
         try (JsonParser parser = JSON.createParser(text)) {
             Value value = value(a, parser, parser.nextToken());
             if (parser.nextToken() != null) {
@@ -87,7 +87,7 @@ final class InputOperators {
             return value;
         } catch (IOException e) {
             String reason = e instanceof JsonProcessingException syntax ? syntax.getOriginalMessage() : e.getMessage();
-            throw new EvalException(file + ": " + reason);
+            throw new EvalException(a.text(a.get(0)) + ": " + reason);
         }
     }
 

@@ -8,7 +8,6 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
-import dev.synod.engine.value.ProductSet;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -63,7 +62,8 @@ class CommunityOperatorsTest {
         String inputs = Stream.generate(() -> "<<%d, {%s}, <<%s>>>>".formatted(random.nextInt(5), numbers(random, 20), numbers(random, 4)))
                 .limit(100).collect(Collectors.joining(",\n  ", "Inputs == {", "}\nMix(a, b) == (3 * a + 7 * b + 1) % 1009\n"));
         String body = inputs + IntStream.range(0, APPLICATIONS.size())
-                .mapToObj(at -> "R" + at + " == [<<k, A, p>> \\in Inputs |-> " + APPLICATIONS.get(at) + "]\n").collect(Collectors.joining());
+                .mapToObj(at -> "R" + at + " == [<<k, A, p>> \\in Inputs |-> " + APPLICATIONS.get(at) + "]\n")
+                .collect(Collectors.joining());
         String imports = "Integers, SequencesExt, BagsExt, Bitwise, VectorClocks, Apalache";
         Function<String, Value> implemented = definitions(imports, body);
         // A user's copy of a module has no Java implementations.
