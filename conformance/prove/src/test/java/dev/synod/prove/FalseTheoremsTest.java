@@ -221,6 +221,9 @@ class FalseTheoremsTest {
             a quantifier moved out of an eventuality
             VARIABLE x; THEOREM [](«\\E|\\A» n \\in Nat : x # n) => «\\E|\\A» n \\in Nat : [](x # n) OBVIOUS
 
+            the order of composed actions
+            VARIABLE x; THEOREM (x' = 1) \\cdot (x' = x + 1) => x' = «1|2» BY ExpandCdot
+
             overlapping arms of a CASE
             THEOREM (CASE TRUE -> 1 [] «TRUE|FALSE» -> 2) = 1 OBVIOUS
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Coalescing {
-    private final boolean expandsEnabled;
+    private final Set<Op> expanding;
     private final Map<List<Object>, Name> names = new HashMap<>();
     private final Set<Name> schematic = new HashSet<>();
 
@@ -45,9 +45,9 @@ public final class Coalescing {
     private record Replaced(Map<Name, Term> values, State others) implements State {
     }
 
-    /** Creates a translation that either treats ENABLED as opaque, or replaces it by quantifiers over the next state where it can. */
-    public Coalescing(boolean expandsEnabled) {
-        this.expandsEnabled = expandsEnabled;
+    /** Creates a translation that replaces some of ENABLED and COMPOSITION by quantifiers over a state, and leaves the others opaque. */
+    public Coalescing(Set<Op> expanding) {
+        this.expanding = expanding;
     }
 
     /**
@@ -71,7 +71,8 @@ public final class Coalescing {
                 return at(term.arg(0), next, next instanceof At later ? new At(later.time() + 1) : next);
             case ENABLED, INSTANCE, COMPOSITION:
                 try {
-                    return expandsEnabled ? expanded(term, now, next) : opaque(term, now, next);
+                    return expanding.contains(term.is(Op.INSTANCE) ? Op.ENABLED : term.op()) ? expanded(term, now, next)
+                            : opaque(term, now, next);
                 } catch (UnsupportedException e) {
                     return opaque(term, now, next);
                 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -119,9 +120,12 @@ public final class Search {
         }
         boolean enabled = Stream.concat(facts.stream(), Stream.of(goal))
                 .anyMatch(formula -> formula.has(part -> part.is(Op.ENABLED) || part.is(Op.COMPOSITION)));
-        boolean asked = leaf.pragmas().stream().anyMatch(pragma -> pragma.startsWith("Expand"));
-        for (boolean expand : enabled ? List.of(asked, !asked) : List.of(false)) {
-            add(facts, goal, new Coalescing(expand));
+        // As in TLAPS, a proof that names operators to expand gets only those.
+        Set<Op> asked = Map.of("ExpandENABLED", Op.ENABLED, "ExpandCdot", Op.COMPOSITION).entrySet().stream()
+                .filter(entry -> leaf.pragmas().contains(entry.getKey())).map(Map.Entry::getValue).collect(Collectors.toSet());
+        List<Set<Op>> choices = List.of(asked, asked.isEmpty() ? Set.of(Op.ENABLED) : Set.of());
+        for (Set<Op> expanding : choices.subList(0, enabled ? 2 : 1)) {
+            add(facts, goal, new Coalescing(expanding));
         }
     }
 
@@ -131,7 +135,7 @@ public final class Search {
             Term number = Terms.fresh("n");
             Term set = of(Op.RANGE, number(0), number);
             Term goal = implies(in(number, of(Op.NAT)), eq(of(Op.CUP, set, of(Op.SET, number)), set));
-            warm = new Goal(new Sequent(List.of(), new Coalescing(false).formula(goal)).opened()).prove(Duration.ofSeconds(10));
+            warm = new Goal(new Sequent(List.of(), new Coalescing(Set.of()).formula(goal)).opened()).prove(Duration.ofSeconds(10));
         }
     }
 
