@@ -43,6 +43,12 @@ class FloorsTest {
             files("spec.resolved", "Definition", "Expr", "Symbol"),
             // A term calls names, and a name is defined by a term.
             files("prove.logic", "Name", "Term"),
+            // The engine's values contain, compare and print each other.
+            files("engine.value", "ArraySet", "Atom", "BoolValue", "Comparisons", "ElementLog", "FilteredSet", "FunctionValue", "Hole",
+                    "InfiniteSet", "IntValue", "Interval", "LargeSet", "LazyFunction", "LazySet", "MapValue", "Order", "PackedValues",
+                    "PowerSet", "ProductSet", "SetValue", "Sets", "TupleValue", "UnionSet", "Value", "ValueText"),
+            // A term is evaluated in a frame, which evaluates the terms of lazy values.
+            files("engine.compile", "Frame", "Term"),
             // What a value is: sets are equal if their elements are, and so are functions, which are sets of pairs.
             files("evaluate", "Equality", "FunctionValue", "SetValue", "Sort", "Value"));
 

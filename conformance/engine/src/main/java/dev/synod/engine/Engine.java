@@ -72,7 +72,8 @@ public final class Engine {
 
     /** Returns the definition that an expression applies, if its TLA+ body is what is evaluated; else null. */
     public @Nullable Definition definition(Expr expr) {
-        return expr instanceof Expr.Call call && call.symbol() instanceof Definition definition && !isInJava(definition) ? definition : null;
+        return expr instanceof Expr.Call call && call.symbol() instanceof Definition definition && !isInJava(definition) ? definition
+                : null;
     }
 
     /** Returns whether a definition is implemented in Java. */

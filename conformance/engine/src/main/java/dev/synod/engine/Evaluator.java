@@ -82,7 +82,8 @@ public final class Evaluator {
 
     /** Enumerates the states that satisfy all of some predicates and agree with a partial state. Returns whether the sink stopped it. */
     public boolean initialStates(List<Item> conjuncts, State given, Sink sink) {
-        return enumerate(conjuncts, new Context.Run(Goal.INITIAL_STATES, engine.unknown().values, given.toArray(), List.of(), null, watch), sink);
+        return enumerate(conjuncts, new Context.Run(Goal.INITIAL_STATES, engine.unknown().values, given.toArray(), List.of(), null, watch),
+                sink);
     }
 
     /** Enumerates the successors by the conjunction of some actions that agree with a partial state. A state may come more than once. */

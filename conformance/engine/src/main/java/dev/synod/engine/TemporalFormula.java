@@ -83,7 +83,8 @@ public record TemporalFormula(List<Part> parts, List<Item> rest) {
         } else if (expr instanceof Expr.Let let) {
             split(let.body(), context.enter(let), with(around, let), engine, evaluator);
         } else if (definition != null && definition.kind() == Definition.Kind.OPERATOR) {
-            split(definition.body(), context.enter((Expr.Call) expr), definition.arity() == 0 ? around : with(around, expr), engine, evaluator);
+            split(definition.body(), context.enter((Expr.Call) expr), definition.arity() == 0 ? around
+                    : with(around, expr), engine, evaluator);
         } else if (expr.is(Builtin.ALWAYS)) {
             always(expr, expr.parts().get(0), context, around, engine);
         } else if (expr instanceof Expr.Bind all && all.binder() == Binder.FOR_ALL && all.ranges().stream()

@@ -23,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compiles actions. {@code x' = e}, {@code x' \in S}, {@code x' \subseteq S} and UNCHANGED assign a variable that has no next value yet, and
- * test one that has. In these tests a value of another kind is simply different, because it may come from a trace.
+ * Compiles actions. {@code x' = e}, {@code x' \in S}, {@code x' \subseteq S} and UNCHANGED assign a variable that has no next value yet,
+ * and test one that has. In these tests a value of another kind is simply different, because it may come from a trace.
  */
 @NullMarked
 final class Actions {
@@ -321,7 +321,8 @@ final class Actions {
             return unit.nested(expr.position(), () -> oneByOne(meant.body(), meant.scope(), mode, then));
         }
         Position at = expr.position();
-        Step step = assignment(new Expr.Op(Builtin.EQUAL, List.of(new Expr.Op(Builtin.PRIME, List.of(expr), at), expr), at), scope, mode, then);
+        Step step = assignment(new Expr.Op(Builtin.EQUAL, List.of(new Expr.Op(Builtin.PRIME, List.of(expr), at), expr), at), scope, mode,
+                then);
         return step == null ? guard(operators.unchanged(expr, scope, mode), at, then) : step;
     }
 

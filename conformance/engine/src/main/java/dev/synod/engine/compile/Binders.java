@@ -108,7 +108,8 @@ final class Binders {
             SetValue base = SetValue.cast(set.eval(f));
             if (Sets.staysLazy(base)) {
                 Frame made = f.snapshot();
-                return Sets.filtered(base, name, element -> BoolValue.truth(made.evaluateCopy(g -> pattern.bind(g, element), body, pattern.slot())));
+                return Sets.filtered(base, name, element ->
+                        BoolValue.truth(made.evaluateCopy(g -> pattern.bind(g, element), body, pattern.slot())));
             }
             return Sets.collect(base, element -> {
                 f.watch.tick();

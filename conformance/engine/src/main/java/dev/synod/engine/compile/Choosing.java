@@ -29,7 +29,8 @@ final class Choosing {
             return body.test(f);
         };
         try {
-            Value chosen = Sets.isAscending(set) && (!f.watch.isThorough() || Sets.staysLazy(set)) ? first(set, holds) : least(f, set, holds, at);
+            Value chosen = Sets.isAscending(set) && (!f.watch.isThorough() || Sets.staysLazy(set)) ? first(set, holds)
+                    : least(f, set, holds, at);
             if (chosen == null) {
                 throw new EvalException("no element of " + ValueText.brief(set) + " satisfies the condition of CHOOSE");
             }

@@ -35,7 +35,8 @@ final class Operators {
     Term term(Expr.Op op, Scope scope, Mode mode) {
         Position at = op.position();
         return switch (op.operator()) {
-            case PRIME -> mode.primed ? Term.failing("a primed expression is primed again", at) : unit.term(op.operand(0), scope, mode.prime());
+            case PRIME -> mode.primed ? Term.failing("a primed expression is primed again", at)
+                    : unit.term(op.operand(0), scope, mode.prime());
             case UNCHANGED -> unchanged(op.operand(0), scope, mode);
             case ENABLED -> enabled(op.operand(0), scope, mode);
             case COMPOSITION -> {
@@ -51,7 +52,8 @@ final class Operators {
             case BOX_ACTION, ANGLE_ACTION -> {
                 Term same = unchanged(op.operand(1), scope, mode);
                 Term action = unit.term(op.operand(0), scope, mode);
-                yield op.is(Builtin.BOX_ACTION) ? (Guard) f -> same.test(f) || action.test(f) : (Guard) f -> action.test(f) && !same.test(f);
+                yield op.is(Builtin.BOX_ACTION) ? (Guard) f -> same.test(f) || action.test(f) : (Guard) f -> action.test(f)
+                        && !same.test(f);
             }
             case ALWAYS, EVENTUALLY, LEADS_TO, GUARANTEES, WEAK_FAIRNESS, STRONG_FAIRNESS ->
                     Term.failing("a temporal formula has no value in a state or step", at);

@@ -9,11 +9,14 @@ import dev.synod.engine.value.Hole;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,7 +48,7 @@ final class Routines {
     }
 
     Term call(Closure callee, Expr.Call call, Scope scope, Mode mode) {
-        Routine routine = routine(callee, mode, false);
+        Routine routine = routine(callee, operators(call, scope), mode, false);
         Term[] arguments = arguments(routine, call, scope, mode);
         return f -> {
             Value[] values = evaluate(arguments, f);
@@ -61,7 +64,7 @@ final class Routines {
     }
 
     Frame.Step call(Closure callee, Expr.Call call, Scope scope, Mode mode, Frame.Step then) {
-        Routine routine = routine(callee, mode, true);
+        Routine routine = routine(callee, operators(call, scope), mode, true);
         Term[] arguments = arguments(routine, call, scope, mode);
         return f -> {
             Value[] values = evaluate(arguments, f);
@@ -72,7 +75,7 @@ final class Routines {
 
     private Term[] arguments(Routine routine, Expr.Call call, Scope scope, Mode mode) {
         List<Term> all = new ArrayList<>();
-        for (Expr argument : call.arguments()) {
+        for (Expr argument : call.arguments().stream().filter(each -> !(each instanceof Expr.Lambda)).toList()) {
             all.add(unit.term(argument, scope, mode));
             if (routine.primes) {
                 all.add(unit.term(argument, scope, mode.prime()));
@@ -93,17 +96,38 @@ final class Routines {
         return values;
     }
 
-    private Routine routine(Closure callee, Mode mode, boolean action) {
+    /**
+     * Returns the arguments that are operators. A routine is compiled once for each choice of them, so one that is handed on stays the
+     * same.
+     */
+    private static List<Closure> operators(Expr.Call call, Scope scope) {
+        List<Closure> all = new ArrayList<>();
+        for (Expr argument : call.arguments()) {
+            if (argument instanceof Expr.Lambda lambda) {
+                boolean handedOn = lambda.body() instanceof Expr.Call applied
+                        && applied.arguments().equals(lambda.parameters().stream().map(Exprs::name).toList());
+                all.add(handedOn && scope.lookup(((Expr.Call) lambda.body()).symbol()) instanceof Closure known ? known
+                        : new Closure(lambda.parameters(), lambda.body(), null, scope));
+            }
+        }
+        return all;
+    }
+
+    private static Level level(Closure closure) {
+        return closure.scope.level(new Expr.Lambda(closure.parameters, closure.body, Position.NONE));
+    }
+
+    private Routine routine(Closure callee, List<Closure> operators, Mode mode, boolean action) {
         Definition definition = Objects.requireNonNull(callee.definition);
-        List<Object> key = List.of(definition.isNested() ? callee : definition, mode, action);
-        Level level = definition.isNested() ? callee.scope.level(new Expr.Lambda(callee.parameters, callee.body, Position.NONE))
-                : definition.level();
+        List<Object> key = List.of(definition.isNested() ? callee : definition, closed(operators), mode, action);
+        Level level = operators.stream().map(Routines::level).reduce(definition.isNested() ? level(callee)
+                : definition.level(), Level::max);
         Routine routine = known.get(key);
         if (routine == null) {
             routine = new Routine();
             known.put(key, routine);
             routine.primes = !level.atMost(Level.STATE) && !mode.primed;
-            compile(routine, callee, mode, action);
+            compile(routine, callee, operators, mode, action);
         }
         // Inside of its own body it is not known yet what a routine depends on.
         boolean open = routine.to == 0;
@@ -113,15 +137,24 @@ final class Routines {
         return routine;
     }
 
-    private void compile(Routine routine, Closure callee, Mode mode, boolean action) {
+    /** A lambda without free symbols is the same wherever it is written. */
+    private static List<Object> closed(List<Closure> operators) {
+        return operators.stream().<Object>map(operator ->
+                Exprs.free(new Expr.Lambda(operator.parameters, operator.body, Position.NONE)).isEmpty()
+                ? operator.body : operator).toList();
+    }
+
+    private void compile(Routine routine, Closure callee, List<Closure> operators, Mode mode, boolean action) {
         Scope.Compiled body = unit.nested(callee.body.position(), () -> unit.measured(() -> {
             int each = routine.primes ? 2 : 1;
             routine.from = unit.allocate(each * callee.parameters.size() + 1);
             Scope scope = callee.scope;
-            for (int i = 0; i < callee.parameters.size(); i++) {
-                int slot = routine.from + each * i;
-                scope = scope.with(callee.parameters.get(i),
-                        new InSlot(slot, mode, routine.primes ? new InSlot(slot + 1, mode.prime(), null, true) : null, true));
+            Iterator<Closure> given = operators.iterator();
+            int slot = routine.from;
+            for (Symbol.Bound parameter : callee.parameters) {
+                scope = scope.with(parameter, parameter.arity() > 0 ? given.next()
+                        : new InSlot(slot, mode, routine.primes ? new InSlot(slot + 1, mode.prime(), null, true) : null, true));
+                slot += parameter.arity() > 0 ? 0 : each;
             }
             if (action) {
                 routine.step = unit.step(callee.body, scope, mode, Frame::resume);

@@ -46,7 +46,7 @@ record Scope(@Nullable Symbol symbol, @Nullable Meaning meaning, @Nullable Scope
         /** The first of two slots for its value, unprimed and primed; negative if it is not cached. */
         final int cache;
         final boolean[] cached = new boolean[2];
-        final Map<Mode, Compiled> compiled = new IdentityHashMap<>(2);
+        final IdentityHashMap<Mode, Compiled> compiled = new IdentityHashMap<>(2);
         /** The definition, if the expression is a recursive function. */
         @Nullable Definition self;
         @Nullable Level level;

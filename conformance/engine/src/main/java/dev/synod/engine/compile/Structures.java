@@ -41,7 +41,8 @@ final class Structures {
     }
 
     private static Value apply(Value function, Value argument, Position at) {
-        Value found = function instanceof MapValue map ? map.get(argument) : function instanceof TupleValue tuple ? tuple.get(argument) : null;
+        Value found = function instanceof MapValue map ? map.get(argument) : function instanceof TupleValue tuple ? tuple.get(argument)
+                : null;
         try {
             return found != null ? found : FunctionValue.cast(function).apply(argument);
         } catch (EvalException e) {

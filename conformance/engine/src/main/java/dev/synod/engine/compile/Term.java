@@ -18,7 +18,6 @@ interface Term {
     }
 
     /** A term that is always a boolean, and can be tested without making a value. */
-    @FunctionalInterface
     interface Guard extends Term {
         @Override
         boolean test(Frame f);

@@ -46,7 +46,8 @@ abstract class Unit {
     record Entered(Expr body, Scope scope, List<ByName> fresh) {
         /** Returns the cache slots. Only known once the body has been compiled. */
         int[] caches() {
-            return fresh.stream().flatMapToInt(name -> IntStream.range(0, 2).filter(i -> name.cached[i]).map(i -> name.cache + i)).toArray();
+            return fresh.stream().flatMapToInt(name ->
+                    IntStream.range(0, 2).filter(i -> name.cached[i]).map(i -> name.cache + i)).toArray();
         }
     }
 

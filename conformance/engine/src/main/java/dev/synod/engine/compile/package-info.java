@@ -5,8 +5,8 @@
  * that depends on no variable and no bound symbol is evaluated once. Arguments and LET definitions are passed by name, and cached in a slot
  * where the cache cannot become stale. A recursive operator is compiled once, and saves its own slots around each call.
  *
- * <p>An expression is a {@code Term}. An action is a {@code Step}, which assigns primed variables from left to right, as TLC does, and calls
- * the step that follows it once for each way in which it can be true. An initial predicate is compiled as an action under a prime.
+ * <p>An expression is a {@code Term}. An action is a {@code Step}, which assigns primed variables from left to right, as TLC does, and
+ * calls the step that follows it once for each way in which it can be true. An initial predicate is compiled as an action under a prime.
  */
 @API(status = API.Status.INTERNAL)
 package dev.synod.engine.compile;

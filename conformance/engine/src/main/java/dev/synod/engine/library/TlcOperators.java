@@ -56,7 +56,8 @@ final class TlcOperators {
             Value own = first.get(key);
             return own == null ? second.apply(key) : own;
         };
-        return domain.isEnumerable() ? FunctionValue.over(domain.explicit(), rule) : new LazyFunction(domain, (self, key) -> rule.apply(key));
+        return domain.isEnumerable() ? FunctionValue.over(domain.explicit(), rule)
+                : new LazyFunction(domain, (self, key) -> rule.apply(key));
     }
 
     private static Value permutations(ArraySet set) {

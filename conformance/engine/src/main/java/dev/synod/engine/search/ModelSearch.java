@@ -184,7 +184,8 @@ public final class ModelSearch {
             if (!to.isComplete()) {
                 throw new EvalException("no value is given to " + engine.variables().stream().filter(v -> to.find(v) == null).toList());
             }
-            boolean inModel = allHold(model.constraints(), to, engine.unknown()) && (from == null || allHold(model.actionConstraints(), from, to));
+            boolean inModel = allHold(model.constraints(), to, engine.unknown())
+                    && (from == null || allHold(model.actionConstraints(), from, to));
             if (identity == null) {
                 identity = new StateIdentity(model, evaluator);
             }

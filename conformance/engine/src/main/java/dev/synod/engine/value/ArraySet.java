@@ -165,7 +165,8 @@ public final class ArraySet extends SetValue {
                 kept[count++] = elements[i];
             }
         }
-        return kept == null ? EMPTY : count == elements.length ? this : new ArraySet(count == kept.length ? kept : Arrays.copyOf(kept, count));
+        return kept == null ? EMPTY : count == elements.length ? this
+                : new ArraySet(count == kept.length ? kept : Arrays.copyOf(kept, count));
     }
 
     /** Returns whether the elements are the integers from 1 to the size. */
@@ -180,7 +181,7 @@ public final class ArraySet extends SetValue {
 
     /** Returns whether another set has equal elements at the same indices, as an equal set has unless hashes collide. */
     boolean isAlignedWith(ArraySet other) {
-        return this == other || Arrays.equals(elements, other.elements);
+        return Arrays.equals(elements, other.elements);
     }
 
     @Override

@@ -48,7 +48,7 @@ public final class Atom extends Value {
 
     @Override
     protected long computeHash() {
-        long sum = mix(kind().ordinal() + 0x2545F4914F6CDD1DL);
+        long sum = mix((kind() == Kind.MODEL ? 0 : 3) + 0x2545F4914F6CDD1DL);
         for (int i = 0; i < text.length(); i++) {
             sum = mix(sum + text.charAt(i));
         }

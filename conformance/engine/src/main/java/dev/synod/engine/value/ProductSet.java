@@ -55,6 +55,7 @@ public final class ProductSet extends LazySet {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     boolean enumerate(Predicate<Value> test) {
         ArraySet[] sets = new ArraySet[ranges.length];
         Value[] current = new Value[sets.length];

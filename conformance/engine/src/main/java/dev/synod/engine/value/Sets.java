@@ -9,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
 /** The operators on sets. A result stays lazy if an operand is lazy and not small. */
 @NullMarked
 public final class Sets {
-    public static final SetValue NAT = new InfiniteSet("Nat", Value.Kind.INTEGER, List.of(), n -> ((IntValue) n).compare(IntValue.of(0)) >= 0);
+    public static final SetValue NAT = new InfiniteSet("Nat", Value.Kind.INTEGER, List.of(), n ->
+            ((IntValue) n).compare(IntValue.of(0)) >= 0);
     public static final SetValue INT = new InfiniteSet("Int", Value.Kind.INTEGER, List.of(), n -> true);
     public static final SetValue STRING = new InfiniteSet("STRING", Value.Kind.STRING, List.of(), s -> true);
 
@@ -169,7 +170,8 @@ public final class Sets {
             }
             return rest;
         }
-        return staysLazy(a) ? new FilteredSet(a, element -> !b.contains(element), () -> ValueText.operand(a) + " \\ " + ValueText.operand(b),
+        return staysLazy(a) ? new FilteredSet(a, element -> !b.contains(element), () -> ValueText.operand(a) + " \\ "
+                + ValueText.operand(b),
                 List.of("minus", b), a.isInfinite() && b.isEnumerable()) : collect(a, element -> !b.contains(element));
     }
 
@@ -208,6 +210,7 @@ public final class Sets {
         } else if (a.isInfinite() && b.isEnumerable() || b.isInfinite() && a.isEnumerable()) {
             return false;
         }
-        return a instanceof LazySet lazy && sameRule(lazy, b) || (a.isEnumerable() ? subset(a, b) && subset(b, a) : subset(b, a) && subset(a, b));
+        return a instanceof LazySet lazy && sameRule(lazy, b)
+                || (a.isEnumerable() ? subset(a, b) && subset(b, a) : subset(b, a) && subset(a, b));
     }
 }

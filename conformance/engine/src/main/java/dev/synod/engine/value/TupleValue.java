@@ -43,7 +43,8 @@ public final class TupleValue extends FunctionValue {
     public static TupleValue sequence(Value value) {
         if (value instanceof TupleValue tuple) {
             return tuple;
-        } else if (value instanceof LazyFunction function && function.domain().isEnumerable() && function.table() instanceof TupleValue tuple) {
+        } else if (value instanceof LazyFunction function && function.domain().isEnumerable()
+                && function.table() instanceof TupleValue tuple) {
             return tuple;
         }
         throw ValueText.expected("a sequence", value);
@@ -94,7 +95,8 @@ public final class TupleValue extends FunctionValue {
 
     /** Returns the items from one index, counted from 0, up to but not including another. */
     public TupleValue slice(int start, int end) {
-        return end - start > SHORT ? new TupleValue(items, from + start, end - start) : of(Arrays.copyOfRange(items, from + start, from + end));
+        return end - start > SHORT ? new TupleValue(items, from + start, end - start)
+                : of(Arrays.copyOfRange(items, from + start, from + end));
     }
 
     /** Returns this sequence followed by another. */

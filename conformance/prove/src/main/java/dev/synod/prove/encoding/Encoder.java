@@ -7,7 +7,6 @@ import static dev.synod.prove.logic.Terms.call;
 import static dev.synod.prove.logic.Terms.eq;
 import static dev.synod.prove.logic.Terms.implies;
 import static dev.synod.prove.logic.Terms.in;
-import static dev.synod.prove.logic.Terms.of;
 import static dev.synod.prove.logic.Terms.or;
 
 import dev.synod.prove.encoding.Style.Option;
@@ -159,7 +158,7 @@ public final class Encoder {
         } else if (isInteger(a) && isInteger(b)) {
             return form("=", integer(a), integer(b));
         } else if (a.op().isBoolean() && b.op().isBoolean()) {
-            return formula(of(Op.IFF, a, b), polarity);
+            return formula(Terms.of(Op.IFF, a, b), polarity);
         } else if (a.op() == b.op() && (a.is(Op.TUPLE) || a.is(Op.RECORD))) {
             return !a.label().equals(b.label()) || a.args().size() != b.args().size() ? "false"
                     : junction(true, IntStream.range(0, a.args().size()).mapToObj(i -> equal(a.arg(i), b.arg(i), polarity)).toList());
@@ -170,7 +169,7 @@ public final class Encoder {
             if (value.is(Op.TRUE) || value.is(Op.FALSE)) {
                 return form("=", term(other), term(value));
             } else if (value.op().isBoolean() && !other.op().isBoolean()) {
-                return formula(byCases(of(Op.IF, value, Terms.TRUE, Terms.FALSE), branch -> eq(other, branch)), polarity);
+                return formula(byCases(Terms.of(Op.IF, value, Terms.TRUE, Terms.FALSE), branch -> eq(other, branch)), polarity);
             } else if (value.is(Op.IF) && polarity < 0) {
                 return formula(byCases(value, branch -> eq(other, branch)), polarity);
             }
@@ -395,10 +394,11 @@ public final class Encoder {
             case TUPLE, RECORD -> {
                 List<Term> keys = SetTheory.keys(c);
                 axiom(c, and(SetTheory.hasShape(c, c),
-                        of(Op.AND, IntStream.range(0, keys.size()).mapToObj(i -> eq(of(Op.APPLY, c, keys.get(i)), args.get(i))).toList())));
+                        Terms.of(Op.AND, IntStream.range(0, keys.size()).mapToObj(i ->
+                                eq(Terms.of(Op.APPLY, c, keys.get(i)), args.get(i))).toList())));
             }
             case FUNCTION -> {
-                axiom(c, and(of(Op.IS_FUNCTION, c), eq(of(Op.DOMAIN, c), args.get(0))));
+                axiom(c, and(Terms.of(Op.IS_FUNCTION, c), eq(Terms.of(Op.DOMAIN, c), args.get(0))));
                 List<String> patterns = new ArrayList<>(List.of(term(apply(c, x))));
                 if (style.has(Option.EXTENSIONAL) && c.isGround() && isTrigger(args.get(0))) {
                     patterns.add(form("mem", term(x), term(args.get(0))));
@@ -406,9 +406,9 @@ public final class Encoder {
                 axiom(c, List.of(x), formula(implies(in(x, args.get(0)), eq(apply(c, x), Terms.open(c, x))), 1), patterns);
             }
             case APPLY -> axiom(c, implies(in(args.get(1), args.get(0).arg(0)), eq(c, Terms.open(args.get(0), args.get(1)))));
-            case CHOOSE -> axiom(c, implies(of(Op.EXISTS, c.body()), Terms.open(c, c)));
-            case CASE -> axiom(c, implies(of(Op.OR, IntStream.range(0, args.size() / 2).mapToObj(i -> args.get(2 * i)).toList()),
-                    of(Op.OR, IntStream.range(0, args.size() / 2).mapToObj(i -> and(args.get(2 * i), eq(c, args.get(2 * i + 1))))
+            case CHOOSE -> axiom(c, implies(Terms.of(Op.EXISTS, c.body()), Terms.open(c, c)));
+            case CASE -> axiom(c, implies(Terms.of(Op.OR, IntStream.range(0, args.size() / 2).mapToObj(i -> args.get(2 * i)).toList()),
+                    Terms.of(Op.OR, IntStream.range(0, args.size() / 2).mapToObj(i -> and(args.get(2 * i), eq(c, args.get(2 * i + 1))))
                             .toList())));
             case SELECT_SEQ -> axiom(c, SetTheory.selection(c));
             default -> defineSet(c, x);
@@ -486,7 +486,7 @@ public final class Encoder {
         for (int i = 0; i < choices.size(); i++) {
             Term one = choices.get(i);
             for (Term other : choices.subList(0, i)) {
-                script.add(formula(implies(all(e -> of(Op.IFF, Terms.open(one, e), Terms.open(other, e))), eq(one, other)), 1));
+                script.add(formula(implies(all(e -> Terms.of(Op.IFF, Terms.open(one, e), Terms.open(other, e))), eq(one, other)), 1));
             }
         }
     }

@@ -9,7 +9,6 @@ import static dev.synod.prove.logic.Terms.implies;
 import static dev.synod.prove.logic.Terms.in;
 import static dev.synod.prove.logic.Terms.not;
 import static dev.synod.prove.logic.Terms.number;
-import static dev.synod.prove.logic.Terms.of;
 import static dev.synod.prove.logic.Terms.or;
 
 import dev.synod.prove.logic.Op;
@@ -37,33 +36,33 @@ final class SetTheory {
     static Term member(Term x, Term set, boolean assumed) {
         List<Term> args = set.args();
         return switch (set.op()) {
-            case SET -> of(Op.OR, args.stream().map(element -> eq(x, element)).toList());
+            case SET -> Terms.of(Op.OR, args.stream().map(element -> eq(x, element)).toList());
             case BOOLEAN -> x.op().isBoolean() ? Terms.TRUE : or(eq(x, Terms.TRUE), eq(x, Terms.FALSE));
-            case NAT -> and(in(x, of(Op.INT)), of(Op.LE, number(0), x));
-            case RANGE -> and(in(x, of(Op.INT)), of(Op.LE, args.get(0), x), of(Op.LE, x, args.get(1)));
+            case NAT -> and(in(x, Terms.of(Op.INT)), Terms.of(Op.LE, number(0), x));
+            case RANGE -> and(in(x, Terms.of(Op.INT)), Terms.of(Op.LE, args.get(0), x), Terms.of(Op.LE, x, args.get(1)));
             case CUP -> or(in(x, args.get(0)), in(x, args.get(1)));
             case CAP -> and(in(x, args.get(0)), in(x, args.get(1)));
             case DIFFERENCE -> and(in(x, args.get(0)), not(in(x, args.get(1))));
-            case SUBSETS -> of(Op.SUBSET_OF, x, args.get(0));
+            case SUBSETS -> Terms.of(Op.SUBSET_OF, x, args.get(0));
             case UNION -> exists(part -> and(in(part, args.get(0)), in(x, part)));
             case FILTER -> and(in(x, args.get(0)), Terms.open(set, x));
             case IMAGE -> overImage(Op.EXISTS, set, value -> eq(x, value));
-            case FUNCTIONS -> and(of(Op.IS_FUNCTION, x), eq(of(Op.DOMAIN, x), args.get(0)),
+            case FUNCTIONS -> and(Terms.of(Op.IS_FUNCTION, x), eq(Terms.of(Op.DOMAIN, x), args.get(0)),
                     all(e -> implies(in(e, args.get(0)), in(apply(x, e), args.get(1)))));
-            case SEQ -> x.is(Op.TUPLE) ? of(Op.AND, x.args().stream().map(element -> in(element, args.get(0))).toList())
-                    : and(of(Op.IS_SEQUENCE, x), all(i -> implies(in(i, indices(x)), in(apply(x, i), args.get(0)))));
+            case SEQ -> x.is(Op.TUPLE) ? Terms.of(Op.AND, x.args().stream().map(element -> in(element, args.get(0))).toList())
+                    : and(Terms.of(Op.IS_SEQUENCE, x), all(i -> implies(in(i, indices(x)), in(apply(x, i), args.get(0)))));
             case PRODUCT, RECORDS -> {
                 List<Term> components = keys(set).stream().map(key -> apply(x, key)).toList();
                 Term shape = new Term(set.is(Op.PRODUCT) ? Op.TUPLE : Op.RECORD, set.label(), components, "");
                 yield and(assumed || x.is(shape.op()) ? eq(x, shape) : hasShape(x, shape),
-                        of(Op.AND, IntStream.range(0, args.size()).mapToObj(i -> in(components.get(i), args.get(i))).toList()));
+                        Terms.of(Op.AND, IntStream.range(0, args.size()).mapToObj(i -> in(components.get(i), args.get(i))).toList()));
             }
             default -> throw new IllegalArgumentException("not a set constructor: " + set.op());
         };
     }
 
     static Term indices(Term sequence) {
-        return of(Op.RANGE, number(1), of(Op.LEN, sequence));
+        return Terms.of(Op.RANGE, number(1), Terms.of(Op.LEN, sequence));
     }
 
     /** Returns a quantification over the elements of an image as one over the sets that it is made from. */
@@ -72,7 +71,7 @@ final class SetTheory {
         Term result = body.apply(Terms.open(image, bound));
         for (int i = bound.size() - 1; i >= 0; i--) {
             result = Terms.bind(quantifier, List.of(), List.of(bound.get(i)),
-                    of(quantifier == Op.ALL ? Op.IMPLIES : Op.AND, in(bound.get(i), image.arg(i)), result));
+                    Terms.of(quantifier == Op.ALL ? Op.IMPLIES : Op.AND, in(bound.get(i), image.arg(i)), result));
         }
         return result;
     }
@@ -85,20 +84,20 @@ final class SetTheory {
 
     /** Returns that a value is a function with the domain of a record or tuple. */
     static Term hasShape(Term x, Term shape) {
-        return shape.is(Op.TUPLE) ? and(of(Op.IS_SEQUENCE, x), eq(of(Op.LEN, x), number(shape.args().size())))
-                : and(of(Op.IS_FUNCTION, x), eq(of(Op.DOMAIN, x), of(Op.SET, keys(shape))));
+        return shape.is(Op.TUPLE) ? and(Terms.of(Op.IS_SEQUENCE, x), eq(Terms.of(Op.LEN, x), number(shape.args().size())))
+                : and(Terms.of(Op.IS_FUNCTION, x), eq(Terms.of(Op.DOMAIN, x), Terms.of(Op.SET, keys(shape))));
     }
 
     /** Returns equality with a constructed value in terms of elements or components; null if the right side is not constructed. */
     static @Nullable Term extensional(Term x, Term value) {
         if (value.op().isSet()) {
-            return and(of(Op.SUBSET_OF, x, value), of(Op.SUBSET_OF, value, x));
+            return and(Terms.of(Op.SUBSET_OF, x, value), Terms.of(Op.SUBSET_OF, value, x));
         } else if (value.is(Op.RECORD) || value.is(Op.TUPLE)) {
             List<Term> keys = keys(value);
             return and(hasShape(x, value),
-                    of(Op.AND, IntStream.range(0, keys.size()).mapToObj(i -> eq(apply(x, keys.get(i)), value.arg(i))).toList()));
+                    Terms.of(Op.AND, IntStream.range(0, keys.size()).mapToObj(i -> eq(apply(x, keys.get(i)), value.arg(i))).toList()));
         } else if (value.is(Op.FUNCTION)) {
-            return and(of(Op.IS_FUNCTION, x), eq(of(Op.DOMAIN, x), value.arg(0)),
+            return and(Terms.of(Op.IS_FUNCTION, x), eq(Terms.of(Op.DOMAIN, x), value.arg(0)),
                     all(e -> implies(in(e, value.arg(0)), eq(apply(x, e), Terms.open(value, e)))));
         }
         return null;
@@ -114,16 +113,17 @@ final class SetTheory {
         }
         Term set = body.arg(0).arg(1);
         UnaryOperator<Term> instance = value -> Terms.open(quantified, value).arg(1);
-        UnaryOperator<Term> over = part -> Terms.map(quantified, (old, binds) -> of(body.op(), in(body.arg(0).arg(0), part), body.arg(1)));
+        UnaryOperator<Term> over = part -> Terms.map(quantified, (old, binds) ->
+                Terms.of(body.op(), in(body.arg(0).arg(0), part), body.arg(1)));
         Op junction = universal ? Op.AND : Op.OR;
         if (set.is(Op.BOOLEAN) || set.is(Op.SET) && set.args().size() <= 4) {
-            return of(junction, (set.is(Op.SET) ? set.args() : List.of(Terms.TRUE, Terms.FALSE)).stream().map(instance).toList());
+            return Terms.of(junction, (set.is(Op.SET) ? set.args() : List.of(Terms.TRUE, Terms.FALSE)).stream().map(instance).toList());
         } else if (set.is(Op.RANGE) && set.arg(0).label() instanceof BigInteger low && set.arg(1).label() instanceof BigInteger high
                 && high.subtract(low).compareTo(BigInteger.valueOf(4)) < 0) {
-            return of(junction, Stream.iterate(low, n -> n.compareTo(high) <= 0, n -> n.add(BigInteger.ONE))
+            return Terms.of(junction, Stream.iterate(low, n -> n.compareTo(high) <= 0, n -> n.add(BigInteger.ONE))
                     .map(n -> instance.apply(Terms.leaf(Op.NUMBER, n))).toList());
         } else if (set.is(Op.CUP) && set.args().stream().anyMatch(part -> part.is(Op.SET) || part.is(Op.IMAGE))) {
-            return of(junction, set.args().stream().map(over).toList());
+            return Terms.of(junction, set.args().stream().map(over).toList());
         }
         return set.is(Op.IMAGE) ? overImage(quantified.op(), set, instance) : null;
     }
@@ -131,7 +131,8 @@ final class SetTheory {
     /** Returns what is known of {@code SelectSeq(s, Test)}. */
     static Term selection(Term result) {
         Term s = result.arg(0);
-        return implies(of(Op.IS_SEQUENCE, s), and(of(Op.IS_SEQUENCE, result), of(Op.LE, of(Op.LEN, result), of(Op.LEN, s)),
+        return implies(Terms.of(Op.IS_SEQUENCE, s),
+                and(Terms.of(Op.IS_SEQUENCE, result), Terms.of(Op.LE, Terms.of(Op.LEN, result), Terms.of(Op.LEN, s)),
                 all(i -> implies(in(i, indices(result)), and(Terms.open(result.arg(1), apply(result, i)),
                         exists(k -> and(in(k, indices(s)), eq(apply(result, i), apply(s, k))))))),
                 all(k -> implies(and(in(k, indices(s)), Terms.open(result.arg(1), apply(s, k))),

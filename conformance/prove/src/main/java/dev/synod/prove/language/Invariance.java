@@ -2,7 +2,6 @@ package dev.synod.prove.language;
 
 import static dev.synod.prove.logic.Terms.and;
 import static dev.synod.prove.logic.Terms.implies;
-import static dev.synod.prove.logic.Terms.of;
 
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Op;
@@ -49,17 +48,18 @@ final class Invariance {
         }
         candidates.addAll(properties);
         given.stream().filter(fact -> fact.is(Op.IMPLIES) && fact.level() == Level.STATE).forEach(fact -> candidates.addAll(fact.args()));
-        Term initial = of(Op.AND, premises.stream().filter(premise -> premise.level().atMost(Level.STATE)).toList());
-        Term steps = of(Op.AND, boxed(premises, Level.ACTION));
+        Term initial = Terms.of(Op.AND, premises.stream().filter(premise -> premise.level().atMost(Level.STATE)).toList());
+        Term steps = Terms.of(Op.AND, boxed(premises, Level.ACTION));
         List<Fact> always = leaf.facts().stream().filter(Fact::isAlways).toList();
         List<Term> lemmas = new ArrayList<>();
-        Predicate<Term> holds = lemma -> Deadline.within(each,
+        Predicate<Term> provable = lemma -> Deadline.within(each,
                 () -> new Search(leaf.from(always, leaf.definitions()).showing(lemma)).prove(),
-                false) && lemmas.add(lemma);
+                false);
+        Predicate<Term> holds = lemma -> provable.test(lemma) && lemmas.add(lemma);
         for (Term invariant : candidates.stream().limit(CANDIDATES).toList()) {
             if (holds.test(implies(initial, invariant)) && holds.test(implies(and(invariant, steps), Terms.prime(invariant)))) {
-                properties.forEach(property -> holds.test(implies(invariant, property)));
-                if (Temporal.proves(leaf.showing(implies(Terms.always(of(Op.AND, lemmas)), leaf.goal())))) {
+                properties.stream().map(property -> implies(invariant, property)).filter(provable).forEach(lemmas::add);
+                if (Temporal.proves(leaf.showing(implies(Terms.always(Terms.of(Op.AND, lemmas)), leaf.goal())))) {
                     return true;
                 }
             }

@@ -38,7 +38,7 @@ public final class Term {
         int freeArguments = op == Op.ARGUMENT ? free : 0;
         boolean parameters = label instanceof Name name && name.kind() == Name.Kind.PARAMETER;
         boolean closed = op != Op.VAR;
-        int code = op.ordinal() * 31 + (label instanceof Name ? label.toString() : label).hashCode();
+        int code = op.name().hashCode() * 31 + (label instanceof Name ? label.toString() : label).hashCode();
         for (int i = 0; i < args.size(); i++) {
             Term arg = args.get(i);
             highest = highest.max(arg.level);

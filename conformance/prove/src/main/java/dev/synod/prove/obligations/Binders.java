@@ -4,7 +4,6 @@ import static dev.synod.prove.logic.Terms.and;
 import static dev.synod.prove.logic.Terms.eq;
 import static dev.synod.prove.logic.Terms.in;
 import static dev.synod.prove.logic.Terms.number;
-import static dev.synod.prove.logic.Terms.of;
 
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
@@ -28,7 +27,7 @@ final class Binders {
     /** One bound constant or a tuple of them, and its set if it has one. */
     record Range(List<Term> bound, boolean tuple, @Nullable Term set) {
         Term element() {
-            return tuple ? of(Op.TUPLE, bound) : bound.get(0);
+            return tuple ? Terms.of(Op.TUPLE, bound) : bound.get(0);
         }
     }
 
@@ -51,7 +50,7 @@ final class Binders {
         for (int i = 0; i < ranges.size(); i++) {
             Range range = ranges.get(i);
             boolean component = binder == Binder.FUNCTION && ranges.size() > 1;
-            Term element = component ? of(Op.APPLY, whole, number(i + 1L)) : range.tuple() ? Terms.fresh("t") : range.element();
+            Term element = component ? Terms.of(Op.APPLY, whole, number(i + 1L)) : range.tuple() ? Terms.fresh("t") : range.element();
             boolean tuples = !range.tuple() || set(range).is(Op.PRODUCT) && set(range).args().size() == range.bound().size();
             // An image takes only the tuples of the set. A function's value elsewhere is unspecified.
             Term t = Terms.fresh("t");
@@ -60,7 +59,7 @@ final class Binders {
             Term source = tuples || binder == Binder.IMAGE ? element
                     : Terms.bind(Op.CHOOSE, List.of(), List.of(t), and(eq(t, element), matching(range, t, Terms.TRUE)));
             for (int k = 0; k < range.bound().size(); k++) {
-                components.put(range.bound().get(k).name(), range.tuple() ? of(Op.APPLY, source, number(k + 1L)) : element);
+                components.put(range.bound().get(k).name(), range.tuple() ? Terms.of(Op.APPLY, source, number(k + 1L)) : element);
             }
             elements.add(element);
         }
@@ -69,7 +68,7 @@ final class Binders {
             return Terms.bind(Op.IMAGE, sets, elements, value);
         }
         return ranges.size() == 1 ? Terms.bind(Op.FUNCTION, sets, elements, value)
-                : Terms.bind(Op.FUNCTION, List.of(of(Op.PRODUCT, sets)), List.of(whole), value);
+                : Terms.bind(Op.FUNCTION, List.of(Terms.of(Op.PRODUCT, sets)), List.of(whole), value);
     }
 
     private static Term set(Range range) {
@@ -85,7 +84,7 @@ final class Binders {
         for (int i = ranges.size() - 1; i >= 0; i--) {
             Range range = ranges.get(i);
             if (range.set() != null) {
-                result = of(op == Op.ALL ? Op.IMPLIES : Op.AND, in(range.element(), range.set()), result);
+                result = Terms.of(op == Op.ALL ? Op.IMPLIES : Op.AND, in(range.element(), range.set()), result);
             }
             for (int k = range.bound().size() - 1; k >= 0; k--) {
                 result = Terms.bind(op, List.of(), List.of(range.bound().get(k)), result);

@@ -1,7 +1,6 @@
 package dev.synod.prove.obligations;
 
 import static dev.synod.prove.logic.Terms.implies;
-import static dev.synod.prove.logic.Terms.of;
 
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
@@ -112,7 +111,7 @@ final class Citations {
             facts.addAll(assumptions);
             open.forEach(premise -> Leaf.expand(premise, name -> name.symbol() instanceof Definition used && !used.source().builtIn()
                     && (unfolded.add(name) || unfolded.contains(name))));
-            formula = under(of(Op.AND, open), formula);
+            formula = under(Terms.of(Op.AND, open), formula);
         }
         facts.add(new Fact(theorem.name(), formula, Fact.Extent.EVERYWHERE, source(theorem), theorem.body().position()));
         return scope.unfolding(unfolded, true);

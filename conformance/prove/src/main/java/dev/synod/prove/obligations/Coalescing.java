@@ -59,6 +59,7 @@ public final class Coalescing {
         return at(term, new At(0), new At(1));
     }
 
+    @SuppressWarnings("StatementSwitchToExpressionSwitch")
     private Term at(Term term, State now, State next) {
         if (term.isRigid()) {
             return term;

@@ -1,7 +1,6 @@
 package dev.synod.prove.obligations;
 
 import static dev.synod.prove.logic.Terms.implies;
-import static dev.synod.prove.logic.Terms.of;
 
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
@@ -23,8 +22,8 @@ public final class Enabledness {
         return switch (formula.op()) {
             case AND, ALL -> Terms.mapOpened(formula, Enabledness::consequence);
             case IMPLIES -> formula.arg(0).level().atMost(Level.STATE) ? implies(formula.arg(0), consequence(formula.arg(1)))
-                    : implies(of(Op.ENABLED, formula.arg(0)), of(Op.ENABLED, formula.arg(1)));
-            case IFF, EQ -> of(Op.IFF, of(Op.ENABLED, formula.arg(0)), of(Op.ENABLED, formula.arg(1)));
+                    : implies(Terms.of(Op.ENABLED, formula.arg(0)), Terms.of(Op.ENABLED, formula.arg(1)));
+            case IFF, EQ -> Terms.of(Op.IFF, Terms.of(Op.ENABLED, formula.arg(0)), Terms.of(Op.ENABLED, formula.arg(1)));
             default -> Terms.TRUE;
         };
     }

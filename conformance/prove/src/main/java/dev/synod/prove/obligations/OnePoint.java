@@ -3,7 +3,6 @@ package dev.synod.prove.obligations;
 import static dev.synod.prove.logic.Terms.and;
 import static dev.synod.prove.logic.Terms.eq;
 import static dev.synod.prove.logic.Terms.not;
-import static dev.synod.prove.logic.Terms.of;
 import static dev.synod.prove.logic.Terms.or;
 
 import dev.synod.prove.logic.Op;
@@ -47,7 +46,7 @@ final class OnePoint {
     private Term eliminate(List<Term> candidates, List<Term> formulas) {
         List<Term> parts = new ArrayList<>();
         formulas.forEach(formula -> flatten(formula, parts));
-        Term whole = of(Op.AND, parts);
+        Term whole = Terms.of(Op.AND, parts);
         List<Term> bound = candidates.stream().filter(constant -> whole.has(constant::equals)).toList();
         for (Term part : parts) {
             for (int side = 0; part.is(Op.EQ) && side < 2; side++) {
@@ -67,17 +66,17 @@ final class OnePoint {
                 return eliminate(bound, others);
             };
             if (part.is(Op.OR) && part.has(bound::contains)) {
-                return of(Op.OR, part.args().stream().map(instead).toList());
+                return Terms.of(Op.OR, part.args().stream().map(instead).toList());
             } else if (part.is(Op.IF) && part.has(bound::contains)) {
                 return or(instead.apply(and(part.arg(0), part.arg(1))), instead.apply(and(not(part.arg(0)), part.arg(2))));
             } else if (part.is(Op.EXISTS) && part.has(bound::contains)) {
                 return Terms.exists(value -> instead.apply(Terms.open(part, value)));
             }
         }
-        Term result = of(Op.AND, parts.stream().filter(part -> part.has(bound::contains)).toList());
+        Term result = Terms.of(Op.AND, parts.stream().filter(part -> part.has(bound::contains)).toList());
         for (Term constant : bound) {
             result = Terms.bind(Op.EXISTS, List.of(), List.of(constant), result);
         }
-        return and(of(Op.AND, parts.stream().filter(part -> !part.has(bound::contains)).toList()), result);
+        return and(Terms.of(Op.AND, parts.stream().filter(part -> !part.has(bound::contains)).toList()), result);
     }
 }

@@ -4,7 +4,6 @@ import static dev.synod.prove.logic.Terms.and;
 import static dev.synod.prove.logic.Terms.eq;
 import static dev.synod.prove.logic.Terms.implies;
 import static dev.synod.prove.logic.Terms.not;
-import static dev.synod.prove.logic.Terms.of;
 import static dev.synod.prove.logic.Terms.or;
 
 import dev.synod.prove.logic.Name;
@@ -26,10 +25,10 @@ final class Operators {
 
     static Term term(Builtin operator, List<Term> args) {
         return switch (operator) {
-            case EQUIVALENT -> of(Op.IFF, args);
-            case EQUAL -> of(Op.EQ, args);
-            case UNEQUAL -> not(of(Op.EQ, args));
-            case NOT_IN -> not(of(Op.IN, args));
+            case EQUIVALENT -> Terms.of(Op.IFF, args);
+            case EQUAL -> Terms.of(Op.EQ, args);
+            case UNEQUAL -> not(Terms.of(Op.EQ, args));
+            case NOT_IN -> not(Terms.of(Op.IN, args));
             case PRIME -> Terms.prime(args.get(0));
             case UNCHANGED -> unchanged(args.get(0));
             case BOX_ACTION -> or(args.get(0), unchanged(args.get(1)));
@@ -40,12 +39,12 @@ final class Operators {
             case GUARANTEES -> new Term(Op.TEMPORAL, operator.name(), args, "");
             case WEAK_FAIRNESS, STRONG_FAIRNESS -> {
                 Term step = changing(args.get(1), args.get(0));
-                Term disabled = not(of(Op.ENABLED, step));
+                Term disabled = not(Terms.of(Op.ENABLED, step));
                 yield or(operator == Builtin.WEAK_FAIRNESS ? Terms.always(eventually(disabled)) : eventually(Terms.always(disabled)),
                         Terms.always(eventually(step)));
             }
             // The others have the same name in both enumerations.
-            default -> of(Op.valueOf(operator.name()), args);
+            default -> Terms.of(Op.valueOf(operator.name()), args);
         };
     }
 

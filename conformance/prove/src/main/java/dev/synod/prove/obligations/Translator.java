@@ -5,7 +5,6 @@ import static dev.synod.prove.logic.Terms.eq;
 import static dev.synod.prove.logic.Terms.implies;
 import static dev.synod.prove.logic.Terms.in;
 import static dev.synod.prove.logic.Terms.number;
-import static dev.synod.prove.logic.Terms.of;
 
 import dev.synod.prove.logic.Modal;
 import dev.synod.prove.logic.Name;
@@ -140,7 +139,7 @@ final class Translator {
             }
             return Terms.leaf(literal.value() instanceof String ? Op.TEXT : Op.NUMBER, literal.value());
         } else if (expr instanceof Expr.Index index) {
-            return of(Op.APPLY, term(index.function(), env), term(index.argument(), env));
+            return Terms.of(Op.APPLY, term(index.function(), env), term(index.argument(), env));
         } else if (expr instanceof Expr.Fields fields) {
             List<String> sorted = fields.names().stream().sorted().distinct().toList();
             if (sorted.size() < fields.names().size()) {
@@ -151,8 +150,9 @@ final class Translator {
         } else if (expr instanceof Expr.Except except) {
             return except(except, term(except.function(), env), 0, env);
         } else if (expr instanceof Expr.Case arms) {
-            Term chosen = of(Op.CASE, terms(arms.parts().subList(0, 2 * arms.guards().size()), env));
-            return arms.other() == null ? chosen : of(Op.IF, of(Op.OR, terms(arms.guards(), env)), chosen, term(arms.other(), env));
+            Term chosen = Terms.of(Op.CASE, terms(arms.parts().subList(0, 2 * arms.guards().size()), env));
+            return arms.other() == null ? chosen : Terms.of(Op.IF, Terms.of(Op.OR, terms(arms.guards(), env)), chosen,
+                    term(arms.other(), env));
         } else if (expr instanceof Expr.Bind bind) {
             return binder(bind, env);
         } else if (expr instanceof Expr.Let let) {
@@ -194,10 +194,10 @@ final class Translator {
             case "Naturals.>" -> new Term(Op.LT, "", List.of(args.get(1), args.get(0)), ">");
             case "Naturals.\\geq" -> new Term(Op.LE, "", List.of(args.get(1), args.get(0)), "\\geq");
             case "Integers.-." -> args.get(0).label() instanceof BigInteger value ? Terms.leaf(Op.NUMBER, value.negate())
-                    : of(Op.MINUS, number(0), args.get(0));
-            case "Sequences.Head" -> of(Op.APPLY, args.get(0), number(1));
+                    : Terms.of(Op.MINUS, number(0), args.get(0));
+            case "Sequences.Head" -> Terms.of(Op.APPLY, args.get(0), number(1));
             case "TLC.:>", "TLC.@@" -> body(definition, args, null);
-            default -> STANDARD.containsKey(standard) ? of(STANDARD.get(standard), args) : call(name(symbol), args);
+            default -> STANDARD.containsKey(standard) ? Terms.of(STANDARD.get(standard), args) : call(name(symbol), args);
         };
     }
 
@@ -206,7 +206,7 @@ final class Translator {
             return term(except.value(), new Environment(except.old(), old, env));
         }
         Term key = term(except.path().get(depth), env);
-        return of(Op.EXCEPT, old, key, except(except, of(Op.APPLY, old, key), depth + 1, env));
+        return Terms.of(Op.EXCEPT, old, key, except(except, Terms.of(Op.APPLY, old, key), depth + 1, env));
     }
 
     private Term sequent(Expr.Sequent sequent, int from, @Nullable Environment env) {

@@ -5,7 +5,6 @@ import static dev.synod.prove.logic.Terms.call;
 import static dev.synod.prove.logic.Terms.eq;
 import static dev.synod.prove.logic.Terms.implies;
 import static dev.synod.prove.logic.Terms.in;
-import static dev.synod.prove.logic.Terms.of;
 
 import dev.synod.prove.logic.Modal;
 import dev.synod.prove.logic.Op;
@@ -237,7 +236,7 @@ public final class Walk {
     private Term introduce(Expr.Range range) {
         range.symbols().forEach(translator::introduce);
         List<Term> constants = range.symbols().stream().map(symbol -> call(translator.name(symbol))).toList();
-        return range.tuple() ? of(Op.TUPLE, constants) : constants.get(0);
+        return range.tuple() ? Terms.of(Op.TUPLE, constants) : constants.get(0);
     }
 
     private Now pick(Step step, Step.Pick pick, Now now) {

@@ -2,7 +2,6 @@ package dev.synod.prove.schemas;
 
 import static dev.synod.prove.logic.Terms.call;
 import static dev.synod.prove.logic.Terms.implies;
-import static dev.synod.prove.logic.Terms.of;
 
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Name;
@@ -100,7 +99,7 @@ public final class Schemas {
     }
 
     private Term instance(Map<Name, Term> values) {
-        Term result = Terms.substitute(hypotheses.isEmpty() ? body : implies(of(Op.AND, hypotheses), body), values);
+        Term result = Terms.substitute(hypotheses.isEmpty() ? body : implies(Terms.of(Op.AND, hypotheses), body), values);
         for (Term free : Stream.concat(unknowns.stream().map(Terms::call), opened.stream()).toList()) {
             result = result.has(free::equals) ? Terms.bind(Op.ALL, List.of(), List.of(free), result) : result;
         }

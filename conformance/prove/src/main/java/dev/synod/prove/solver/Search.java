@@ -4,7 +4,6 @@ import static dev.synod.prove.logic.Terms.eq;
 import static dev.synod.prove.logic.Terms.implies;
 import static dev.synod.prove.logic.Terms.in;
 import static dev.synod.prove.logic.Terms.number;
-import static dev.synod.prove.logic.Terms.of;
 
 import dev.synod.prove.encoding.Encoder;
 import dev.synod.prove.encoding.Style;
@@ -133,8 +132,8 @@ public final class Search {
     public static synchronized void warmUp() {
         if (!warm) {
             Term number = Terms.fresh("n");
-            Term set = of(Op.RANGE, number(0), number);
-            Term goal = implies(in(number, of(Op.NAT)), eq(of(Op.CUP, set, of(Op.SET, number)), set));
+            Term set = Terms.of(Op.RANGE, number(0), number);
+            Term goal = implies(in(number, Terms.of(Op.NAT)), eq(Terms.of(Op.CUP, set, Terms.of(Op.SET, number)), set));
             warm = new Goal(new Sequent(List.of(), new Coalescing(Set.of()).formula(goal)).opened()).prove(Duration.ofSeconds(10));
         }
     }

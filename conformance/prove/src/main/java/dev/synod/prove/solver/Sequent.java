@@ -4,7 +4,6 @@ import static dev.synod.prove.logic.Terms.and;
 import static dev.synod.prove.logic.Terms.call;
 import static dev.synod.prove.logic.Terms.implies;
 import static dev.synod.prove.logic.Terms.not;
-import static dev.synod.prove.logic.Terms.of;
 
 import dev.synod.prove.logic.Modal;
 import dev.synod.prove.logic.Name;
@@ -63,7 +62,7 @@ record Sequent(List<Term> facts, Term goal) {
             List<Term> parts = Terms.conjuncts(goal);
             // The conjuncts of a short goal are often lemmas for each other.
             return IntStream.range(0, parts.size()).mapToObj(i -> new Sequent(facts,
-                    parts.size() > LEMMAS ? parts.get(i) : implies(of(Op.AND, parts.subList(0, i)), parts.get(i))).opened()).toList();
+                    parts.size() > LEMMAS ? parts.get(i) : implies(Terms.of(Op.AND, parts.subList(0, i)), parts.get(i))).opened()).toList();
         } else if (goal.is(Op.IFF)) {
             return new Sequent(facts, and(implies(goal.arg(0), goal.arg(1)), implies(goal.arg(1), goal.arg(0)))).split();
         }

@@ -1,7 +1,6 @@
 package dev.synod.prove.temporal;
 
 import static dev.synod.prove.logic.Terms.not;
-import static dev.synod.prove.logic.Terms.of;
 
 import dev.synod.prove.logic.Modal;
 import dev.synod.prove.logic.Op;
@@ -120,7 +119,7 @@ public final class Tableau {
             return inner;
         }
         List<Term> parts = inner.args().stream().flatMap(arg -> arg.op() == inner.op() ? arg.args().stream() : Stream.of(arg)).toList();
-        return parts.size() == 1 && parts.get(0).op().isBoolean() ? parts.get(0) : of(inner.op(), parts);
+        return parts.size() == 1 && parts.get(0).op().isBoolean() ? parts.get(0) : Terms.of(inner.op(), parts);
     }
 
     /**

@@ -158,7 +158,8 @@ public final class Exprs {
         } else if (expr instanceof Expr.Fields fields) {
             return List.of(fields.set(), fields.names());
         } else if (expr instanceof Expr.Bind bind) {
-            return List.of(bind.binder(), bind.ranges().stream().map(r -> List.of(r.symbols().size(), r.tuple(), r.set() == null)).toList());
+            return List.of(bind.binder(), bind.ranges().stream().map(r ->
+                    List.of(r.symbols().size(), r.tuple(), r.set() == null)).toList());
         } else if (expr instanceof Expr.Let let) {
             return let.definitions().stream().map(definition -> List.of(definition.kind(), definition.arity())).toList();
         } else if (expr instanceof Expr.Instantiated instantiated) {

@@ -38,8 +38,8 @@ final class Instance {
     final BitSet open = new BitSet();
     /** The instantiated module's own variables, which ENABLED binds. */
     final List<OpDeclNode> variables = new ArrayList<>();
-    final Map<Subst[], Instance> inner = new IdentityHashMap<>();
-    final Map<SymbolNode, Definition> definitions = new IdentityHashMap<>();
+    final IdentityHashMap<Subst[], Instance> inner = new IdentityHashMap<>();
+    final IdentityHashMap<SymbolNode, Definition> definitions = new IdentityHashMap<>();
     private @Nullable Instance uninstantiated;
 
     Instance(@Nullable Instance outer, @Nullable ModuleNode module, String prefix) {

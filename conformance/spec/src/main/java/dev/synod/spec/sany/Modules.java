@@ -33,12 +33,12 @@ final class Modules {
     private final ModuleNode root;
     private final Predicate<ModuleNode> builtIn;
     private final Map<String, ModuleNode> byName = new HashMap<>();
-    private final Map<SymbolNode, ModuleNode> homes = new IdentityHashMap<>();
-    private final Map<ModuleNode, Set<OpDeclNode>> declarations = new IdentityHashMap<>();
+    private final IdentityHashMap<SymbolNode, ModuleNode> homes = new IdentityHashMap<>();
+    private final IdentityHashMap<ModuleNode, Set<OpDeclNode>> declarations = new IdentityHashMap<>();
     private final Set<ModuleNode> library = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Map<OpDeclNode, Declared> declared = new IdentityHashMap<>();
+    private final IdentityHashMap<OpDeclNode, Declared> declared = new IdentityHashMap<>();
     /** A definition or a new constant for each overridden symbol, or for the body of one that is overridden within a module. */
-    private final Map<SemanticNode, Object> overridden = new IdentityHashMap<>();
+    private final IdentityHashMap<SemanticNode, Object> overridden = new IdentityHashMap<>();
     private final List<Declared> assigned = new ArrayList<>();
 
     Modules(ModuleNode root, List<ModuleNode> all, Predicate<ModuleNode> builtIn, Overrides overrides) {
