@@ -6,6 +6,7 @@ import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cli.terminal.ProgressBarListener;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.explore.explorer.ExplorerModel;
+import dev.synod.explore.opinion.CheckOpinion;
 import dev.synod.replay.StepNames;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
@@ -119,6 +120,9 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--coverage", description = "Count how often each action is taken, and name those that never are.")
     private boolean coverage;
 
+    @Option(names = "--second-opinion", description = "Search each model again with Synod's own engine, and compare with TLC.")
+    private boolean secondOpinion;
+
     @Option(names = "--graphs", paramLabel = "DIR",
             description = "Write the state graph of every model to this folder, as DOT and, if it is small, as SVG.")
     private Path graphs;
@@ -189,6 +193,9 @@ final class CheckCommand implements Callable<Integer> {
             CheckReport report = checker.check(found);
             if (listener instanceof ProgressBarListener bar) {
                 bar.close();
+            }
+            if (secondOpinion) {
+                report = new CheckOpinion(library, timeout == null ? null : TimeLimits.parse("--timeout", timeout)).of(report);
             }
             return pin ? pin(report) : report(StepNames.named(report, library)).status();
         } finally {
@@ -358,6 +365,7 @@ final class CheckCommand implements Callable<Integer> {
         if (distributed) {
             command.append(" --distributed");
         }
+        command.append(secondOpinion ? " --second-opinion" : "");
         if (tools != null) {
             command.append(" --tla2tools ").append(Words.shell(tools));
         }

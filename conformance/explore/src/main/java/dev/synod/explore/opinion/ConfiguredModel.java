@@ -40,13 +40,11 @@ public final class ConfiguredModel {
     /**
      * Loads a model.
      *
-     * @param library  folders with other modules
-     * @param deadlock whether to look for deadlocks, unless the configuration says otherwise
+     * @param library folders with other modules
      * @throws ResolutionException if the module does not parse or the configuration does not fit it
      * @throws EvalException       if the engine cannot search the model
      */
-    public static Model load(Path module, Path config, List<Path> library, boolean deadlock) {
-        Configuration configuration = Configuration.read(config);
+    public static Model load(Path module, Configuration configuration, List<Path> library) {
         Map<Overrides.Name, String> replaced = new LinkedHashMap<>();
         configuration.substitutions().forEach((name, definition) -> replaced.put(Overrides.Name.of(name), definition));
         configuration.within().forEach(w -> replaced.put(new Overrides.Name(w.module(), w.name()), w.definition()));
@@ -60,7 +58,7 @@ public final class ConfiguredModel {
         Map<String, Value> constants = new HashMap<>();
         configuration.values().forEach((name, value) -> constants.put(name, value(value, atoms)));
         return Model.of(new Engine(spec, constants, atoms, definition -> null), keyword -> configuration.names(Keyword.valueOf(keyword)),
-                deadlock && !"FALSE".equals(configuration.name(Keyword.CHECK_DEADLOCK)));
+                !"FALSE".equals(configuration.name(Keyword.CHECK_DEADLOCK)));
     }
 
     private static void words(TlaValue value, List<String> found) {

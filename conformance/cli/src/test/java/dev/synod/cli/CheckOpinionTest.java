@@ -1,0 +1,85 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.explore.opinion.CheckOpinion;
+import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.manifest.Expectation;
+import dev.synod.tlc.manifest.Model;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A fault of TLC is seeded by changing the specification between TLC's search and the engine's. */
+class CheckOpinionTest {
+    private static final String SPEC = """
+            ---- MODULE Ring ----
+            EXTENDS Naturals, FiniteSets, TLC
+            CONSTANT Node
+            VARIABLES count, seen
+            Init == count = [n \\in Node |-> 0] /\\ seen = {}
+            Tick(n) == count' = [count EXCEPT ![n] = (@ + 1) % 3] /\\ seen' = seen \\cup {count[n]}
+            Next == \\E n \\in Node : Tick(n)
+            Small == \\A n \\in Node : count[n] < 3
+            Few == Cardinality(seen) < 2
+            Symmetry == Permutations(Node)
+            ====
+            """;
+
+    @TempDir
+    Path folder;
+
+    private CheckReport checked(String properties) throws IOException, InterruptedException {
+        Path module = Files.writeString(folder.resolve("Ring.tla"), SPEC);
+        Path config = Files.writeString(folder.resolve("Ring.cfg"), "INIT Init NEXT Next CONSTANT Node = {a, b, c} " + properties);
+        CheckSettings settings = new CheckSettings(TlaTools.bundled(), List.of(), false, true, Optional.empty(), OptionalInt.of(1),
+                OptionalInt.empty(), 1, folder.resolve("work"));
+        return new Checker(settings, CheckListener.NONE).check(List.of(Model.of(module, config, Expectation.success())));
+    }
+
+    private ModelReport opinion(CheckReport report, String text, String replacement) throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("Ring.tla"), SPEC.replace(text, replacement));
+        return new CheckOpinion(List.of(), null).of(report).models().get(0);
+    }
+
+    @Test
+    void aSuccessIsConfirmedOrBecomesUndecided() throws IOException, InterruptedException {
+        CheckReport report = checked("INVARIANT Small SYMMETRY Symmetry");
+        ModelReport same = opinion(report, "", "");
+        assertThat(same.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
+        assertThat(same.notes()).contains("second opinion: no safety violation in " + same.outcome().orElseThrow().distinct()
+                + " distinct states");
+
+        ModelReport fewer = opinion(report, "% 3", "% 2");
+        assertThat(fewer.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+        assertThat(fewer.reasons()).singleElement().asString().contains("distinct states, but the engine finds");
+
+        ModelReport violated = opinion(report, "% 3", "% 4");
+        assertThat(violated.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+        assertThat(violated.reasons()).singleElement().asString().contains("a violation of Small in the state count = ", ":> 3");
+
+        ModelReport unsupported = opinion(report, "< 3", "< TLCGet(\"level\") + 3");
+        assertThat(unsupported.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
+        assertThat(unsupported.notes()).anyMatch(note -> note.startsWith("no second opinion: TLCGet"));
+    }
+
+    @Test
+    void aViolationIsConfirmedOrBecomesUndecided() throws IOException, InterruptedException {
+        CheckReport report = checked("INVARIANT Few");
+        ModelReport same = opinion(report, "", "");
+        assertThat(same.verdict()).isEqualTo(ModelVerdict.UNEXPECTED);
+        assertThat(same.notes()).contains("second opinion: also a violation of Few");
+        assertThat(opinion(report, "< 2", "< 9").verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+    }
+}

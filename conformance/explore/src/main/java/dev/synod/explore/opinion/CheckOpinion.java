@@ -1,0 +1,108 @@
+package dev.synod.explore.opinion;
+
+import dev.synod.engine.State;
+import dev.synod.engine.search.Model;
+import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.ModelSearch.Result;
+import dev.synod.engine.search.ModelSearch.Verdict;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.ValueText;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
+import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.check.ResultKind;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Searches checked models again with the engine. A model on which the engine and TLC disagree is undecided. */
+@NullMarked
+public final class CheckOpinion {
+    private static final Set<ResultKind> COMPARABLE = Set.of(ResultKind.SUCCESS, ResultKind.SAFETY_FAILURE, ResultKind.DEADLOCK_FAILURE,
+            ResultKind.ASSUMPTION_FAILURE);
+
+    private final List<Path> library;
+    private final @Nullable Duration limit;
+
+    /** Takes the folders with other modules, and the longest time for one model, or null for no limit. */
+    public CheckOpinion(List<Path> library, @Nullable Duration limit) {
+        this.library = List.copyOf(library);
+        this.limit = limit;
+    }
+
+    /** Returns a report in which each model that TLC has decided has a note on the second opinion, or has become undecided. */
+    public CheckReport of(CheckReport report) throws InterruptedException {
+        long start = System.nanoTime();
+        List<ModelReport> models = new ArrayList<>();
+        for (ModelReport model : report.models()) {
+            boolean decided = model.verdict() == ModelVerdict.AS_EXPECTED || model.verdict() == ModelVerdict.UNEXPECTED;
+            models.add(decided && model.outcome().isPresent() ? of(model, model.outcome().get()) : model);
+        }
+        return new CheckReport(models, report.duration().plusNanos(System.nanoTime() - start));
+    }
+
+    private ModelReport of(ModelReport report, Outcome tlc) throws InterruptedException {
+        if (!COMPARABLE.contains(tlc.kind())) {
+            return noted(report, "no second opinion on the result \"" + tlc.kind().label() + "\"");
+        }
+        try {
+            Configuration configuration = Configuration.parse(report.model().config().place(), report.model().config().text());
+            if (tlc.kind() != ResultKind.SUCCESS && configuration.name(Keyword.POSTCONDITION) != null) {
+                return noted(report, "no second opinion: postconditions are not evaluated");
+            }
+            Model model = ConfiguredModel.load(report.model().module(), configuration, library);
+            return compared(report, tlc, model, ModelSearch.run(model, Math.max(1, tlc.workers()), limit, state -> { }));
+        } catch (EvalException | LimitException | ResolutionException | UnusableInputException e) {
+            return noted(report, "no second opinion: " + String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "));
+        }
+    }
+
+    private static ModelReport compared(ModelReport report, Outcome tlc, Model model, Result ours) {
+        String states = Words.count(ours.distinct()) + " distinct states";
+        if (ours.verdict() == Verdict.UNKNOWN) {
+            return noted(report, "no second opinion: " + ours.reason());
+        } else if (tlc.kind() != ResultKind.SUCCESS) {
+            return ours.verdict() != Verdict.SAFE ? noted(report, "second opinion: also " + failure(ours))
+                    : undecided(report, "TLC's result is \"" + tlc.kind().label() + "\", but the engine finds no violation in " + states);
+        } else if (ours.verdict() != Verdict.SAFE) {
+            State state = ours.state();
+            return undecided(report, "TLC finds no violation, but the engine finds " + failure(ours) + (state == null ? ""
+                    : model.engine().variables().stream().map(variable -> variable.name() + " = " + ValueText.brief(state.get(variable)))
+                            .collect(Collectors.joining(", ", " in the state ", ""))));
+        } else if (tlc.distinct() == null || tlc.distinct() == ours.distinct()) {
+            return noted(report, "second opinion: no safety violation in " + states);
+        }
+        // Which of the states with one view is kept depends on the order of the search.
+        return model.view() != null ? noted(report, "second opinion: no safety violation in " + states + "; counts under a VIEW may differ")
+                : undecided(report, "TLC finds " + Words.count(tlc.distinct()) + " distinct states, but the engine finds "
+                        + Words.count(ours.distinct()) + (model.symmetry().isEmpty() ? "" : "; is the specification symmetric?"));
+    }
+
+    private static String failure(Result result) {
+        return result.verdict() == Verdict.DEADLOCK ? "a deadlock" : "a violation of " + result.reason();
+    }
+
+    private static ModelReport noted(ModelReport report, String note) {
+        return new ModelReport(report.model(), report.verdict(), report.reasons(),
+                Stream.concat(report.notes().stream(), Stream.of(note)).toList(), report.outcome(), report.upToDate(), report.result(),
+                report.log());
+    }
+
+    private static ModelReport undecided(ModelReport report, String disagreement) {
+        return new ModelReport(report.model(), ModelVerdict.UNDECIDED, List.of("the second opinion disagrees: " + disagreement),
+                report.notes(), report.outcome(), report.upToDate(), report.result(), report.log());
+    }
+}
