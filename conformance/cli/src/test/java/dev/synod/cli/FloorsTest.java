@@ -40,7 +40,7 @@ class FloorsTest {
     private static final Set<Set<String>> ONE_THOUGHT = Set.of(
             // The grammar of TLA+: a formula may define operators in a LET, a definition has a formula, a theorem has a proof.
             files("spec", "Binding", "Formula", "Module", "Proof", "Statement", "Unit"),
-            files("spec.resolved", "Definition", "Expr", "Symbol"),
+            files("spec.resolved", "Definition", "Expr"),
             // A term calls names, and a name is defined by a term.
             files("prove.logic", "Name", "Term"),
             // The engine's values contain, compare and print each other.

@@ -122,8 +122,8 @@ class WrongVerdictsTest {
     })
     void aMisspeltPointerIsNotOk(String pointer, String ignored, int status) throws IOException {
         try (Replayer replayer = replayer(COUNTER, null)) {
-            expect(replay(replayer, "'absent':'any','variables':{'x':'" + pointer + "'},'ignore':[" + ignored + "]",
-                    "{'now':{'count':7}}\n"), status);
+            expect(replay(replayer, "'action':{'at':'/do'},'absent':'any','variables':{'x':'" + pointer + "'},'ignore':[" + ignored + "]",
+                    "{'do':'Inc','now':{'count':7}}\n"), status);
         }
     }
 
