@@ -1,0 +1,297 @@
+package dev.synod.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.evaluate.Evaluator;
+import dev.synod.evaluate.StandardOperators;
+import dev.synod.evaluate.Truth;
+import dev.synod.evaluate.Undetermined;
+import dev.synod.spec.Formula;
+import dev.synod.spec.ModulePrinter;
+import dev.synod.spec.Specification;
+import dev.synod.spec.Unit;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.sany.ResolvedReader;
+import dev.synod.spec.sany.SpecificationReader;
+import dev.synod.trace.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares the engine with the reference evaluator on generated modules. The two share neither values nor name resolution. The modules have
+ * instances with parameters, recursion, operator arguments and primes; {@code -Dsynod.seed} and {@code -Dsynod.seeds} select the deep run.
+ */
+class EngineAgreementTest {
+    private static final int[] DEPTHS = {2, 1, 2, 3, 2, 1, 2, 2, 1, 2, 3, 2, 1, 2, 2, 4};
+    private static final long STEPS = 3_000;
+    private static final long NANOSECONDS = 2_000_000_000;
+    private static final Pattern AMBIGUOUS = Pattern.compile("(?s)[\\[{]\\s*<<.*>>\\s*\\\\in");
+    private static final String SAME = "the same value";
+
+    @TempDir
+    Path folder;
+
+    /** One module, loaded by both. */
+    private final class Both {
+        final Map<String, Integer> counts = new TreeMap<>();
+        final List<String> disagreements = new ArrayList<>();
+        final Map<String, String> texts;
+        final Specification tree;
+        final Engine engine;
+        Evaluator reference;
+
+        Both(Map<String, String> texts) throws IOException {
+            this.texts = texts;
+            for (Map.Entry<String, String> module : RandomFormulas.MODULES.entrySet()) {
+                Files.writeString(folder.resolve(module.getKey() + ".tla"), module.getValue());
+            }
+            Path module = Files.writeString(folder.resolve("Differential.tla"), "---- MODULE Differential ----\n"
+                    + "EXTENDS Integers, Sequences, FiniteSets, Bags, TLC\nVARIABLES "
+                            + String.join(", ", RandomFormulas.VARIABLES.keySet())
+                    + "\n" + RandomFormulas.PRELUDE + texts.entrySet().stream().map(text -> text.getKey() + " ==\n" + text.getValue())
+                            .collect(Collectors.joining("\n")) + "\n====\n");
+            tree = SpecificationReader.read(module, List.of());
+            ResolvedSpec spec = ResolvedReader.read(module, List.of(), Overrides.NONE, false);
+            Atoms atoms = new Atoms(spec.words());
+            engine = new Engine(spec, Map.of(), atoms, definition -> null);
+            use(StandardOperators.DEFINED);
+        }
+
+        void use(StandardOperators rules) {
+            reference = new Evaluator(tree, Map.of(), rules);
+            reference.limit(STEPS);
+        }
+
+        State state(Map<String, Value> state) {
+            return state.isEmpty() ? engine.unknown() : new State(engine.variables().stream().map(v -> decode(state.get(v.name())))
+                    .toArray(dev.synod.engine.value.Value[]::new));
+        }
+
+        dev.synod.engine.value.Value decode(Value value) {
+            Map<dev.synod.engine.value.Value, dev.synod.engine.value.Value> entries = new HashMap<>();
+            if (value instanceof Value.Int number) {
+                return IntValue.of(number.value());
+            } else if (value instanceof Value.Str string) {
+                return engine.atoms().string(string.value());
+            } else if (value instanceof Value.Bool bool) {
+                return BoolValue.of(bool.value());
+            } else if (value instanceof Value.SetOf set) {
+                return ArraySet.of(set.elements().stream().map(this::decode).toList());
+            } else if (value instanceof Value.Tup tuple) {
+                return TupleValue.of(tuple.elements().stream().map(this::decode).toList());
+            } else if (value instanceof Value.Rec record) {
+                record.fields().forEach((name, field) -> entries.put(engine.atoms().string(name), decode(field)));
+            } else {
+                ((Value.Fun) value).entries().forEach(entry -> entries.put(decode(entry.key()), decode(entry.value())));
+            }
+            return FunctionValue.of(entries);
+        }
+
+        Value encode(dev.synod.engine.value.Value value) {
+            if (value instanceof IntValue number) {
+                return number.isSmall() ? Value.of(number.value()) : new Value.BigInt(number.toBig());
+            } else if (value instanceof BoolValue bool) {
+                return Value.of(bool.value());
+            } else if (value instanceof SetValue set) {
+                return new Value.SetOf(Order.sorted(set).stream().map(this::encode).toList());
+            } else if (value instanceof FunctionValue function) {
+                return function.table() instanceof TupleValue tuple ? new Value.Tup(Stream.of(tuple.values()).map(this::encode).toList())
+                        : new Value.Fun(Order.sorted(function.keys()).stream()
+                                .map(key -> new Value.Entry(encode(key), encode(function.apply(key)))).toList());
+            }
+            return Value.of(Atom.string(value));
+        }
+
+        /** Returns the engine's answer, or null if it has none. */
+        <T> T ask(String name, BiFunction<dev.synod.engine.Evaluator, Expr, T> question) {
+            dev.synod.engine.Evaluator evaluator = new dev.synod.engine.Evaluator(engine);
+            evaluator.watch().limit(NANOSECONDS);
+            try {
+                return question.apply(evaluator, engine.spec().definition(name).orElseThrow().body());
+            } catch (EvalException | LimitException e) {
+                return null;
+            }
+        }
+
+        Value value(String name, Map<String, Value> now, Map<String, Value> next) {
+            return ask(name, (evaluator, body) -> {
+                dev.synod.engine.value.Value value = evaluator.value(body, engine.top(), state(now), state(next));
+                return value instanceof SetValue set && set.bound() > STEPS ? null : encode(value);
+            });
+        }
+
+        void expression(String name, Map<String, Value> now, Map<String, Value> next) {
+            compare("expression", name, () -> value(name, now, next), now, next);
+        }
+
+        /** Every successor that the engine finds must be a step, and it must decide other steps as the reference does. */
+        void action(String name, Map<String, Value> now, Function<Map<String, Value>, Map<String, Value>> near) {
+            List<Map<String, Value>> found = new ArrayList<>();
+            ask(name, (evaluator, body) -> evaluator.nextStates(List.of(new Item(body, engine.top())), state(now), engine.unknown(), next ->
+                    {
+                if (next.isComplete()) {
+                    found.add(engine.variables().stream().collect(Collectors.toMap(v -> v.name(), v -> encode(next.get(v)))));
+                }
+                return found.size() == 3;
+            }));
+            found.forEach(next -> compare("action", name, () -> Value.of(true), now, next));
+            Map<String, Value> other = near.apply(found.isEmpty() ? now : found.get(0));
+            compare("action", name, () -> ask(name, (evaluator, body) ->
+                    Value.of(evaluator.nextStates(List.of(new Item(body, engine.top())), state(now), state(other), next -> true))), now,
+                            other);
+        }
+
+        private void compare(String kind, String name, Supplier<Value> answer, Map<String, Value> now, Map<String, Value> next) {
+            Formula formula = ((Unit.OperatorDefinition) tree.find("Differential", name).orElseThrow().unit()).body();
+            List<dev.synod.evaluate.Value> possible;
+            String outcome;
+            try {
+                possible = possible(formula, now, next);
+                Value ours = answer.get();
+                List<Truth> same = ours == null ? List.of() : possible.stream().map(v -> v.same(EvaluatedValues.of(ours, null))).toList();
+                outcome = ours == null ? "no value in the engine" : same.stream().anyMatch(Truth::isTrue) ? SAME
+                        : same.stream().allMatch(Truth::isFalse) ? "different values" : "not comparable";
+                if (outcome.equals("different values") || ours == null && Boolean.getBoolean("synod.gaps")) {
+                    disagreements.add(texts.get(name) + "\n  in " + now + " and " + next + "\n  engine " + ours + ", reference "
+                            + possible);
+                }
+            } catch (Undetermined e) {
+                outcome = "no value in the reference";
+            }
+            counts.merge(kind + ": " + outcome, 1, Integer::sum);
+        }
+
+        private List<dev.synod.evaluate.Value> possible(Formula formula, Map<String, Value> now, Map<String, Value> next) {
+            try {
+                return List.of(reference.value(formula, converted(now), converted(next)));
+            } catch (Undetermined e) {
+                if (!e.getMessage().contains("which of several values CHOOSE")) {
+                    throw e;
+                }
+                return reference.possible(formula, converted(now), converted(next));
+            }
+        }
+    }
+
+    private static Map<String, dev.synod.evaluate.Value> converted(Map<String, Value> state) {
+        return state.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> EvaluatedValues.of(entry.getValue(), null)));
+    }
+
+    private Both compared(long seed, int count, StandardOperators rules) throws IOException {
+        RandomFormulas formulas = new RandomFormulas(seed);
+        Map<String, String> texts = new LinkedHashMap<>();
+        for (int i = 0; i < count; i++) {
+            int depth = DEPTHS[i % DEPTHS.length];
+            if (i % 5 > 0) {
+                texts.put("Expression" + i, ModulePrinter.print(formulas.expression(depth, i % 5 == 1)));
+            } else {
+                String action = ModulePrinter.print(formulas.action(depth - 1));
+                texts.put("Action" + i, action);
+                texts.put("Enabled" + i, "ENABLED Action" + i);
+                if (i > 0 && i % 25 == 0) {
+                    texts.put("AThen" + i, "Action" + i + " \\cdot Action" + (i - 5));
+                }
+            }
+        }
+        // SANY takes a tuple after a brace or bracket for a binder if "\in" follows it.
+        texts.replaceAll((name, text) -> AMBIGUOUS.matcher(text).find() ? "FALSE" : text);
+        Both both = new Both(texts);
+        both.use(rules);
+        for (String name : texts.keySet()) {
+            Map<String, Value> now = formulas.state();
+            if (name.startsWith("A")) {
+                both.action(name, now, formulas::near);
+            } else {
+                both.expression(name, now, formulas.near(now));
+            }
+        }
+        System.out.println("seed " + seed + ": " + both.counts);
+        return both;
+    }
+
+    @Test
+    void theEngineAgreesOnRandomFormulas() throws IOException {
+        Both both = compared(1, 3_000, StandardOperators.DEFINED);
+        assertThat(both.disagreements).isEmpty();
+        assertThat(both.counts.get("expression: " + SAME)).isGreaterThan(2_000);
+        assertThat(both.counts.get("action: " + SAME)).isGreaterThan(600);
+    }
+
+    @Test
+    @Tag("deep")
+    void andOnManyMore() throws IOException {
+        long first = Long.getLong("synod.seed", 2);
+        for (long seed = first; seed < first + Long.getLong("synod.seeds", 200); seed++) {
+            assertThat(compared(seed, 5_000, StandardOperators.DEFINED).disagreements).as("seed " + seed).isEmpty();
+        }
+    }
+
+    @Test
+    void enabledBindsTheVariablesOfAnInstance() throws IOException {
+        Both both = new Both(Map.of("Low", "LET M == INSTANCE Counter WITH w <- vn - vn IN M!Can",
+                "High", "LET M == INSTANCE Counter WITH w <- vn - vn + 3 IN M!Can"));
+        Map<String, Value> state = new RandomFormulas(1).state();
+        assertThat(both.value("Low", state, state)).isEqualTo(Value.of(true));
+        assertThat(both.value("High", state, state)).isEqualTo(Value.of(false));
+    }
+
+    @Test
+    void aSeededWrongRuleIsFound() throws IOException {
+        assertThat(compared(1, 300, StandardOperators.DEFINED.with("Sequences!Len", arguments ->
+                dev.synod.evaluate.Value.of(1))).disagreements)
+                .isNotEmpty();
+    }
+
+    @Test
+    void emptySetsMeanInActionsWhatTheyMeanInFormulas() throws IOException {
+        String rest = "UNCHANGED <<vs, vq, vf, vr, vm, vg>>";
+        String step = "(vn' = 7 /\\ " + rest + ")";
+        List<String> actions = List.of("\\A x \\in {} : " + step, "\\E x \\in {} : " + step, "\\A x \\in {1}, y \\in {} : " + step,
+                "\\A x \\in SUBSET {} : " + step, "\\E x \\in {1} : \\A y \\in {} : " + step, "(\\A x \\in {} : FALSE) => " + step,
+                "\\A x \\in {1, 2} : \\E y \\in {7, 8} : vn' = y /\\ " + rest, "\\A x \\in {1, 2} : x = 1 \\/ " + step,
+                "CASE \\E x \\in {} : TRUE -> UNCHANGED All [] OTHER -> \\A x \\in {} : " + step, "vn' \\in {} /\\ " + rest,
+                "[x \\in {} |-> CHOOSE y \\in {} : TRUE] = << >> /\\ " + step, "~ (\\E x \\in {} : " + step + ")");
+        Map<String, String> texts = new LinkedHashMap<>();
+        actions.forEach(action -> Stream.of("%s", "[%s]_All", "<<%s>>_All", "Either(%s, UNCHANGED All)", "\\A z \\in {1} : (%s)")
+                .forEach(form -> texts.put("Action" + texts.size(), String.format(form, action))));
+        Both both = new Both(texts);
+        Map<String, Value> now = new RandomFormulas(1).state();
+        Map<String, Value> seven = new HashMap<>(now);
+        seven.put("vn", Value.of(7));
+        texts.keySet().forEach(name -> List.of(now, seven).forEach(next -> both.action(name, now, found -> next)));
+        assertThat(both.disagreements).isEmpty();
+        assertThat(both.counts).containsOnlyKeys("action: " + SAME);
+    }
+}
