@@ -1,6 +1,7 @@
 package dev.synod.explore.opinion;
 
 import dev.synod.engine.State;
+import dev.synod.engine.search.ConfiguredModel;
 import dev.synod.engine.search.Model;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.ModelSearch.Result;

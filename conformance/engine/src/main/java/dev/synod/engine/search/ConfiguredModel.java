@@ -1,7 +1,6 @@
-package dev.synod.explore.opinion;
+package dev.synod.engine.search;
 
 import dev.synod.engine.Engine;
-import dev.synod.engine.search.Model;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
