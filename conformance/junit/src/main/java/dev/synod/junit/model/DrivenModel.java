@@ -1,0 +1,166 @@
+package dev.synod.junit.model;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.search.Model;
+import dev.synod.engine.value.Value;
+import dev.synod.junit.model.Transitions.Action;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Step;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.UnusableInputException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A model whose actions are bound to the methods of a driver. */
+@NullMarked
+final class DrivenModel {
+    final JavaValues values;
+    final DriverType driver;
+    final Transitions transitions;
+    /** The names of the actions that have a method. */
+    final Set<String> actions = new LinkedHashSet<>();
+
+    private final Engine engine;
+    private final Map<String, Expr> functions = new HashMap<>();
+
+    DrivenModel(Model model, Class<? extends ModelDriver> type, List<String> skip, List<String> hidden, String nullIs) {
+        engine = model.engine();
+        if (model.next().isEmpty()) {
+            throw new UnusableInputException(name(), "a configuration without a behaviour", "SPECIFICATION, or INIT and NEXT", "add it");
+        }
+        Evaluator evaluator = new Evaluator(engine);
+        for (Step statement : engine.spec().statements()) {
+            if (statement.claim() instanceof Step.Assume assumed
+                    && !evaluator.holds(assumed.statement(), engine.top(), engine.unknown(), engine.unknown())) {
+                throw new UnusableInputException(statement.position().toString(), "a false assumption", "constants that satisfy it",
+                        "correct the configuration");
+            }
+        }
+        values = new JavaValues(nullIs.isEmpty() ? null : evaluator.value(function(nullIs, "nullIs")));
+        driver = new DriverType(type, values);
+        transitions = new Transitions(model, bind(model.next().get(0).expr(), skip, hidden),
+                Arrays.stream(driver.constructor().getParameters())
+                        .map(parameter -> function(parameter.getAnnotation(From.class).value(), driver.name() + ", @From")).toList());
+        if (transitions.enabled(List.of(), true).isEmpty()) {
+            throw new UnusableInputException(name(), "no initial state", "at least one", "correct the initial predicate or the constants");
+        }
+    }
+
+    String name() {
+        return engine.spec().name();
+    }
+
+    /** Returns the value of a variable or a definition. */
+    Value value(String name, State state, String usedBy) {
+        return transitions.value(functions.computeIfAbsent(name, key -> function(key, usedBy)), state);
+    }
+
+    private Expr function(String name, String usedBy) {
+        Symbol symbol = engine.spec().names().get(name);
+        if (symbol == null || symbol.arity() > 0 || !symbol.level().atMost(Level.STATE)) {
+            throw new UnusableInputException(usedBy, "the name " + name, "a constant, a variable or a state function of " + name(),
+                    "correct the name; the variables are " + engine.variables());
+        }
+        return Exprs.name(symbol);
+    }
+
+    private List<Action> bind(Expr next, List<String> skip, List<String> hidden) {
+        List<Action> bound = new ArrayList<>();
+        Set<String> unused = Stream.concat(skip.stream(), hidden.stream()).collect(Collectors.toCollection(LinkedHashSet::new));
+        Set<String> missing = new LinkedHashSet<>();
+        for (ActionPath path : ActionPath.split(engine, next,
+                name -> skip.contains(name) || hidden.contains(name) || driver.method(name).isPresent())) {
+            String name = path.name();
+            if (!path.isWholeAction()) {
+                if (!onlyStutters(path)) {
+                    missing.add("the unnamed action at " + path.body().position());
+                }
+            } else if (skip.contains(name) || hidden.contains(name)) {
+                unused.remove(name);
+                if (hidden.contains(name)) {
+                    bound.add(new Action(path, true, List.of(), null));
+                }
+            } else if (driver.method(name).isPresent()) {
+                actions.add(name);
+                bound.add(bind(path, driver.method(name).orElseThrow()));
+            } else if (!onlyStutters(path)) {
+                missing.add(name + (path.parameters().isEmpty() ? ""
+                        : path.parameters().stream().map(Symbol::name).collect(Collectors.joining(", ", "(", ")"))));
+            }
+        }
+        if (!unused.isEmpty()) {
+            throw new UnusableInputException(name(), "no action " + String.join(", ", unused), "actions in skip and hidden",
+                    "correct the name");
+        } else if (!missing.isEmpty() || actions.isEmpty()) {
+            throw new UnusableInputException(driver.name(), "no method for " + (missing.isEmpty() ? "any action"
+                    : String.join(", ", missing)), "one for each action of " + name(),
+                    "add a method with the action's name, or list the action in skip or hidden");
+        }
+        return bound;
+    }
+
+    /** Recognises disjuncts such as PlusCal's {@code Terminating}. */
+    private static boolean onlyStutters(ActionPath path) {
+        return Stream.concat(Stream.of(path.body()),
+                path.layers().stream().filter(layer -> layer.role() != ActionPath.Role.SCOPE).map(ActionPath.Layer::expr))
+                .flatMap(expr -> Exprs.conjuncts(expr).stream())
+                .allMatch(conjunct -> conjunct.is(Builtin.UNCHANGED) || conjunct.level().atMost(Level.STATE));
+    }
+
+    private Action bind(ActionPath action, Method method) {
+        String where = driver.name() + "." + method.getName();
+        boolean returns = method.getReturnType() != void.class;
+        List<String> named = Arrays.stream(method.getParameters()).filter(parameter -> parameter.isAnnotationPresent(From.class))
+                .map(parameter -> parameter.getAnnotation(From.class).value()).toList();
+        int positional = method.getParameterCount() - named.size() + (returns ? 1 : 0);
+        ActionPath path = action;
+        while (path.parameters().size() < positional || !resolves(path, named)) {
+            ActionPath inner = path.withInnerChoice();
+            if (inner == null) {
+                break;
+            }
+            path = inner;
+        }
+        if (path.parameters().size() < positional) {
+            throw new UnusableInputException(where, (returns ? "parameters and a result, " : "parameters, ") + positional + " in all",
+                    "at most one for each of " + path.parameters() + ", the parameters and inner choices of " + path.name(),
+                    returns ? "make the method void, or give the action a parameter for the result" : "remove some, or use @From");
+        }
+        List<Expr> arguments = new ArrayList<>();
+        int position = 0;
+        for (Parameter parameter : method.getParameters()) {
+            From from = parameter.getAnnotation(From.class);
+            arguments.add(from == null ? Exprs.name(path.parameters().get(position++)) : argument(path, from.value(), where + ", @From"));
+        }
+        return new Action(path, false, arguments, returns ? Exprs.name(path.parameters().get(position)) : null);
+    }
+
+    private boolean resolves(ActionPath path, List<String> names) {
+        return names.stream().allMatch(name -> name.endsWith("'") || path.symbol(name) != null || engine.spec().names().containsKey(name));
+    }
+
+    private Expr argument(ActionPath path, String name, String usedBy) {
+        if (name.endsWith("'")) {
+            Expr before = function(name.substring(0, name.length() - 1), usedBy);
+            return new Expr.Op(Builtin.PRIME, List.of(before), before.position());
+        }
+        @Nullable Symbol bound = path.symbol(name);
+        return bound == null ? function(name, usedBy) : Exprs.name(bound);
+    }
+}

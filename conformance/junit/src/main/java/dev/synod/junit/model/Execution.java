@@ -1,0 +1,172 @@
+package dev.synod.junit.model;
+
+import dev.synod.engine.State;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
+import dev.synod.junit.model.Transitions.Outcome;
+import dev.synod.tlc.UnusableInputException;
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a driver, with the states of the specification that explain it so far. The first call creates the driver. */
+@NullMarked
+final class Execution implements AutoCloseable {
+    private static final int SHOWN = 5;
+
+    private final DrivenModel model;
+    private final List<Call> calls = new ArrayList<>();
+    private Set<State> states = Set.of();
+    private @Nullable ModelDriver driver;
+    private @Nullable Failure failure;
+    private boolean compared;
+
+    Execution(DrivenModel model) {
+        this.model = model;
+    }
+
+    /** Makes some calls. One that is not enabled gets other arguments, or is left out. Returns the failure, or null. */
+    static @Nullable Failure attempt(DrivenModel model, List<Call> calls) {
+        try (Execution run = new Execution(model)) {
+            for (Call call : calls) {
+                List<Call> enabled = run.enabled(false).stream().filter(other -> other.action().equals(call.action())).toList();
+                if (!enabled.isEmpty() && !run.make(enabled.contains(call) ? call : enabled.get(0))) {
+                    break;
+                }
+            }
+            return run.failure;
+        }
+    }
+
+    Set<State> states() {
+        return states;
+    }
+
+    List<Call> calls() {
+        return calls;
+    }
+
+    @Nullable Failure failure() {
+        return failure;
+    }
+
+    /** Returns whether any value has been compared with the specification. */
+    boolean hasCompared() {
+        return compared;
+    }
+
+    List<Call> enabled(boolean inModel) {
+        return model.transitions.enabled(states, inModel);
+    }
+
+    /** Makes an enabled call, and returns whether the specification allows what happened. */
+    boolean make(Call call) {
+        calls.add(call);
+        Object result = null;
+        Map<String, ?> observed;
+        try {
+            if (driver == null) {
+                driver = model.driver.create(call);
+            } else {
+                result = model.driver.invoke(driver, call);
+            }
+            observed = observe(driver);
+        } catch (InvocationTargetException e) {
+            Throwable thrown = Objects.requireNonNull(e.getCause());
+            return fail(thrown.getClass().getName(), List.of("threw     " + thrown), thrown);
+        }
+        try {
+            return compare(model.transitions.outcomes(states, call), result, observed);
+        } catch (IllegalArgumentException e) {
+            throw new UnusableInputException(model.driver.name() + ", after " + call, "that " + e.getMessage(),
+                    "integers, booleans, strings, enums, records, collections, arrays or maps", "convert the value in the driver");
+        }
+    }
+
+    private static Map<String, ?> observe(ModelDriver driver) throws InvocationTargetException {
+        try {
+            return Objects.requireNonNull(driver.state(), "state() returned null");
+        } catch (RuntimeException | AssertionError e) {
+            throw new InvocationTargetException(e);
+        }
+    }
+
+    private boolean compare(List<Outcome> outcomes, @Nullable Object result, Map<String, ?> observed) {
+        compared |= !observed.isEmpty() || outcomes.get(0).result() != null;
+        List<State> returned = outcomes.stream()
+                .filter(outcome -> outcome.result() == null || model.values.matches(outcome.result(), result)).map(Outcome::state).toList();
+        if (returned.isEmpty()) {
+            return differs("returned  " + JavaValues.show(result),
+                    outcomes.stream().map(outcome -> ValueText.brief(Objects.requireNonNull(outcome.result()))));
+        }
+        Set<State> possible = model.transitions.withHiddenSteps(returned);
+        Set<String> names = new TreeSet<>(observed.keySet());
+        states = possible.stream().filter(state -> names.stream().allMatch(name -> agrees(name, state, observed)))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        if (states.isEmpty()) {
+            names.removeIf(name -> possible.stream().allMatch(state -> agrees(name, state, observed)));
+            return differs("observed  " + names.stream().map(name -> name + " = " + JavaValues.show(observed.get(name)))
+                    .collect(Collectors.joining(", ")), possible.stream().map(state -> show(names, state)));
+        }
+        String violation = null;
+        for (State state : states) {
+            violation = model.transitions.violation(state);
+            if (violation == null) {
+                return true;
+            }
+        }
+        return fail(Objects.requireNonNull(violation), List.of("reached   " + violation + "; the specification allows these steps, too",
+                "state     " + show(names, states.iterator().next())), null);
+    }
+
+    private boolean agrees(String name, State state, Map<String, ?> observed) {
+        return model.values.matches(value(name, state), observed.get(name));
+    }
+
+    private Value value(String name, State state) {
+        return model.value(name, state, model.driver.name() + ".state()");
+    }
+
+    private String show(Collection<String> names, State state) {
+        return names.stream().map(name -> name + " = " + ValueText.brief(value(name, state))).collect(Collectors.joining(", "));
+    }
+
+    private boolean differs(String found, Stream<String> allowed) {
+        List<String> all = allowed.distinct().toList();
+        List<String> details = new ArrayList<>(List.of(found));
+        all.stream().limit(SHOWN).forEach(each -> details.add((details.size() == 1 ? "allowed   " : "or        ") + each));
+        if (all.size() > SHOWN) {
+            details.add("or        " + (all.size() - SHOWN) + " more");
+        }
+        return fail("difference", details, null);
+    }
+
+    private boolean fail(String kind, List<String> details, @Nullable Throwable cause) {
+        failure = new Failure(kind, List.copyOf(calls), details, cause);
+        return false;
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (driver instanceof AutoCloseable resource) {
+                resource.close();
+            }
+        } catch (Exception e) {
+            // An object that has failed may well be unable to close, and that must not hide its failure.
+            if (failure == null) {
+                throw new IllegalStateException(model.driver.name() + ".close() failed after " + calls, e);
+            }
+        }
+    }
+}

@@ -1,0 +1,247 @@
+package dev.synod.junit.model;
+
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Converts specification values to Java objects, and compares the two. A failed conversion throws IllegalArgumentException. */
+@NullMarked
+final class JavaValues {
+    private final @Nullable Value nil;
+
+    /** Takes the value that null stands for, if there is one. */
+    JavaValues(@Nullable Value nil) {
+        this.nil = nil;
+    }
+
+    /** Returns a new object of a declared type. */
+    @Nullable Object convert(Value value, Type type) {
+        Class<?> declared = type instanceof ParameterizedType generic ? (Class<?>) generic.getRawType()
+                : type instanceof Class<?> plain ? plain : Object.class;
+        Class<?> target = MethodType.methodType(declared).wrap().returnType();
+        if (target == Optional.class) {
+            return Optional.ofNullable(convert(value, argument(type, 0)));
+        } else if (value.equals(nil) && !declared.isPrimitive()) {
+            return null;
+        }
+        Object converted = null;
+        if (value instanceof IntValue number) {
+            converted = number(number.toBig(), target);
+        } else if (value instanceof BoolValue bool) {
+            converted = bool.value();
+        } else if (value instanceof Atom atom) {
+            converted = text(atom.text(), target);
+        } else if (value instanceof SetValue set) {
+            converted = elements(Order.sorted(set), target, type, true);
+        } else if (value instanceof FunctionValue function) {
+            converted = function(function.table(), target, type);
+        }
+        if (!target.isInstance(converted)) {
+            throw new IllegalArgumentException(ValueText.brief(value) + " is not a value of type " + type.getTypeName());
+        }
+        return converted;
+    }
+
+    private static Type argument(Type type, int index) {
+        return type instanceof ParameterizedType generic && index < generic.getActualTypeArguments().length
+                ? generic.getActualTypeArguments()[index] : Object.class;
+    }
+
+    private static Object number(BigInteger number, Class<?> target) {
+        int bits = number.bitLength();
+        if (target == Byte.class && bits < Byte.SIZE) {
+            return number.byteValue();
+        } else if (target == Short.class && bits < Short.SIZE) {
+            return number.shortValue();
+        } else if (target == BigInteger.class || bits >= Long.SIZE) {
+            return number;
+        } else if (target == Long.class || bits >= Integer.SIZE) {
+            return number.longValue();
+        }
+        return number.intValue();
+    }
+
+    private static Object text(String text, Class<?> target) {
+        if (target.isEnum()) {
+            for (Object constant : target.getEnumConstants()) {
+                if (names((Enum<?>) constant, text)) {
+                    return constant;
+                }
+            }
+        }
+        return target == Character.class && text.length() == 1 ? (Object) text.charAt(0) : text;
+    }
+
+    private static boolean names(Enum<?> constant, String text) {
+        boolean exact = Arrays.stream(constant.getDeclaringClass().getEnumConstants()).anyMatch(other -> other.name().equals(text));
+        return exact ? constant.name().equals(text) : constant.name().replace("_", "").equalsIgnoreCase(text.replaceAll("[_ -]", ""));
+    }
+
+    private Object elements(List<Value> values, Class<?> target, Type type, boolean set) {
+        if (target.isArray()) {
+            Object array = Array.newInstance(target.getComponentType(), values.size());
+            for (int i = 0; i < values.size(); i++) {
+                Array.set(array, i, convert(values.get(i), target.getComponentType()));
+            }
+            return array;
+        }
+        Collection<@Nullable Object> all = set && target != List.class ? new LinkedHashSet<>() : new ArrayList<>();
+        values.forEach(element -> all.add(convert(element, argument(type, 0))));
+        return all;
+    }
+
+    private Object function(FunctionValue function, Class<?> target, Type type) {
+        if (target.isRecord()) {
+            return record(function, target);
+        } else if (function instanceof TupleValue tuple && !Map.class.isAssignableFrom(target)) {
+            return elements(Arrays.asList(tuple.values()), target, type, false);
+        }
+        Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
+        for (Value key : Order.sorted(function.keys())) {
+            map.put(convert(key, argument(type, 0)), convert(function.apply(key), argument(type, 1)));
+        }
+        return map;
+    }
+
+    /** Takes the components from a tuple by position, or from a record by name. */
+    private Object record(FunctionValue function, Class<?> target) {
+        RecordComponent[] components = target.getRecordComponents();
+        @Nullable Object[] arguments = new Object[components.length];
+        for (int i = 0; i < components.length; i++) {
+            String name = components[i].getName();
+            Value key = function instanceof TupleValue ? IntValue.of(i + 1L)
+                    : Order.sorted(function.keys()).stream().filter(field -> matches(field, name)).findFirst().orElse(null);
+            Value field = key == null ? null : function.get(key);
+            if (field == null) {
+                throw new IllegalArgumentException(ValueText.brief(function) + " has no value for " + target.getSimpleName() + "." + name);
+            }
+            arguments[i] = convert(field, components[i].getGenericType());
+        }
+        try {
+            Constructor<?> canonical = target.getDeclaredConstructor(
+                    Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+            canonical.setAccessible(true);
+            return canonical.newInstance(arguments);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(target.getSimpleName() + " rejects " + ValueText.brief(function) + ": " + e.getCause(), e);
+        }
+    }
+
+    /** Returns whether an object represents a value. A string represents a string or the model value with that name. */
+    boolean matches(Value value, @Nullable Object given) {
+        Object object = plain(given);
+        if (object == null) {
+            if (nil == null) {
+                throw new IllegalArgumentException("null has no value in the specification; name one with nullIs");
+            }
+            return nil.equals(value);
+        } else if (object instanceof Boolean truth) {
+            return value instanceof BoolValue bool && bool.value() == truth;
+        } else if (object instanceof Number number) {
+            return value.equals(number instanceof BigInteger big ? IntValue.of(big) : IntValue.of(number.longValue()));
+        } else if (object instanceof Enum<?> constant) {
+            return value instanceof Atom atom && names(constant, atom.text());
+        } else if (object instanceof String text) {
+            return value instanceof Atom atom && atom.text().equals(text);
+        } else if (object instanceof Map<?, ?> map) {
+            return value instanceof FunctionValue function && (function instanceof TupleValue tuple && given instanceof Record
+                    ? inOrder(tuple, map.values()) : paired(function.keys(), map.entrySet(),
+                            (key, entry) -> matches(key, entry.getKey()) && matches(function.apply(key), entry.getValue())));
+        }
+        Collection<?> elements = (Collection<?>) object;
+        return value instanceof SetValue set ? set.isEnumerable() && paired(set, elements, this::matches)
+                : value instanceof FunctionValue function && function.table() instanceof TupleValue tuple && !(elements instanceof Set)
+                        && inOrder(tuple, elements);
+    }
+
+    private boolean inOrder(TupleValue tuple, Collection<?> elements) {
+        List<?> items = new ArrayList<>(elements);
+        return tuple.size() == items.size() && IntStream.range(0, items.size()).allMatch(i -> matches(tuple.item(i), items.get(i)));
+    }
+
+    private static <T> boolean paired(SetValue set, Collection<T> objects, BiPredicate<Value, T> same) {
+        List<T> left = new ArrayList<>(objects);
+        return set.explicit().size() == left.size() && set.allMatch(element -> {
+            for (int i = 0; i < left.size(); i++) {
+                if (same.test(element, left.get(i))) {
+                    left.remove(i);
+                    return true;
+                }
+            }
+            return false;
+        });
+    }
+
+    /** Returns an object in TLA+ notation. */
+    static String show(@Nullable Object given) {
+        Object object = plain(given);
+        if (object instanceof Map<?, ?> map && !map.isEmpty()) {
+            return given instanceof Record
+                    ? map.entrySet().stream().map(e -> e.getKey() + " |-> " + show(e.getValue()))
+                            .collect(Collectors.joining(", ", "[", "]"))
+                    : map.entrySet().stream().map(e -> show(e.getKey()) + " :> " + show(e.getValue())).sorted()
+                            .collect(Collectors.joining(" @@ ", "(", ")"));
+        } else if (object instanceof Set<?> set) {
+            return set.stream().map(JavaValues::show).sorted().collect(Collectors.joining(", ", "{", "}"));
+        } else if (object instanceof Collection<?> list) {
+            return list.stream().map(JavaValues::show).collect(Collectors.joining(", ", "<<", ">>"));
+        } else if (object instanceof Boolean truth) {
+            return truth ? "TRUE" : "FALSE";
+        }
+        return object instanceof Map ? "<<>>" : object instanceof String ? "\"" + object + "\"" : String.valueOf(object);
+    }
+
+    /** Reduces the outermost layer of an object to null, a boolean, an integer, an enum constant, a string, a map or a collection. */
+    private static @Nullable Object plain(@Nullable Object object) {
+        if (object == null || object instanceof Boolean || object instanceof Integer || object instanceof Long || object instanceof Short
+                || object instanceof Byte || object instanceof BigInteger || object instanceof Enum || object instanceof Map
+                || object instanceof Collection) {
+            return object;
+        } else if (object instanceof CharSequence || object instanceof Character) {
+            return object.toString();
+        } else if (object instanceof Optional<?> optional) {
+            return plain(optional.orElse(null));
+        } else if (object.getClass().isArray()) {
+            return IntStream.range(0, Array.getLength(object)).mapToObj(i -> Array.get(object, i)).toList();
+        } else if (object instanceof Record) {
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+            for (RecordComponent component : object.getClass().getRecordComponents()) {
+                try {
+                    component.getAccessor().setAccessible(true);
+                    fields.put(component.getName(), component.getAccessor().invoke(object));
+                } catch (ReflectiveOperationException e) {
+                    throw new IllegalArgumentException(component + " cannot be read: " + e.getCause(), e);
+                }
+            }
+            return fields;
+        }
+        throw new IllegalArgumentException("a " + object.getClass().getName() + " has no value in a specification");
+    }
+}

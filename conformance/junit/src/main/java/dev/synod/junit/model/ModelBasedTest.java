@@ -1,0 +1,63 @@
+package dev.synod.junit.model;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Runs behaviours of a specification against a {@link ModelDriver}, and then the annotated method. {@link ModelTest} describes the options.
+ *
+ * <pre>{@code
+ * @ModelBasedTest(spec = "specs/Queue.tla", driver = QueueDriver.class)
+ * void followsTheSpecification() {
+ * }
+ * }</pre>
+ */
+@Documented
+@NullMarked
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+@Test
+@ExtendWith(ModelBasedExtension.class)
+public @interface ModelBasedTest {
+    /** The module, relative to the working directory or to a directory above it. */
+    String spec();
+
+    /** The driver. */
+    Class<? extends ModelDriver> driver();
+
+    /** The TLC configuration; by default the one with the module's name. */
+    String cfg() default "";
+
+    /** Directories with further modules. */
+    String[] library() default {};
+
+    /** Actions that are never taken. */
+    String[] skip() default {};
+
+    /** Actions that the object takes by itself. */
+    String[] hidden() default {};
+
+    /** The constant or definition that Java's null stands for. */
+    String nullIs() default "";
+
+    /** The number of random walks. */
+    int walks() default 200;
+
+    /** The maximum number of calls in a random walk. */
+    int steps() default 50;
+
+    /** The seed of the random walks. The system property {@code synod.seed} overrides it. */
+    long seed() default 1;
+
+    /** Whether to make every enabled call in every reachable state, instead of random walks. */
+    boolean everyTransition() default false;
+
+    /** A file with a TLC counterexample or an ITF behaviour to run, instead of random walks. */
+    String counterexample() default "";
+}
