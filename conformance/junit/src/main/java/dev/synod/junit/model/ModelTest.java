@@ -266,7 +266,8 @@ public final class ModelTest {
             List<String> never = calls.keySet().stream().filter(action -> calls.getOrDefault(action, 0L) == 0).toList();
             if (!never.isEmpty()) {
                 throw new AssertionFailedError(title() + ", " + how + ": never called " + String.join(", ", never) + ". An action is called"
-                        + " only if it is enabled in every state that matches state(). Return more variables, take more steps, or skip it.");
+                        + " only if it is enabled in every state that matches state()."
+                        + " Return more variables, take more steps, or skip it.");
             } else if (!compared) {
                 throw new AssertionFailedError(title() + ": nothing was compared. Return a variable from state().");
             }

@@ -37,11 +37,12 @@ final class Shrinker {
     /** Returns the sequences without one block of calls, largest first, and then those without two calls. The first call stays. */
     static Stream<List<Call>> shorter(List<Call> calls) {
         int size = calls.size();
-        Stream<List<Call>> blocks = IntStream.iterate(size - 1, length -> length > 0, length -> length > 8 ? length / 2 : length - 1).boxed()
-                .flatMap(length -> IntStream.iterate(1, from -> from < size, from -> from + (length > 8 ? length : 1))
+        Stream<List<Call>> blocks = IntStream.iterate(size - 1, length -> length > 0, length -> length > 8 ? length / 2 : length - 1)
+                .boxed().flatMap(length -> IntStream.iterate(1, from -> from < size, from -> from + (length > 8 ? length : 1))
                         .mapToObj(from -> without(calls, from, Math.min(size, from + length))));
-        Stream<List<Call>> pairs = IntStream.range(1, size > PAIRS_UP_TO ? 1 : size).boxed().flatMap(first -> IntStream.range(first + 2, size)
-                .mapToObj(second -> without(without(calls, second, second + 1), first, first + 1)));
+        Stream<List<Call>> pairs = IntStream.range(1, size > PAIRS_UP_TO ? 1 : size).boxed()
+                .flatMap(first -> IntStream.range(first + 2, size)
+                        .mapToObj(second -> without(without(calls, second, second + 1), first, first + 1)));
         return Stream.concat(blocks, pairs);
     }
 

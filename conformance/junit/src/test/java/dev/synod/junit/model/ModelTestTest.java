@@ -168,8 +168,8 @@ class ModelTestTest {
         assertThatThrownBy(() -> test(Pool.class).cfg(DIRECTORY + "PoolShared.cfg").counterexample(counterexample))
                 .hasMessageContainingAll("a violation of NobodyHoldsAll", ".run(\"Init(2)\", \"Acquire(alice)\", \"Acquire(alice)\")");
         assertThat(test(Pool.class).counterexample(counterexample).calls()).containsEntry("Acquire", 2L);
-        assertThatThrownBy(() -> test(Blind.class).skip("Release", "Clean").cfg(DIRECTORY + "PoolShared.cfg").counterexample(counterexample))
-                .isInstanceOf(TestAbortedException.class).hasMessageContaining("not observed to follow");
+        assertThatThrownBy(() -> test(Blind.class).skip("Release", "Clean").cfg(DIRECTORY + "PoolShared.cfg")
+                .counterexample(counterexample)).isInstanceOf(TestAbortedException.class).hasMessageContaining("not observed to follow");
     }
 
     @Test
@@ -185,7 +185,8 @@ class ModelTestTest {
                 "the name holders", test(Misspelt.class).skip("Release", "Clean"),
                 "name one with nullIs", ModelTest.of(SPEC, Pool.class),
                 "no such file", test(Pool.class).cfg("Absent.cfg")).forEach((message, test) ->
-                        assertThatThrownBy(() -> test.walks(5, 5, 1)).isInstanceOf(UnusableInputException.class).hasMessageContaining(message));
+                        assertThatThrownBy(() -> test.walks(5, 5, 1)).isInstanceOf(UnusableInputException.class)
+                                .hasMessageContaining(message));
     }
 
     static class Properties {
