@@ -1,9 +1,9 @@
 package dev.synod.junit.model;
 
 import dev.synod.engine.State;
+import dev.synod.engine.search.ConfiguredModel;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.explore.opinion.ConfiguredModel;
 import dev.synod.runtime.system.Chance;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
