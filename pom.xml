@@ -257,8 +257,6 @@
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <!-- Where tests tell the processor time of each algorithm, for the table of costs. -->
               <synod.cost>${maven.multiModuleProjectDirectory}/specs/target/synod/cost/tests</synod.cost>
-              <!-- Compiled actions are compared with TLC's evaluator at every step. -->
-              <synod.steps>both</synod.steps>
             </systemPropertyVariables>
           </configuration>
         </plugin>

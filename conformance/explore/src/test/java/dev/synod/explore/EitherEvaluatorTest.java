@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.replay.BoundedSpec;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.ReusedClasses;
 import dev.synod.replay.SpecStepper;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
@@ -37,19 +36,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whoever evaluates the specification, a trace gets the same verdict: the compiled actions, TLC's evaluator, and the second one, which
+ * Whoever evaluates the specification, a trace gets the same verdict: the engine, and the reference evaluator, which
  * shares nothing with it. Asked of all recorded traces, and for each algorithm of simulated runs, of its mutants, and of steps through the
  * model that the explorer visits. Behaviours that TLC is asked about are compared so in {@code OracleTest}.
  */
-@Isolated("it chooses the evaluator by a system property")
 @Tag("sweep")
 class EitherEvaluatorTest {
-    private static final String CHOICE = "synod.steps";
     private static final SpecFolders SPECS = SpecFolders.near(Path.of(""));
     private static final Path TRACES = Path.of("../../traces");
     private static final int SCHEDULES = 6;
@@ -60,27 +56,18 @@ class EitherEvaluatorTest {
 
     private static final Map<String, Long> FIGURES = new TreeMap<>();
 
-    /** One copy of TLC's classes for each way to judge, and one to walk: to load them anew would take most of the time. */
-    private static final List<ReusedClasses> CLASSES = Stream.generate(ReusedClasses::new).limit(4).toList();
-
-    /** The three ways to judge, each with a specification loaded for itself. */
+    /** The two ways to judge, each with a specification loaded for itself. */
     private static final class Judges implements AutoCloseable {
-        private final Replayer compiled = Replayer.of(SPECS).withClasses(CLASSES.get(0));
-        private final Replayer tlc = Replayer.of(SPECS).withClasses(CLASSES.get(1));
-        private final Replayer second = Replayer.of(SPECS).withClasses(CLASSES.get(2)).withSecondOpinion();
+        private final Replayer engine = Replayer.of(SPECS);
+        private final Replayer second = Replayer.of(SPECS).withSecondOpinion();
 
         /** Asks all, and returns what the first says. */
         ReplayResult agreed(String kind, String name, byte[] trace) {
-            ReplayResult first = replayed("compiled", compiled, name, trace);
-            ReplayResult other = replayed("tlc", tlc, name, trace);
-            ReplayResult twice = replayed("tlc", second, name, trace);
-            assertThat(story(other)).as("%s %s with seed %d: TLC's evaluator", kind, name, SEED).isEqualTo(story(first));
+            ReplayResult first = replayed(engine, name, trace);
+            ReplayResult twice = replayed(second, name, trace);
             assertThat(story(twice)).as("%s %s with seed %d: the second evaluator", kind, name, SEED).isEqualTo(story(first));
             FIGURES.merge(kind, 1L, Long::sum);
             FIGURES.merge("verdict " + first.verdict().word(), 1L, Long::sum);
-            if (first.steps() != null) {
-                FIGURES.merge("steps by the compiled form", first.steps().compiled(), Long::sum);
-            }
             if (twice.second() != null) {
                 FIGURES.merge("questions to the second evaluator", twice.second().judged(), Long::sum);
                 FIGURES.merge("questions that it left open", twice.second().open(), Long::sum);
@@ -88,17 +75,9 @@ class EitherEvaluatorTest {
             return first;
         }
 
-        private static ReplayResult replayed(String choice, Replayer replayer, String name, byte[] trace) {
-            String before = System.getProperty(CHOICE);
-            System.setProperty(CHOICE, choice);
+        private static ReplayResult replayed(Replayer replayer, String name, byte[] trace) {
             try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(trace), name)) {
                 return replayer.replay(reader);
-            } finally {
-                if (before == null) {
-                    System.clearProperty(CHOICE);
-                } else {
-                    System.setProperty(CHOICE, before);
-                }
             }
         }
 
@@ -111,8 +90,7 @@ class EitherEvaluatorTest {
 
         @Override
         public void close() {
-            compiled.close();
-            tlc.close();
+            engine.close();
             second.close();
         }
     }
@@ -188,7 +166,7 @@ class EitherEvaluatorTest {
         SpecBounds bounds = new SpecBounds(model.bounds(), model.without(), Map.of(), model.constraint(), List.of());
         SplittableRandom random = new SplittableRandom(SEED);
         List<Walk> walks = new ArrayList<>();
-        try (BoundedSpec spec = new BoundedSpec(SPECS.module(algorithm.spec()), List.of(), header, bounds, CLASSES.get(3))) {
+        try (BoundedSpec spec = new BoundedSpec(SPECS.module(algorithm.spec()), List.of(), header, bounds)) {
             SpecStepper stepper = spec.stepper();
             List<int[]> initial = stepper.initial().stream().filter(stepper::inModel).toList();
             for (int i = 0; i < WALKS; i++) {
@@ -240,7 +218,6 @@ class EitherEvaluatorTest {
 
     @AfterAll
     static void tell() {
-        CLASSES.forEach(ReusedClasses::close);
         System.out.println("Either evaluator: " + FIGURES);
     }
 }

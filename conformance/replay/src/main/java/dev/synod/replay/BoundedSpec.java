@@ -1,6 +1,8 @@
 package dev.synod.replay;
 
+import dev.synod.replay.engine.SpecEngine;
 import dev.synod.replay.source.Library;
+import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
@@ -13,7 +15,6 @@ import java.util.Set;
 
 /** A specification with the constants of a header and a model's bounds, loaded to be explored. */
 public final class BoundedSpec implements Closeable {
-    private final IsolatedEngine engine;
     private final SpecStepper stepper;
 
     /**
@@ -29,8 +30,7 @@ public final class BoundedSpec implements Closeable {
     }
 
     /**
-     * Loads a specification into classes of TLC that were used before, which is much quicker. What was loaded into them must be
-     * closed.
+     * Loads a specification; the classes have no effect.
      *
      * @param classes the classes, or null for some of its own
      */
@@ -45,10 +45,8 @@ public final class BoundedSpec implements Closeable {
      */
     public BoundedSpec(Path module, List<Path> library, TraceHeader header, SpecBounds bounds, SpecConfiguration configuration,
             ReusedClasses classes) {
-        engine = new IsolatedEngine(
-                new SpecSource(module, new Library(module, library, Set.of()), header, bounds, configuration),
-                ReplayLimits.DEFAULT, Replayer.LARGE_SETS, Examination.NONE, classes);
-        stepper = engine.checker().stepper(header);
+        stepper = new SpecEngine(new SpecSource(module, new Library(module, library, Set.of()), header, bounds, configuration),
+                ReplayLimits.DEFAULT, PropertyChoice.NONE, false).stepper(header);
     }
 
     /** Takes steps; may be used by several threads. */
@@ -58,6 +56,6 @@ public final class BoundedSpec implements Closeable {
 
     @Override
     public void close() {
-        engine.close();
+        // It holds nothing but memory.
     }
 }

@@ -4,10 +4,7 @@ import java.io.Closeable;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/**
- * Copies of TLC's classes for those who load specifications side by side. Each borrows one for a while, so that the virtual machine need
- * not load and compile the classes anew for the next. May be used by several threads at once.
- */
+/** A pool of {@link ReusedClasses}, which have no effect. It remains for programs that use it. */
 public final class ClassPool implements Closeable {
     private final Queue<ReusedClasses> idle = new ConcurrentLinkedQueue<>();
 

@@ -407,7 +407,6 @@ final class MergedReplay {
         long position = at.cut()[log];
         TraceEvent event = merge.event(log, position).withN(at.events() + 1);
         long line = merge.line(log, position);
-        UnsupportedFeatures.check(event);
         TraceFormatException unfit = null;
         Verdict verdict = null;
         try {

@@ -3,6 +3,7 @@ package dev.synod.replay;
 import dev.synod.evaluate.Evaluator;
 import dev.synod.evaluate.Undetermined;
 import dev.synod.replay.SpecStepper.Taken;
+import dev.synod.replay.engine.SpecEngine;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.PrintedValues;
 import dev.synod.replay.source.PropertyChoice;
@@ -93,9 +94,9 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Tr
         SpecException infinite = null;
         // As it is, if that can be; else with smaller sets in the place of those that are infinite.
         for (SpecBounds bounds : finite.isEmpty() ? List.of(SpecBounds.NONE) : List.of(SpecBounds.NONE, new SpecBounds(finite, List.of()))) {
-            try (IsolatedEngine engine = new IsolatedEngine(new SpecSource(module, new Library(module, List.of(), Set.of()), header,
-                    bounds, constants.behaviour), ReplayLimits.DEFAULT, Replayer.LARGE_SETS, Examination.NONE, null)) {
-                SpecChecker checker = engine.checker();
+            try {
+                SpecChecker checker = new SpecEngine(new SpecSource(module, new Library(module, List.of(), Set.of()), header, bounds,
+                        constants.behaviour), ReplayLimits.DEFAULT, PropertyChoice.NONE, false);
                 return new Search(checker.stepper(header))
                         .tour(new ModuleTour(module, chosen, spec, header, checker.outline().actions(), Set.of(), List.of(),
                                 constants.lines(), List.of()));

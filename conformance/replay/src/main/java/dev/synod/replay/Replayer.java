@@ -1,5 +1,6 @@
 package dev.synod.replay;
 
+import dev.synod.replay.engine.SpecEngine;
 import dev.synod.replay.result.KnownDivergences;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
@@ -19,6 +20,7 @@ import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
 import java.io.Closeable;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +33,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /**
  * Replays traces against their specifications.
@@ -47,8 +52,9 @@ public final class Replayer implements Closeable {
     public static final int TIME_LIMIT_SECONDS = 60;
 
     private static final int MAX_LOADED = 4;
-    /** Sets from this size on share structure, unless chosen otherwise. */
-    static final int LARGE_SETS = 32;
+    /** The reasons for an unknown verdict that a search for one behaviour can overcome. */
+    private static final Pattern TOO_MANY_STATES =
+            Pattern.compile("^(more than|no explanation was found).*the limit --(candidates|hidden-steps|hidden-reach) ");
 
     private final SpecFolders folders;
     private final Path module;
@@ -56,15 +62,14 @@ public final class Replayer implements Closeable {
     private Set<String> java = Set.of();
     private ReplayLimits limits = ReplayLimits.DEFAULT;
     private Duration timeLimit = Duration.ofSeconds(TIME_LIMIT_SECONDS);
-    private int largeSets = LARGE_SETS;
     private Examination examination = Examination.NONE;
     private KnownDivergences known = KnownDivergences.NONE;
+    /** Whether to search for one behaviour that explains the trace, instead of following all. */
+    private boolean oneWitness;
     /** The argument by whose value the events are separated, or null. */
     private String by;
     private SpecConfiguration configuration = SpecConfiguration.NONE;
-    /** The classes that specifications share one after another, or null if each has its own. */
-    private ReusedClasses classes;
-    private final Map<Key, IsolatedEngine> loaded = new LinkedHashMap<>(8, 0.75f, true);
+    private final Map<Key, SpecEngine> loaded = new LinkedHashMap<>(8, 0.75f, true);
     private final Map<Key, SecondOpinion> opinions = new HashMap<>();
     /** Who else judges the trace at hand; null for nobody. */
     private SecondOpinion opinion;
@@ -86,12 +91,10 @@ public final class Replayer implements Closeable {
         java = other.java;
         limits = other.limits;
         timeLimit = other.timeLimit;
-        largeSets = other.largeSets;
         examination = other.examination;
         known = other.known;
         by = other.by;
         configuration = other.configuration;
-        classes = other.classes;
     }
 
     private Replayer changed(Consumer<Replayer> change) {
@@ -147,14 +150,9 @@ public final class Replayer implements Closeable {
         return changed(copy -> copy.timeLimit = limit);
     }
 
-    /**
-     * Returns a replayer that keeps sets from another size on with structural sharing. It changes no verdict, only what a step
-     * costs: TLC's own sets copy themselves on every union.
-     *
-     * @param size 32 if not chosen; {@link Integer#MAX_VALUE} for never
-     */
+    /** Returns a replayer with the same settings. The size has no effect: large sets always share their structure. */
     public Replayer withSharingFrom(int size) {
-        return changed(copy -> copy.largeSets = size);
+        return changed(copy -> { });
     }
 
     /**
@@ -182,8 +180,8 @@ public final class Replayer implements Closeable {
     }
 
     /**
-     * Returns a replayer that also asks a second evaluator, which shares no code with TLC. It judges the initial states and steps
-     * that TLC's evaluator accepts, the event that it refuses, and the invariants that are asked for. Where the two disagree the
+     * Returns a replayer that also asks a second evaluator, which shares no code with the engine. It judges the initial states and steps
+     * that the engine accepts, the event that it refuses, and the invariants that are asked for. Where the two disagree the
      * verdict is {@link Verdict.Unknown}. {@link ReplayResult#second()} tells how much was judged by both.
      */
     public Replayer withSecondOpinion() {
@@ -220,13 +218,9 @@ public final class Replayer implements Closeable {
         });
     }
 
-    /**
-     * Returns a replayer that keeps one specification loaded at a time, always in the same classes of TLC. So whoever replays
-     * against many specifications, each of them for a short while, waits for the loading of classes once. One replayer at a time
-     * may have them. Where a library was named, which may hold classes too, each specification has its own all the same.
-     */
+    /** Returns a replayer with the same settings. The classes have no effect. */
     public Replayer withClasses(ReusedClasses reused) {
-        return changed(copy -> copy.classes = reused);
+        return changed(copy -> { });
     }
 
     /** Replays the trace in a file. */
@@ -236,8 +230,18 @@ public final class Replayer implements Closeable {
 
     /** Replays the trace in a file of one of these formats. */
     public ReplayResult replay(Path trace, TraceFormats formats) {
-        return decided(replayer -> formats.isUnordered(trace) ? replayer.mergeOnce(List.of(trace), formats)
-                : replayer.replayOnce(trace, formats));
+        if (formats.isUnordered(trace)) {
+            return replayMerged(List.of(trace), formats);
+        }
+        ReplayResult all = decided(replayer -> replayer.replayOnce(trace, formats));
+        if (!(all.verdict() instanceof Verdict.Unknown unknown) || !TOO_MANY_STATES.matcher(unknown.reason()).find() || by != null
+                || known != KnownDivergences.NONE || !Files.isRegularFile(trace)) {
+            return all;
+        }
+        try (Replayer replayer = changed(copy -> copy.oneWitness = true)) {
+            ReplayResult one = replayer.replayOnce(trace, formats);
+            return one.verdict() instanceof Verdict.Unknown && one.events() <= all.events() ? all : one;
+        }
     }
 
     /**
@@ -249,8 +253,7 @@ public final class Replayer implements Closeable {
         ReplayResult result = first;
         for (ReplayLimits less = limits.less(); result.verdict() instanceof Verdict.Unknown && less != null;
                 less = less.less()) {
-            // These would take the classes away from what is loaded here.
-            try (Replayer replayer = withLimits(less).withClasses(null)) {
+            try (Replayer replayer = withLimits(less)) {
                 result = how.apply(replayer);
             }
         }
@@ -296,8 +299,12 @@ public final class Replayer implements Closeable {
     private ReplayResult mergeOnce(List<Path> logs, TraceFormats formats) {
         Watchdog watchdog = new Watchdog(timeLimit);
         return watchdog.run(() -> {
-            ReplayResult result = new MergedReplay(header -> loaded(header, watchdog), limits, limits.mergeSteps(),
+            Supplier<ReplayResult> merge = () -> new MergedReplay(header -> loaded(header, watchdog), limits, limits.mergeSteps(),
                     !examination.properties().isEmpty()).replay(logs, formats);
+            ReplayResult result = merge.get();
+            if (result.verdict() instanceof Verdict.Diverged && loaded.values().stream().anyMatch(SpecEngine::hasRevokedOrders)) {
+                result = merge.get();
+            }
             watchdog.stop();
             return judged(result);
         }, () -> timedOut(MergedReplay.name(logs), null, 0, "loading the specification or one event"));
@@ -307,9 +314,6 @@ public final class Replayer implements Closeable {
     private ReplayResult timedOut(String trace, TraceHeader header, long events, String what) {
         close();
         opinion = null;
-        if (classes != null) {
-            classes.close();
-        }
         return new ReplayResult(trace, header, new Verdict.Unknown(what + " takes too long "
                 + ReplayLimits.limit("time-limit", timeLimit.toSeconds()), List.of()), false, events, Map.of(), List.of(), Duration.ZERO);
     }
@@ -403,13 +407,15 @@ public final class Replayer implements Closeable {
                 watchdog.stop();
                 listener.explained(0, session);
             }
+            if (verdict == null && oneWitness) {
+                return witnessed(reader, session, watchdog);
+            }
             for (TraceEvent event = verdict == null ? reader.next() : null; event != null;
                     event = verdict == null && !stopped ? reader.next() : null) {
                 watchdog.start();
                 if (opinion != null) {
                     opinion.expect(event);
                 }
-                UnsupportedFeatures.check(event);
                 verdict = session.accept(event, reader.line());
                 watchdog.start();
                 if (verdict == null) {
@@ -440,6 +446,20 @@ public final class Replayer implements Closeable {
         }
         watchdog.stop();
         return new Followed(verdict, events, met, stopped);
+    }
+
+    private static Followed witnessed(TraceSource reader, SpecChecker.Session session, Watchdog watchdog) {
+        List<TraceEvent> events = new ArrayList<>();
+        LongStream.Builder lines = LongStream.builder();
+        for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
+            events.add(event);
+            lines.add(reader.line());
+        }
+        watchdog.start();
+        SpecChecker.Witness found = session.witness(events, lines.build().toArray());
+        Verdict verdict = found.verdict() == null ? session.ended(reader.ending(), events.size(), reader.line()) : found.verdict();
+        watchdog.stop();
+        return new Followed(verdict, found.events(), List.of(), false);
     }
 
     private ReplayResult judged(ReplayResult result) {
@@ -495,7 +515,6 @@ public final class Replayer implements Closeable {
                 return List.of();
             }
             for (TraceEvent event : events) {
-                UnsupportedFeatures.check(event);
                 Verdict verdict = session.advance(event, event.n());
                 if (verdict == null) {
                     taken.add(event);
@@ -536,30 +555,25 @@ public final class Replayer implements Closeable {
     }
 
     private SpecChecker checker(TraceHeader header, Watchdog watchdog) {
-        UnsupportedFeatures.check(header);
         Path file = module != null ? module : folders.moduleFor(header);
         earlier = module == null && file.resolve("../..").normalize().endsWith("earlier") ? file : null;
         Key key = new Key(file, header.constants().entrySet().stream().map(e -> Map.entry(e.getKey(), e.getValue())).toList(),
                 header.nullConstant());
-        IsolatedEngine engine = loaded.get(key);
+        SpecEngine engine = loaded.get(key);
         if (engine == null) {
-            ReusedClasses reused = library.isEmpty() ? classes : null;
-            if (reused != null) {
-                close();
-            }
             watchdog.start();
-            engine = new IsolatedEngine(
-                    new SpecSource(file, new Library(file, library, java), header, SpecBounds.NONE, configuration), limits, largeSets,
-                    examination, reused);
+            engine = new SpecEngine(new SpecSource(file, new Library(file, library, java), header, SpecBounds.NONE, configuration), limits,
+                    examination.properties(), examination.coverage());
+            engine.judgedBesides(examination.second());
             watchdog.stop();
             loaded.put(key, engine);
             if (examination.opinion()) {
                 opinions.put(key, new SecondOpinion(file, library, header, configuration, examination.properties()));
-                engine.checker().judgedBesides(opinions.get(key));
+                engine.judgedBesides(opinions.get(key));
             }
             if (loaded.size() > MAX_LOADED) {
                 Key eldest = loaded.keySet().iterator().next();
-                loaded.remove(eldest).close();
+                loaded.remove(eldest);
                 opinions.remove(eldest);
             }
         }
@@ -567,13 +581,12 @@ public final class Replayer implements Closeable {
         if (opinion != null) {
             opinion.begin();
         }
-        watchdog.follow(engine.checker()::progress);
-        return engine.checker();
+        watchdog.follow(engine::progress);
+        return engine;
     }
 
     @Override
     public void close() {
-        loaded.values().forEach(IsolatedEngine::close);
         loaded.clear();
         opinions.clear();
     }

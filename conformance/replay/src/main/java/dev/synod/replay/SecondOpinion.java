@@ -32,7 +32,7 @@ import java.util.TreeMap;
  * The judge that has nothing of TLC's: {@link Evaluator}, which follows the language's definition, for one specification with the
  * constants of a trace.
  *
- * <p>It is asked of what TLC's evaluator accepts: the initial states, each step, and in each state that explains the events the
+ * <p>It is asked of what the engine accepts: the initial states, each step, and in each state that explains the events the
  * invariants; and of the event that it refuses. Where it cannot say, that is counted, and never taken for a yes.
  */
 final class SecondOpinion implements StepJudge {
@@ -61,7 +61,7 @@ final class SecondOpinion implements StepJudge {
     private List<Value> witnesses = List.of();
     private Map<String, dev.synod.trace.Value> reached;
     private Map<String, Value> there;
-    /** The step that TLC's evaluator refused last. */
+    /** The step that the engine refused last. */
     private Refused refused;
     /** The invariants that no state has violated so far; and those that all states of an event have violated, with the place. */
     private final Set<String> kept = new HashSet<>();
@@ -159,7 +159,7 @@ final class SecondOpinion implements StepJudge {
             objection = "two judges disagree on an invariant: by the second " + violated.values().iterator().next();
         } else if (verdict instanceof Verdict.Violated v && of.header().hidden().isEmpty()) {
             v.violations().stream().filter(x -> kept.contains(x.property())).findFirst().ifPresent(x -> objection =
-                    "two judges disagree on an invariant: by TLC's evaluator " + x.property() + " is violated at event "
+                    "two judges disagree on an invariant: by the engine " + x.property() + " is violated at event "
                             + (x.event() == null ? 0 : x.event().n()) + "; by the second it is TRUE in every state");
         }
         if (objection != null && !(verdict instanceof Verdict.Malformed)) {
@@ -237,7 +237,7 @@ final class SecondOpinion implements StepJudge {
         for (Map<String, dev.synod.trace.Value> state : states) {
             Truth initially = evaluator == null || initial == null ? null : evaluator.truth(initial, null, List.of(), state(state), null);
             if (counted(initially) == Answer.FORBIDDEN && objection == null) {
-                objection = "two judges disagree on an initial state: by TLC's evaluator it is one; by the second this is FALSE: "
+                objection = "two judges disagree on an initial state: by the engine it is one; by the second this is FALSE: "
                         + evaluator.refutation(initial, null, state(state), null);
             }
         }

@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A loaded specification with the constants of a trace. It is the interface between the replay and the engine, which lives in a
- * class loader of its own. Not safe for use by several threads at once.
+ * A loaded specification with the constants of a trace. Not safe for use by several threads at once.
  */
 public interface SpecChecker {
     /** Returns a number that grows with each event that a session tries. May be called by any thread. */
@@ -81,6 +80,14 @@ public interface SpecChecker {
      * Returns notes for the user besides any verdict, a sentence each: properties that are not judged, files that are ignored.
      */
     List<String> notes();
+
+    /**
+     * The end of a search for one behaviour.
+     *
+     * @param events  the length of the longest prefix that was explained
+     * @param verdict null if that is the whole trace
+     */
+    record Witness(long events, Verdict verdict) {}
 
     /** The states of the specification that explain a trace so far. */
     interface Session {
@@ -201,6 +208,15 @@ public interface SpecChecker {
          * @return whether all events are explained; if not, that says nothing, and the session is of no more use
          */
         boolean explain(List<TraceEvent> events);
+
+        /**
+         * Searches depth-first for one behaviour that explains all events, right after {@link #begin}.
+         *
+         * @param lines the line of each event
+         */
+        default Witness witness(List<TraceEvent> events, long[] lines) {
+            return new Witness(0, new Verdict.Unknown("no search for one behaviour was made", List.of()));
+        }
 
         /**
          * Adds the states of a copy that has seen the same events, perhaps in another order. The counts of {@link #coverage()}

@@ -1,12 +1,10 @@
 package dev.synod.replay;
 
 import dev.synod.replay.SpecStepper.Taken;
-import dev.synod.replay.source.Library;
 import dev.synod.replay.source.PrintedValues;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
-import dev.synod.replay.source.SpecSource;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckReport;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Finds the action and the arguments of each step of a counterexample.
@@ -35,7 +32,6 @@ import java.util.Set;
  */
 public final class StepNames implements Closeable {
     private final List<Path> library;
-    private final ReusedClasses classes = new ReusedClasses();
 
     /** @param library folders and jars in which modules that a model extends or instantiates may be, besides its own folder */
     public StepNames(List<Path> library) {
@@ -53,16 +49,12 @@ public final class StepNames implements Closeable {
         try {
             SpecConfiguration configuration = configuration(model);
             TraceHeader header = configuration.applied(header(model));
-            try (IsolatedEngine engine = new IsolatedEngine(
-                    new SpecSource(model.module(), new Library(model.module(), library, Set.of()), header, SpecBounds.NONE, configuration),
-                    ReplayLimits.DEFAULT, Replayer.LARGE_SETS, Examination.NONE, library.isEmpty() ? classes : null)) {
-                SpecStepper stepper = engine.checker().stepper(header);
-                int[] before = null;
-                for (Map<String, TlaValue> state : states) {
-                    int[] now = numbers(stepper, state);
-                    steps.add(before == null || now == null ? Optional.empty() : taken(stepper, before, now));
-                    before = now;
-                }
+            SpecStepper stepper = new BoundedSpec(model.module(), library, header, SpecBounds.NONE, configuration, null).stepper();
+            int[] before = null;
+            for (Map<String, TlaValue> state : states) {
+                int[] now = numbers(stepper, state);
+                steps.add(before == null || now == null ? Optional.empty() : taken(stepper, before, now));
+                before = now;
             }
         } catch (SpecException | UnusableInputException e) {
             // What the engine does not take apart keeps the names that TLC gives.
@@ -96,7 +88,7 @@ public final class StepNames implements Closeable {
 
     /** Returns a replayer that holds traces to a model. Close it before this is asked for anything else. */
     public Replayer replayer(Model model) {
-        return Replayer.ofModule(model.module()).withLibrary(library).withConfiguration(configuration(model)).withClasses(classes);
+        return Replayer.ofModule(model.module()).withLibrary(library).withConfiguration(configuration(model));
     }
 
     private static Optional<Taken> taken(SpecStepper stepper, int[] from, int[] to) {
@@ -154,6 +146,6 @@ public final class StepNames implements Closeable {
 
     @Override
     public void close() {
-        classes.close();
+        // It holds nothing but memory.
     }
 }

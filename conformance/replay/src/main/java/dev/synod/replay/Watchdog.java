@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Runs one replay on a thread of its own and gives up on it when an evaluation makes no progress for too long.
  *
- * <p>TLC's Java operators cannot be cancelled, so the thread is interrupted and abandoned, not awaited. Time spent waiting for input or
+ * <p>Java operators cannot be cancelled, so the thread is interrupted and abandoned, not awaited. Time spent waiting for input or
  * in a listener does not count.
  */
 @NullMarked
@@ -21,7 +21,7 @@ final class Watchdog {
     private static final long IDLE = 0;
     private static final long ABANDONED = -1;
     private static final long POLL = TimeUnit.MILLISECONDS.toNanos(100);
-    /** TLC's evaluator recurses deeply. With a stack of its own, a verdict does not depend on the caller's. */
+    /** The evaluator recurses deeply. With a stack of its own, a verdict does not depend on the caller's. */
     private static final long STACK_BYTES = 16L << 20;
 
     private final Duration limit;

@@ -1,19 +1,17 @@
 /**
  * Holds traces to TLA+ specifications: every event must be a step that the specification allows.
  *
- * <p>The evaluator is TLC's. It keeps what it knows of a specification in static variables, so
- * {@link dev.synod.replay.IsolatedEngine} loads a copy of it for each specification and each choice of constants; with
- * {@link dev.synod.replay.ReusedClasses} one copy serves them one after another, which the audit and mutation do. Where a
+ * <p>The evaluator is {@code dev.synod.engine}. Where a
  * specification comes from is in {@link dev.synod.replay.source}, and what a replay finds out in {@link dev.synod.replay.result}.
  *
  * <p>The rules that keep a replay from being more liberal than the specification:
  * <ul>
- *   <li>A disjunct of {@code Next} explains an event; stuttering never does. An event may bear the name of each operator
- *       that is applied on the way from {@code Next} to that disjunct, and no other name.
+ *   <li>A disjunct of {@code Next} explains an event; stuttering only where the event says so. An event may bear the name of
+ *       any action that is applied on the way from {@code Next}, also inside of another one, and then that branch must be taken.
  *   <li>The header of a trace may name the argument that is the acting node ({@code "self":"p"}). Without it the action of
  *       one node could explain an event of another one, where no logged variable changes.
  *   <li>{@code SpecConfiguration} says which definitions of a module are the specification. For a replay
- *       {@code SpecLoader.behaviour} obeys it, and for {@code convert --to tla} {@code SpecActions.nameParts}: change both or
+ *       {@code ConfigurationChecks.behaviour} obeys it, and for {@code convert --to tla} {@code SpecActions.nameParts}: change both or
  *       none.
  *   <li>Invariants and properties are judged on the behaviours that explain the whole trace. If some keep a property and
  *       some violate it, the result is unknown.

@@ -63,7 +63,7 @@ class ExplanationTest {
         String reason = TestTrace.of(folder, "---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets\nVARIABLE x\n"
                 + "Init == x = 0\nPairs == {t \\in SUBSET (1..40) : Cardinality(t) = 2}\nA == " + conjunct
                 + " /\\ x' = 1\nNext == A\n====\n").shared("x").event("n", "A", null, "{'x':1}").isUnknown().reason();
-        assertThat(reason).contains("TLC cannot evaluate A");
+        assertThat(reason).contains("Synod cannot evaluate A");
     }
 
     /** A large set inside of something that the explanation shows. */

@@ -108,12 +108,12 @@ class LanguageTest {
     }
 
     @Test
-    void caseIsNotTakenApartButNotGuessedEither() {
+    void anActionInAnArmOfCaseCanBeNamed() {
         String spec = "VARIABLE x\nInit == x = 0\nA == x' = 1\nB == x' = 2\nNext == CASE x = 0 -> A [] x = 1 -> B";
         spec(spec).shared("x").event("n", null, null, "{'x':1}").event("n", "Next", null, "{'x':2}").isOk();
         spec(spec).shared("x").event("n", null, null, "{'x':2}").diverges();
-        assertThat(spec(spec).shared("x").event("n", "A", null, "{'x':1}").isUnknown().reason())
-                .contains("inside of another action");
+        spec(spec).shared("x").event("n", "A", null, "{'x':1}").isOk();
+        spec(spec).shared("x").event("n", "B", null, "{'x':2}").diverges();
     }
 
     @Test
@@ -179,7 +179,7 @@ class LanguageTest {
         spec(spec).shared("f").event("1", "Draw", null, "{'f':[5,7,5]}").diverges();
         spec(spec).shared("f", "s").event("1", "Inc", null, "{'f':{'#except':[[3,1]]}}").isOk();
         spec(spec).shared("f", "s").event("1", "Inc", null, "{'f':{'#except':[[4,1]]}}").diverges();
-        spec(spec).shared("f", "s").event("1", "Inc", null, "{'f':{'#except':[['3',1]]}}").isUnknown();
+        spec(spec).shared("f", "s").event("1", "Inc", null, "{'f':{'#except':[['3',1]]}}").diverges();
         assertThat(spec(spec).shared("f", "s").event("1", "Inc", null, "{'f':{'#except':[],'#gone':[9]}}").isMalformed())
                 .contains("no such key");
         assertThat(spec(spec).shared("s").event("1", "Take", null, "{'s':{'#except':[[1,1]]}}").isMalformed())
@@ -261,7 +261,7 @@ class LanguageTest {
                 + "Next == Level \\/ Stats \\/ Bad \\/ Deep \\/ Good \\/ NotASet \\/ Index \\/ Sets";
         for (String action : new String[] {"Bad", "Deep", "NotASet", "Index", "Sets", "Level", "Stats"}) {
             assertThat(spec(spec).shared("x", "y").event("n", action, null, "{'x':1}").isUnknown().reason())
-                    .as(action).contains("TLC cannot evaluate " + action).doesNotContain("\tat ");
+                    .as(action).contains("Synod cannot evaluate " + action).doesNotContain("\tat ");
         }
         // Another action explains the event, whatever becomes of the others; all is logged, so nothing is lost.
         spec(spec).shared("x", "y").event("n", null, null, "{'x':1}").event("n", "Good", null, "{'x':2}").diverges(2);
@@ -274,10 +274,11 @@ class LanguageTest {
     }
 
     @Test
-    void actionCompositionIsRefused() {
-        assertThat(spec("VARIABLE x\nInit == x = 0\nA == x' = x + 1\nNext == A \\cdot A")
-                        .shared("x").event("n", "A", null, "{'x':1}").isMalformed())
-                .contains("\\cdot").contains("one action");
+    void aCompositionIsOneStep() {
+        String spec = "VARIABLE x\nInit == x = 0\nA == x' = x + 1\nTwice == A \\cdot A\nNext == Twice";
+        spec(spec).shared("x").event("n", "Twice", null, "{'x':2}").isOk();
+        spec(spec).shared("x").event("n", "Twice", null, "{'x':1}").diverges();
+        assertThat(spec(spec).shared("x").event("n", "A", null, "{'x':1}").isUnknown().reason()).contains("inside of another action");
     }
 
     @Test

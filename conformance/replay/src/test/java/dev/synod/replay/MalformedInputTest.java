@@ -71,13 +71,8 @@ class MalformedInputTest {
         "{'Node':{'#set':['a']}}|no value for the constant Max",
         "{}|no value for the constants Node, Max",
         "{'Node':{'#set':['a']},'Max':5,'Min':0}|Min, which is no constant",
-        "{'Node':'a','Max':5}|TLC cannot evaluate the initial predicate",
-        "{'Node':{'#set':['a',1]},'Max':5}|constants",
-        "{'Node':{'#set':['a']},'Max':3000000000}|2147483647",
-        "{'Node':{'#set':['a']},'Max':99999999999999999999}|2147483647",
-        "{'Node':{'#set':['a']},'Max':null}|null among the header's constants",
-        "{'Node':{'#set':['ü']},'Max':5}|U+00FC",
-        "{'Node':{'#set':[{'a-b':1}]},'Max':5}|no name in TLA+"
+        "{'Node':'a','Max':5}|Synod cannot evaluate the initial predicate",
+        "{'Node':{'#set':['a']},'Max':null}|the header does not say which constant"
     })
     void constants(String constants, String part) {
         isHelpful(counter(constants).event("a", "Inc", "{'n':'a'}", "{'count':1}").isMalformed(), "trace:1", part);
@@ -86,7 +81,7 @@ class MalformedInputTest {
     @Test
     void aConstantOfAnotherKindFoundOnlyLaterIsNotAccepted() {
         assertThat(counter("{'Node':{'#set':['a']},'Max':'five'}").event("a", "Inc", "{'n':'a'}", "{'count':1}")
-                .isUnknown().reason()).contains("TLC cannot evaluate Inc");
+                .isUnknown().reason()).contains("Synod cannot evaluate Inc");
         counter("{'Node':{'#set':[]},'Max':5}").event("a", "Inc", "{'n':'a'}", "{'count':1}").isMalformed();
     }
 
@@ -135,11 +130,11 @@ class MalformedInputTest {
     }
 
     @Test
-    void numbersThatTlcDoesNotHave() {
-        isHelpful(counter().event("a", "Inc", "{'n':3000000000}", "{'count':1}").isMalformed(), "trace:2", "3000000000",
-                "2147483647");
-        isHelpful(counter().event("a", "Inc", null, "{'count':{'#bigint':'99999999999999999999'}}").isMalformed(),
-                "trace:2", "99999999999999999999");
+    void integersOfAnySizeAndAnyStringAreOrdinaryValues() {
+        counter().event("a", "Inc", "{'n':3000000000}", "{'count':1}").diverges();
+        counter().event("a", "Inc", null, "{'count':{'#bigint':'99999999999999999999'}}").diverges();
+        counter("{'Node':{'#set':['a']},'Max':99999999999999999999}").event("a", "Inc", "{'n':'a'}", "{'count':1}").isOk();
+        counter("{'Node':{'#set':['ü']},'Max':3000000000}").event("ü", "Inc", "{'n':'ü'}", "{'count':1}").isOk();
     }
 
     @Test

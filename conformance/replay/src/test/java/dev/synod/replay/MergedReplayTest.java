@@ -194,9 +194,8 @@ class MergedReplayTest {
 
     @Test
     void anActionThatOneOrderCannotEvaluateIsNotADivergence() {
-        // Two tries of something undecidable: Seq(STRING) is never enumerated, so an unlogged s stays open.
-        Verdict verdict = merge(log("a|'a':1|Put|'w':'x'"), log("b|'b':1,'a':1|See|", "b|'b':2|Take|", "b|'b':3|Take|"))
-                .verdict();
+        // STRING is never enumerated, so an unlogged w stays open.
+        Verdict verdict = merge(log("a|'a':1|Put|'w':'x'"), log("b|'b':1,'a':1|Odd|", "b|'b':2,'a':1|Take|")).verdict();
         assertThat(verdict).isInstanceOf(Verdict.Unknown.class);
     }
 

@@ -58,12 +58,10 @@ class OddInputTest {
         TestTrace.of(folder, spec).observed("f").shared("x").event("a", "Put", null, "{'x':" + value + "}").diverges();
     }
 
-    /** A set of values that TLC cannot tell apart has no verdict, and no stack trace. */
     @Test
     void aSetOfSeveralKindsInTheSpecificationOrTheTrace() {
-        assertThat(box().event("a", "Put", null, "{'x':[]}").isUnknown().reason()).contains("TLC cannot evaluate");
-        assertThat(box().event("a", "Drop", null, "{'x':{'#set':[1,'a']}}").isUnknown().reason())
-                .contains("TLC cannot evaluate");
+        box().event("a", "Put", null, "{'x':[]}").isOk();
+        box().event("a", "Drop", null, "{'x':{'#set':[1,'a']}}").diverges();
     }
 
     @Test
@@ -82,9 +80,9 @@ class OddInputTest {
     }
 
     @Test
-    void anInfiniteFunctionAsAValueIsUnknown() {
-        box().event("a", "Lazy", null, "{'x':[1]}").isUnknown();
-        TestTrace.of(folder, BOX).observed("f").event("a", "Lazy", null, null).isUnknown();
+    void anInfiniteFunctionIsAValue() {
+        box().event("a", "Lazy", null, "{'x':[1]}").diverges();
+        TestTrace.of(folder, BOX).observed("f").event("a", "Lazy", null, null).isOk();
     }
 
     @Test

@@ -124,7 +124,7 @@ class PropertiesTest {
     @Test
     void whatCannotBeEvaluatedIsUnknown() {
         assertThat(fork(1, 3).judging(List.of("Numbered"), NONE).isUnknown().reason())
-                .contains("TLC cannot evaluate Numbered at event 1");
+                .contains("Synod cannot evaluate Numbered at event 1");
         // Not on the way to the right, and that is the only one here.
         TestTrace.of(folder, FORK).event("n", "Right", null, null).judging(List.of("Numbered"), NONE).isOk();
         // Once it is violated it stays so, whatever becomes of it later.
@@ -245,7 +245,7 @@ class PropertiesTest {
         });
         for (String name : List.of("InBound", "Applied", "Ghost")) {
             assertThat(count(choice.and(List.of(name), NONE)).isUnknown().reason())
-                    .contains("TLC cannot evaluate " + name + " in the initial state").contains("which only the model declares");
+                    .contains("Synod cannot evaluate " + name + " in the initial state").contains("which only the model declares");
         }
         // The model's own specification is a property like any other; it does not replace the next-state relation.
         assertThat(count(choice.and(NONE, List.of("Spec"))).isViolated().get(0).event().n()).isEqualTo(1);

@@ -77,7 +77,7 @@ class SecondOpinionTest {
     void soIsAStepThatOnlyTlcRefuses() {
         ReplayResult result = trace("Refused", "x = 0", "Holds(0) /\\ x' = x + 1", "").event("n", "Up", null, "{'x':1}").replay();
         assertThat(result.verdict()).isInstanceOf(Verdict.Unknown.class);
-        assertThat(((Verdict.Unknown) result.verdict()).reason()).contains("two judges disagree on a step", "by TLC's evaluator Up",
+        assertThat(((Verdict.Unknown) result.verdict()).reason()).contains("two judges disagree on a step", "by the engine Up",
                 "this is FALSE: Holds(0) (Refused:5:7)", "by the other it is one, and that is TRUE of 0");
         assertThat(trace("Refused", "x = 0", "Holds(0) /\\ x' = x + 1", "").event("n", "Up", null, "{'x':2}").replay()
                 .verdict()).as("a step that neither allows").isInstanceOf(Verdict.Diverged.class);

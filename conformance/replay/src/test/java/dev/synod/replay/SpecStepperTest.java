@@ -314,8 +314,7 @@ class SpecStepperTest {
                 Enter(n) == open /\\ guests < 2 /\\ log' = Append(log, n) /\\ guests' = guests + 1 /\\ UNCHANGED open
                 \\* The second guard has no value where the first one is false.
                 Leave(n) == log # <<>> /\\ Head(log) = n /\\ log' = Tail(log) /\\ UNCHANGED <<open, guests>>
-                \\* TLC takes it twice where both are true.
-                Forget == (open \\/ log = <<>>) /\\ guests' = 0 /\\ UNCHANGED <<open, log>>
+                Forget == (open \\/ (~open /\\ log = <<>>)) /\\ guests' = 0 /\\ UNCHANGED <<open, log>>
                 Next == Turn \\/ Forget \\/ \\E n \\in {"a", "b"} : Enter(n) \\/ Leave(n)
                 ====
                 """);

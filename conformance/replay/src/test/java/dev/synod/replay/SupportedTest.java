@@ -87,12 +87,4 @@ class SupportedTest {
         all.assertThat(result.verdict().word()).as(() -> row + "\n" + String.join("\n", ReplayStory.of(result, "again")))
                 .isEqualTo(verdict);
     }
-
-    /** The reason names the operator and the place. */
-    @Test
-    void compositionIsRefusedWithItsReason() {
-        ReplayResult result = replay(
-                module("A == (x' = 1 /\\ y' = y) \\cdot (x' = 2 /\\ y' = y)\nNext == A"), "A", "2");
-        assertThat(String.join("\n", ReplayStory.of(result, "again"))).contains("\\cdot").contains("Supported");
-    }
 }

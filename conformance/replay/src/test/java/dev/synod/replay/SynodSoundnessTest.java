@@ -71,11 +71,10 @@ class SynodSoundnessTest {
                 .diverges();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"Send", "Next"})
-    void anActionThatIsNoDisjunctIsRejected(String name) {
-        Divergence d = TestTrace.synod().event("p2", name, null, null).diverges();
-        assertThat(d.closest().reason()).contains("no disjunct").contains("TryNewBallot");
+    @Test
+    void theRelationItselfAndAnActionInsideOfOthersMustBeEnabledToo() {
+        assertThat(TestTrace.synod().event("p2", "Next", null, "{'status':'polling'}").diverges().closest().reason()).isNotEmpty();
+        assertThat(TestTrace.synod().event("p2", "Send", null, null).diverges().closest().reason()).contains("\"idle\" = \"trying\"");
     }
 
     @ParameterizedTest

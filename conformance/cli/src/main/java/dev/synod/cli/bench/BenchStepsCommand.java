@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 
 /** Compares the evaluators of steps. */
 @Command(name = "steps", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Benchmark compiled actions: the share of steps they handle, what is left to TLC's evaluator, and the speedup.",
+        description = "Benchmark warm trace validation for each algorithm, beside the speed of only parsing the same traces.",
         footer = {"", "Takes about eight seconds per algorithm."})
 final class BenchStepsCommand implements Callable<Integer> {
 
@@ -43,7 +43,7 @@ final class BenchStepsCommand implements Callable<Integer> {
     private int events;
 
     @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "2",
-            description = "The processor time for which each evaluator warms up. Default: ${DEFAULT-VALUE}")
+            description = "The processor time for which each replay warms up. Default: ${DEFAULT-VALUE}")
     private int warmUp;
 
     @Mixin

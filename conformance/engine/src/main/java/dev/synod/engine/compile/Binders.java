@@ -7,6 +7,7 @@ import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.LazyFunction;
+import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.TupleValue;
@@ -15,8 +16,11 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +36,14 @@ final class Binders {
     Term term(Expr.Bind bind, Scope scope, Mode mode) {
         return switch (bind.binder()) {
             case EXISTS, FOR_ALL -> quantifier(bind, 0, scope, scope, mode);
-            case IMAGE -> image(bind, scope, mode);
+            case IMAGE -> {
+                BiConsumer<Frame, Consumer<Value>> images = images(bind, scope, mode);
+                yield f -> {
+                    Sets.Builder all = new Sets.Builder();
+                    images.accept(f, all::add);
+                    return all.build();
+                };
+            }
             case FUNCTION -> function(bind, null, scope, mode);
             case CHOOSE, FILTER -> {
                 Expr.Range range = bind.ranges().get(0);
@@ -119,29 +130,40 @@ final class Binders {
         };
     }
 
-    private Term image(Expr.Bind bind, Scope scope, Mode mode) {
+    /** Compiles {@code UNION {e : x \in S}}, whose sets may be too large to be compared with each other. */
+    Term union(Expr.Bind bind, Scope scope, Mode mode) {
+        BiConsumer<Frame, Consumer<Value>> images = images(bind, scope, mode);
+        return f -> {
+            List<Value> sets = new ArrayList<>();
+            images.accept(f, set -> {
+                LimitException.checkSize(sets.size());
+                sets.add(set);
+            });
+            return Sets.unionOf(sets);
+        };
+    }
+
+    private BiConsumer<Frame, Consumer<Value>> images(Expr.Bind bind, Scope scope, Mode mode) {
         Term[] sets = bind.ranges().stream().map(range -> unit.set(range, bind.position(), scope, mode)).toArray(Term[]::new);
         Pattern[] patterns = patterns(bind, scope);
         Term body = unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode);
-        return f -> {
+        return (f, images) -> {
             SetValue[] values = new SetValue[sets.length];
             for (int i = 0; i < values.length; i++) {
                 values[i] = SetValue.cast(sets[i].eval(f));
             }
-            Sets.Builder images = new Sets.Builder();
             collect(f, values, patterns, 0, body, images);
-            return images.build();
         };
     }
 
-    private static void collect(Frame f, SetValue[] sets, Pattern[] patterns, int index, Term body, Sets.Builder images) {
+    private static void collect(Frame f, SetValue[] sets, Pattern[] patterns, int index, Term body, Consumer<Value> images) {
         sets[index].anyMatch(element -> {
             f.watch.tick();
             patterns[index].bind(f, element);
             if (index + 1 < sets.length) {
                 collect(f, sets, patterns, index + 1, body, images);
             } else {
-                images.add(body.eval(f));
+                images.accept(body.eval(f));
             }
             return false;
         });

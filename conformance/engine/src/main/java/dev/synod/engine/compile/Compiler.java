@@ -2,10 +2,14 @@ package dev.synod.engine.compile;
 
 import dev.synod.engine.compile.Scope.Mode;
 import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import java.math.BigInteger;
+import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,11 @@ final class Compiler extends Unit {
     private Term dispatch(Expr expr, Scope scope, Mode mode) {
         if (expr instanceof Expr.Call call) {
             return names.call(call, scope, mode);
+        } else if (expr.is(Builtin.UNION) && expr.parts().get(0) instanceof Expr.Bind sets && sets.binder() == Binder.IMAGE) {
+            return binders.union(sets, scope, mode);
+        } else if (expr.is(Builtin.UNION) && expr.parts().get(0).is(Builtin.SET)) {
+            Term[] sets = terms(expr.parts().get(0).parts(), scope, mode);
+            return f -> Sets.unionOf(Arrays.asList(Structures.values(sets, f)));
         } else if (expr instanceof Expr.Op op) {
             return operators.term(op, scope, mode);
         } else if (expr instanceof Expr.Index index) {

@@ -102,8 +102,11 @@ final class Operators {
             case UNEQUAL -> (Guard) f -> !Comparisons.equal(a.eval(f), b.eval(f));
             case SUBSET_OF -> (Guard) f -> Comparisons.subset(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
             case CUP -> f -> Sets.union(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
-            case CAP -> f -> Sets.intersection(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
-            case DIFFERENCE -> f -> Sets.minus(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
+            case CAP, DIFFERENCE -> f -> {
+                SetValue left = SetValue.cast(a.eval(f));
+                SetValue right = Comparisons.alike(SetValue.cast(b.eval(f)), left);
+                return operator == Builtin.CAP ? Sets.intersection(left, right) : Sets.minus(left, right);
+            };
             case SUBSETS -> f -> Sets.subsets(SetValue.cast(a.eval(f)));
             case UNION -> f -> Sets.unionOf(SetValue.cast(a.eval(f)));
             case DOMAIN -> f -> FunctionValue.cast(a.eval(f)).domain();

@@ -1,6 +1,7 @@
 package dev.synod.engine.library;
 
 import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.Comparisons;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.spec.resolved.Definition;
@@ -37,7 +38,10 @@ public final class BuiltInLibrary implements Library {
 
     private static @Nullable Operator finiteSets(String name) {
         return switch (name) {
-            case "Cardinality" -> a -> a.set(0).cardinality();
+            case "Cardinality" -> a -> {
+                SetValue set = a.set(0);
+                return Comparisons.alike(set, set).cardinality();
+            };
             case "IsFiniteSet" -> a -> {
                 SetValue set = a.set(0);
                 if (!set.isEnumerable() && !set.isInfinite()) {

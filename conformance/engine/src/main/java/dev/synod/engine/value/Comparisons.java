@@ -42,6 +42,18 @@ public final class Comparisons {
         return false;
     }
 
+    /** Returns a set after a spot check that its elements can be compared with those of another, or with each other. */
+    public static SetValue alike(SetValue set, SetValue other) {
+        if (set instanceof ArraySet left && other instanceof ArraySet right && !left.isEmpty() && !right.isEmpty()) {
+            Value first = left.get(0);
+            Value last = right.get(right.size() - 1);
+            if (first.kind() != last.kind()) {
+                requireComparable(first, last);
+            }
+        }
+        return set;
+    }
+
     /** Returns a value unless it is a hole. */
     static Value known(Value value) {
         if (value instanceof Hole hole) {

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 abstract class LazySet extends SetValue {
     /** The size up to which a lazy set is replaced by its elements wherever that is convenient. */
     static final int SMALL = 1024;
-    private static final int REMEMBERED = 200_000;
+    static final int REMEMBERED = 200_000;
 
     private @Nullable ArraySet elements;
     private boolean enumeratedBefore;
 
-    /** Applies a test to the elements, of which some may come twice, until one passes. */
+    /** Applies a test to the elements until one passes. */
     abstract boolean enumerate(Predicate<Value> test);
 
     /** Returns the rule in TLA+ notation. */
@@ -24,14 +24,9 @@ abstract class LazySet extends SetValue {
     /** Returns what the set is made of. Sets of one class with equal parts are equal. */
     abstract List<Object> parts();
 
-    /** Returns whether {@link #enumerate} may give an element twice. */
-    boolean repeats() {
-        return false;
-    }
-
     @Override
     public final boolean anyMatch(Predicate<Value> test) {
-        if (elements != null || repeats() || enumeratedBefore && bound() <= REMEMBERED) {
+        if (elements != null || enumeratedBefore && bound() <= REMEMBERED) {
             return explicit().anyMatch(test);
         }
         requireEnumerable();

@@ -57,6 +57,9 @@ public final class ProductSet extends LazySet {
     @Override
     @SuppressWarnings("ReferenceEquality")
     boolean enumerate(Predicate<Value> test) {
+        if (Arrays.stream(ranges).anyMatch(range -> range instanceof LazySet && range.bound() > REMEMBERED)) {
+            return enumerate(new Value[ranges.length], 0, test);
+        }
         ArraySet[] sets = new ArraySet[ranges.length];
         Value[] current = new Value[sets.length];
         for (int i = 0; i < sets.length; i++) {
@@ -79,6 +82,14 @@ public final class ProductSet extends LazySet {
             current[i] = sets[i].get(indices[i]);
         }
         return true;
+    }
+
+    /** Enumerates the values from an index on without storing any range. */
+    private boolean enumerate(Value[] current, int index, Predicate<Value> test) {
+        return index == current.length ? test.test(FunctionValue.of(domain, current.clone())) : ranges[index].anyMatch(value -> {
+            current[index] = value;
+            return enumerate(current, index + 1, test);
+        });
     }
 
     @Override

@@ -138,9 +138,14 @@ public final class Sets {
         if (sets instanceof PowerSet all) {
             return all.base;
         }
+        return unionOf(Arrays.asList(sets.explicit().elements));
+    }
+
+    /** Returns the union of several sets, without comparing them with each other. */
+    public static SetValue unionOf(List<Value> sets) {
         SetValue union = ArraySet.EMPTY;
         Builder small = new Builder();
-        for (Value element : sets.explicit().elements) {
+        for (Value element : sets) {
             SetValue set = SetValue.cast(element);
             if (staysLazy(set)) {
                 union = union(union, set);

@@ -31,12 +31,13 @@ public final class UnionSet extends LazySet {
 
     @Override
     boolean enumerate(Predicate<Value> test) {
-        return operands.stream().anyMatch(operand -> operand.anyMatch(test));
-    }
-
-    @Override
-    boolean repeats() {
-        return true;
+        for (int i = 0; i < operands.size(); i++) {
+            List<SetValue> earlier = operands.subList(0, i);
+            if (operands.get(i).anyMatch(element -> earlier.stream().noneMatch(set -> set.contains(element)) && test.test(element))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

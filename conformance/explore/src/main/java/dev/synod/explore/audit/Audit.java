@@ -16,9 +16,7 @@ import dev.synod.explore.explorer.LoadedSpecs;
 import dev.synod.explore.explorer.PinnedCount;
 import dev.synod.explore.mutation.LivenessRecord;
 import dev.synod.files.OutputFile;
-import dev.synod.replay.ClassPool;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.ReusedClasses;
 import dev.synod.replay.StepNames;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
@@ -200,16 +198,15 @@ public class Audit {
         return this;
     }
 
-    /** Shares virtual machines and classes among all further examinations, until the result is closed. */
+    /** Shares virtual machines among all further examinations, until the result is closed. */
     Shared share() {
         shared = new Shared(new SharedMachines(settings.tools()));
         return shared;
     }
 
-    /** Virtual machines for the few models that each algorithm leaves to its audit, and copies of TLC's classes for replays. */
+    /** Virtual machines for the few models that each algorithm leaves to its audit. */
     static final class Shared implements Closeable {
         private final SharedMachines machines;
-        private final ClassPool classes = new ClassPool();
 
         private Shared(SharedMachines machines) {
             this.machines = machines;
@@ -218,7 +215,6 @@ public class Audit {
         @Override
         public void close() {
             machines.close();
-            classes.close();
         }
     }
 
@@ -226,17 +222,9 @@ public class Audit {
         void run(Replayer replayer) throws InterruptedException;
     }
 
-    /** Calls a function with a replayer whose classes may have been used by another examination. */
     private void replaying(Replaying use) throws InterruptedException {
-        ReusedClasses classes = shared == null ? new ReusedClasses() : shared.classes.borrow();
-        try (Replayer replayer = Replayer.of(folders()).withClasses(classes)) {
+        try (Replayer replayer = Replayer.of(folders())) {
             use.run(replayer);
-        } finally {
-            if (shared == null) {
-                classes.close();
-            } else {
-                shared.classes.giveBack(classes);
-            }
         }
     }
 
@@ -258,7 +246,7 @@ public class Audit {
     public Report run(AlgorithmProvider<?, ?> algorithm, int schedules, long seed, long steps, CheckListener listener,
             Consumer<String> progress) throws InterruptedException {
         // The explorer's model is written for TLC first, and explored last.
-        try (LoadedSpecs loaded = shared == null ? new LoadedSpecs() : new LoadedSpecs(shared.classes)) {
+        try (LoadedSpecs loaded = new LoadedSpecs()) {
             return run(algorithm, schedules, seed, steps, listener, progress, loaded);
         }
     }
@@ -513,7 +501,7 @@ public class Audit {
 
     /** Returns what only one of the two evaluators judged, as the end of a verdict; mostly nothing. */
     private static String alone(ReplayResult.Second second) {
-        return second == null || second.open() == 0 ? "" : ", " + second.open() + " judged by TLC's evaluator alone";
+        return second == null || second.open() == 0 ? "" : ", " + second.open() + " judged by the engine alone";
     }
 
     private void explorer(AlgorithmProvider<?, ?> algorithm, List<Row> rows, List<String> stories,

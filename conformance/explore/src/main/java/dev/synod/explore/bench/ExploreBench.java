@@ -4,8 +4,6 @@ import dev.synod.explore.bench.ExploreFigures.Row;
 import dev.synod.explore.explorer.Exploration;
 import dev.synod.explore.explorer.Exploration.Outcome;
 import dev.synod.explore.explorer.Explorer;
-import dev.synod.explore.explorer.LoadedSpecs;
-import dev.synod.replay.ClassPool;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.system.SmallModel;
@@ -59,20 +57,18 @@ public final class ExploreBench {
         List<Row> rows = new ArrayList<>();
         for (int count : workers) {
             progress.accept(count + " worker" + (count == 1 ? "" : "s") + ": the explorer" + (tlc ? ", then TLC" : ""));
-            // The second run evaluates everything anew, but in classes that the first one has left warm.
-            try (ClassPool pool = new ClassPool()) {
-                rows.add(row(count, pool));
-            }
+            rows.add(row(count));
         }
         return new ExploreFigures(algorithm.name(), model, Surroundings.here(), rows);
     }
 
-    private Row row(int count, ClassPool pool) throws InterruptedException {
-        Exploration first = explored(count, false, pool);
+    /** The second run evaluates everything again, in a virtual machine that the first has warmed up. */
+    private Row row(int count) throws InterruptedException {
+        Exploration first = explorer(count).tlc(false).run();
         if (first.outcome() != Outcome.EQUAL) {
             return new Row(count, first.outcome(), first.specStates(), seconds(first.duration()), Double.NaN, Double.NaN, Double.NaN);
         }
-        Exploration second = explored(count, tlc, pool);
+        Exploration second = explorer(count).tlc(tlc).run();
         return new Row(count, second.outcome(), second.specStates(), seconds(first.duration()), seconds(second.duration()),
                 second.tlcDuration().map(ExploreBench::seconds).orElse(Double.NaN),
                 tlc ? seconds(explorer(count).tlcStart(second)) : Double.NaN);
@@ -80,12 +76,6 @@ public final class ExploreBench {
 
     private Explorer explorer(int count) {
         return Explorer.of(algorithm, specs).model(model).workers(count);
-    }
-
-    private Exploration explored(int count, boolean asksTlc, ClassPool pool) throws InterruptedException {
-        try (LoadedSpecs loaded = new LoadedSpecs(pool)) {
-            return explorer(count).tlc(asksTlc).sharing(loaded).run();
-        }
     }
 
     private static double seconds(Duration duration) {

@@ -1,9 +1,6 @@
 package dev.synod.explore.bench;
 
 import dev.synod.replay.Replayer;
-import dev.synod.replay.StepEvaluation;
-import dev.synod.replay.result.ReplayResult;
-import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
@@ -17,16 +14,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Compares the evaluators of steps on the full traces of an algorithm: how many steps its compiled actions judge, and how much
- * faster a replay is with them than with TLC's evaluator alone.
+ * Measures the warm speed of trace validation on the full traces of an algorithm, beside that of only parsing them.
  *
- * <p>Both replay the same traces in turns, in one process and one thread. What counts is that thread's processor time, because
- * other processes change it less than the time on the clock; the collector of garbage has threads of its own.
+ * <p>Both take turns in one thread. What counts is that thread's processor time, because other processes change it less than the
+ * time on the clock; the garbage collector has threads of its own.
  */
 public final class StepBench {
-    private static final String CHOICE = "synod.steps";
     private static final int MOST_TRACES = 400;
     private static final int TURNS = 5;
 
@@ -62,40 +60,36 @@ public final class StepBench {
         return this;
     }
 
-    /** Sets for how much processor time each evaluator warms up; 2 seconds if not chosen. */
+    /** Sets for how much processor time the replay warms up; 2 seconds if not chosen. */
     public StepBench warmUp(Duration value) {
         warmUp = value;
         return this;
     }
 
     /**
-     * The evaluators compared on one algorithm.
+     * The figures of one algorithm.
      *
      * @param algorithm its name
      * @param events    the events that were replayed in each turn
-     * @param steps     who judged the steps where actions are compiled, in the last trace
-     * @param compiled  events a second where actions are compiled, the median of the turns
-     * @param tlc       events a second with TLC's evaluator alone, the median of the turns
+     * @param replayed  events replayed in a second, the median of the turns
+     * @param parsed    events parsed in a second, the median of the turns
      */
-    public record Row(String algorithm, long events, StepCounts steps, double compiled, double tlc) {
+    public record Row(String algorithm, long events, double replayed, double parsed) {
 
         /** Returns the headings of the lines. */
         public static String headings() {
-            return String.format(Locale.ROOT, "%-24s  %8s  %12s  %12s  %5s  %s", "algorithm", "compiled", "events/s", "TLC's, alone",
-                    "times", "left to TLC's evaluator");
+            return String.format(Locale.ROOT, "%-26s  %8s  %12s  %12s  %5s", "algorithm", "events", "replayed/s", "parsed/s", "ratio");
         }
 
         /** Returns a line for people. */
         public String line() {
-            List<String> left = new ArrayList<>();
-            steps.left().forEach((action, reasons) -> left.add(action + ": " + String.join(", ", reasons)));
-            return String.format(Locale.ROOT, "%-24s  %7.1f%%  %,12.0f  %,12.0f  %5.2f  %s", algorithm, 100 * steps.share(), compiled,
-                    tlc, compiled / tlc, String.join("; ", left)).stripTrailing();
+            return String.format(Locale.ROOT, "%-26s  %,8d  %,12.0f  %,12.0f  %5.2f", algorithm, events, replayed, parsed,
+                    replayed / parsed);
         }
     }
 
     /**
-     * Measures how many steps each evaluator judges in a second.
+     * Measures.
      *
      * @throws IllegalStateException if a replay does not end with ok
      */
@@ -107,54 +101,35 @@ public final class StepBench {
             recorded += ReplayBench.simulation(algorithm, seed + i, events).record(out).events();
             traces.add(out.toByteArray());
         }
-        try (Replayer compiled = Replayer.ofModule(module); Replayer tlc = Replayer.ofModule(module)) {
-            StepCounts steps = warmedUp(compiled, StepEvaluation.COMPILED, traces);
-            warmedUp(tlc, StepEvaluation.TLC, traces);
-            double[] own = new double[TURNS];
-            double[] theirs = new double[TURNS];
+        // Without a time limit the replay stays in this thread.
+        try (Replayer replayer = Replayer.ofModule(module).withTimeLimit(Duration.ZERO)) {
+            for (long end = processorTime() + warmUp.toNanos(); processorTime() < end;) {
+                seconds(traces, reader -> replay(replayer, reader));
+            }
+            double[] replays = new double[TURNS];
+            double[] parses = new double[TURNS];
             for (int i = 0; i < TURNS; i++) {
-                own[i] = seconds(compiled, traces);
-                theirs[i] = seconds(tlc, traces);
+                replays[i] = seconds(traces, reader -> replay(replayer, reader));
+                parses[i] = seconds(traces, StepBench::parse);
             }
-            return new Row(algorithm.name(), recorded, steps, recorded / median(own), recorded / median(theirs));
+            return new Row(algorithm.name(), recorded, recorded / median(replays), recorded / median(parses));
         }
     }
 
-    /** Replays for some time with an evaluator, which the replayer then keeps; returns the last trace's steps. */
-    private StepCounts warmedUp(Replayer replayer, StepEvaluation evaluation, List<byte[]> traces) {
-        String before = System.getProperty(CHOICE);
-        System.setProperty(CHOICE, evaluation.name().toLowerCase(Locale.ROOT));
-        try {
-            long end = processorTime() + warmUp.toNanos();
-            StepCounts steps;
-            do {
-                steps = replay(replayer, traces);
-            } while (processorTime() < end);
-            return steps;
-        } finally {
-            if (before == null) {
-                System.clearProperty(CHOICE);
-            } else {
-                System.setProperty(CHOICE, before);
-            }
+    private static void replay(Replayer replayer, TraceReader reader) {
+        Verdict verdict = replayer.replay(reader).verdict();
+        if (!(verdict instanceof Verdict.Ok)) {
+            throw new IllegalStateException(verdict.toString());
         }
     }
 
-    private static StepCounts replay(Replayer replayer, List<byte[]> traces) {
-        StepCounts steps = null;
-        for (byte[] trace : traces) {
-            ReplayResult result = replayer.replay(TraceReader.of(new ByteArrayInputStream(trace), "benchmark"));
-            if (!(result.verdict() instanceof Verdict.Ok)) {
-                throw new IllegalStateException(result.verdict().toString());
-            }
-            steps = result.steps();
-        }
-        return steps;
+    private static void parse(TraceReader reader) {
+        Stream.generate(reader::next).takeWhile(Objects::nonNull).forEach(event -> { });
     }
 
-    private static double seconds(Replayer replayer, List<byte[]> traces) {
+    private static double seconds(List<byte[]> traces, Consumer<TraceReader> use) {
         long start = processorTime();
-        replay(replayer, traces);
+        traces.forEach(trace -> use.accept(TraceReader.of(new ByteArrayInputStream(trace), "benchmark")));
         return (processorTime() - start) / 1e9;
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 
 /**
  * Stock TLC in a JVM of its own, on modules that {@link TlaConverter} wrote: the other judge of a trace, which shares
- * nothing with the replay but TLC's evaluator.
+ * no evaluator with the replay.
  */
 public final class StockTlc {
     private static final int FIRST_COMPILER = 1;

@@ -2,7 +2,6 @@ package dev.synod.explore.explorer;
 
 import dev.synod.replay.BoundedSpec;
 import dev.synod.replay.ClassPool;
-import dev.synod.replay.ReusedClasses;
 import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecException;
@@ -20,22 +19,17 @@ import java.util.Map;
  * <p>Its memory grows with what is explored, until it is closed. May be used by several threads.
  */
 public final class LoadedSpecs implements Closeable {
-    private final Map<Key, Loaded> loaded = new HashMap<>();
-    private final ClassPool pool;
+    private final Map<Key, SpecStepper> loaded = new HashMap<>();
 
-    /** Keeps each specification in classes of its own. */
+    /** Creates an empty cache. */
     public LoadedSpecs() {
-        this(null);
     }
 
-    /** Keeps specifications in classes that others have used before, and will use afterwards. */
+    /** Creates an empty cache; the pool has no effect. */
     public LoadedSpecs(ClassPool pool) {
-        this.pool = pool;
     }
 
     private record Key(Path module, TraceHeader header, SpecBounds bounds) {}
-
-    private record Loaded(BoundedSpec spec, ReusedClasses classes) {}
 
     /**
      * Returns a stepper for a specification, which is loaded if necessary.
@@ -45,27 +39,11 @@ public final class LoadedSpecs implements Closeable {
      */
     synchronized SpecStepper stepper(Path module, TraceHeader header, SpecBounds bounds) {
         TraceHeader own = header.withInitial(Map.of()).withSource(Map.of());
-        return loaded.computeIfAbsent(new Key(module, own, bounds), key -> {
-            ReusedClasses classes = pool == null ? null : pool.borrow();
-            try {
-                return new Loaded(new BoundedSpec(module, List.of(), own, bounds, classes), classes);
-            } catch (RuntimeException e) {
-                if (classes != null) {
-                    classes.close();
-                }
-                throw e;
-            }
-        }).spec().stepper();
+        return loaded.computeIfAbsent(new Key(module, own, bounds), key -> new BoundedSpec(module, List.of(), own, bounds).stepper());
     }
 
     @Override
     public synchronized void close() {
-        for (Loaded one : loaded.values()) {
-            one.spec().close();
-            if (one.classes() != null) {
-                pool.giveBack(one.classes());
-            }
-        }
         loaded.clear();
     }
 }

@@ -1,9 +1,9 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.engine.Engine;
 import dev.synod.evaluate.Evaluator;
 import dev.synod.explore.RecordedTraces;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.ReusedClasses;
 import dev.synod.replay.TraceTree;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecFolders;
@@ -42,12 +42,11 @@ public final class ReplayDetector implements Detector {
 
     /** The parts of the kit that have a say in a verdict: with another version of one, an answer may be another. */
     private static final class Judge {
-        private static final String FINGERPRINT = KitFingerprint.value() + KitFingerprint.of(Replayer.class, Evaluator.class,
+        private static final String FINGERPRINT = KitFingerprint.value() + KitFingerprint.of(Replayer.class, Engine.class, Evaluator.class,
                 Specification.class, TraceReader.class, Value.class) + TlaTools.bundled().fingerprint();
     }
 
     private final List<List<Evidence>> evidence;
-    private final ReusedClasses classes;
     private final EarlierFindings earlier;
     /** What the answer depends on besides the changed specification: the trace, its verdict, and who judges. */
     private final Map<Evidence, String> digests = new IdentityHashMap<>();
@@ -63,16 +62,11 @@ public final class ReplayDetector implements Detector {
      * @param earlier  what traces have shown before, which are not replayed again
      */
     public ReplayDetector(List<Evidence> evidence, EarlierFindings earlier) {
-        this(evidence, new ReusedClasses(), earlier);
-    }
-
-    private ReplayDetector(List<Evidence> evidence, ReusedClasses classes, EarlierFindings earlier) {
         // A specification is loaded for each choice of constants: once, and first for that which tells most.
         this.evidence = evidence.stream().collect(Collectors.groupingBy(Evidence::constants, LinkedHashMap::new,
                         Collectors.toCollection(ArrayList::new)))
                 .values().stream().sorted(Comparator.comparing((List<Evidence> alike) -> -alike.size()))
                 .collect(Collectors.toCollection(ArrayList::new));
-        this.classes = classes;
         this.earlier = earlier;
         TraceTree tree = new TraceTree();
         for (Evidence trace : evidence) {
@@ -94,8 +88,7 @@ public final class ReplayDetector implements Detector {
             EarlierFindings earlier) {
         List<Evidence> all = new ArrayList<>();
         SpecFolders folders = new SpecFolders(List.of(specs));
-        ReusedClasses classes = new ReusedClasses();
-        try (Replayer replayer = Replayer.of(folders).withClasses(classes)) {
+        try (Replayer replayer = Replayer.of(folders)) {
             Path folder = RecordedTraces.folder(traces, specs, folders.module(algorithm.spec()).getParent());
             if (Files.isDirectory(folder)) {
                 all.addAll(Evidence.recorded(folder, replayer));
@@ -109,7 +102,7 @@ public final class ReplayDetector implements Detector {
         }
         // A trace of which the specification itself is not sure shows nothing.
         all.removeIf(e -> e.outcome().word().equals(UNKNOWN));
-        return new ReplayDetector(all, classes, earlier);
+        return new ReplayDetector(all, earlier);
     }
 
     /** Returns the traces, in the order in which they are replayed next. */
@@ -148,7 +141,7 @@ public final class ReplayDetector implements Detector {
 
     @Override
     public void close() {
-        classes.close();
+        // It holds nothing but memory.
     }
 
     private Finding replay(Path specs, Path module) {
@@ -160,7 +153,7 @@ public final class ReplayDetector implements Detector {
                 return known.get();
             }
         }
-        try (Replayer replayer = Replayer.of(new SpecFolders(List.of(specs.toAbsolutePath()))).withClasses(classes)) {
+        try (Replayer replayer = Replayer.of(new SpecFolders(List.of(specs.toAbsolutePath())))) {
             TraceTree.Verdicts verdicts = new TraceTree.Verdicts(replayer);
             for (Evidence trace : all) {
                 String question = changed + digests.get(trace);

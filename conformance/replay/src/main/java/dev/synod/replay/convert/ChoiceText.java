@@ -1,87 +1,98 @@
 package dev.synod.replay.convert;
 
-import java.util.IdentityHashMap;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import tla2sany.st.Location;
-import tla2sany.st.SyntaxTreeConstants;
-import tla2sany.st.TreeNode;
 
 /**
- * The text of an expression, each token in the column in which it stands in its module, with some of the sets that its
+ * Writes an expression again, each token in the column in which it stands, and puts the sets that some of its
  * quantifiers range over behind an operator. What is put in stands on lines of its own, as far right as what it is put around:
  * so no token crosses the column of a conjunction or disjunction that it belongs to.
  */
 final class ChoiceText {
-    private final Map<TreeNode, List<String>> operators;
-    private final StringBuilder text = new StringBuilder();
-    private int line = -1;
-    private int column = 1;
+    private static final int TAB = 8;
 
-    private ChoiceText(Map<TreeNode, List<String>> operators) {
-        this.operators = operators;
+    private final List<String> lines;
+    private final StringBuilder text = new StringBuilder();
+
+    /** Something to write before a place of the text. */
+    private record Insertion(int line, int column, Runnable writer) {}
+
+    private ChoiceText(List<String> lines) {
+        this.lines = lines;
     }
 
     /**
      * Returns the text.
      *
-     * @param expression the expression
-     * @param operators  for some of the parts {@code x, y \in S} of its quantifiers, the operators to apply to {@code S}: one
-     *                   for each identifier, or one for a tuple of them
+     * @param operators the operator to put in front of the set of each range
      */
-    static String of(TreeNode expression, Map<TreeNode, List<String>> operators) {
-        ChoiceText choice = new ChoiceText(new IdentityHashMap<>(operators));
-        choice.write(expression);
-        return choice.text.toString().stripTrailing();
+    static String of(ResolvedSpec spec, Expr expression, Map<Expr.Range, String> operators) {
+        ChoiceText choice = new ChoiceText(spec.sources().get(expression.position().module()));
+        List<Insertion> insertions = new ArrayList<>();
+        choice.collect(expression, expression.position(), operators, insertions);
+        insertions.sort(Comparator.comparingInt(Insertion::line).thenComparingInt(Insertion::column));
+        int line = expression.position().line();
+        int column = expression.position().column();
+        for (Insertion insertion : insertions) {
+            choice.copy(line, column, insertion.line(), insertion.column());
+            insertion.writer().run();
+            line = insertion.line();
+            column = insertion.column();
+        }
+        choice.copy(line, column, expression.position().endLine(), expression.position().endColumn() + 1);
+        return choice.text.toString();
     }
 
-    private void write(TreeNode node) {
-        List<String> applied = operators.get(node);
-        if (applied != null) {
-            bound(node.heirs(), applied);
-        } else if (node.heirs().length > 0) {
-            for (TreeNode heir : node.heirs()) {
-                write(heir);
+    private void collect(Expr expression, Position whole, Map<Expr.Range, String> operators, List<Insertion> insertions) {
+        List<Expr.Range> ranges = expression instanceof Expr.Bind bind && whole.contains(bind.position()) ? bind.ranges() : List.of();
+        for (int i = 0; i < ranges.size(); i++) {
+            Expr.Range range = ranges.get(i);
+            if (range.set() == null) {
+                continue;
             }
-        } else if (!node.isKind(SyntaxTreeConstants.N_IdPrefix)) {
-            Location at = node.getLocation();
-            pad(at.beginLine() == line, at.beginColumn());
-            text.append(token(node));
-            line = at.endLine();
-            column = at.endColumn() + 1;
+            Position set = range.set().position();
+            Position name = range.symbols().get(0).position();
+            int left = Math.min(name.column(), set.column());
+            boolean shared = ranges.stream().anyMatch(other -> other.set() == range.set() && operators.containsKey(other));
+            String open = operators.getOrDefault(range, "") + "(";
+            if (shared && i + 1 < ranges.size() && ranges.get(i + 1).set() == range.set()) {
+                // In x, y \in S each identifier gets a copy of the set.
+                insertions.add(new Insertion(name.line(), name.endColumn() + 1, () -> {
+                    write(left, "\\in " + open);
+                    copy(set.line(), set.column(), set.endLine(), set.endColumn() + 1);
+                    write(left, ")");
+                }));
+            } else if (operators.containsKey(range)) {
+                insertions.add(new Insertion(set.line(), set.column(), () -> write(left, open)));
+                insertions.add(new Insertion(set.endLine(), set.endColumn() + 1, () -> write(left, ")")));
+            }
+        }
+        expression.parts().forEach(part -> collect(part, whole, operators, insertions));
+    }
+
+    /** Copies the text up to a place, which is not included. */
+    private void copy(int line, int column, int endLine, int endColumn) {
+        for (int number = line; number <= endLine; number++) {
+            String whole = withoutTabs(lines.get(number - 1));
+            int from = number == line ? Math.min(column - 1, whole.length()) : 0;
+            write(from + 1, whole.substring(from, number == endLine ? Math.min(endColumn - 1, whole.length()) : whole.length()));
         }
     }
 
-    /** Returns the token as it is written; the parser has taken the escapes out of a string. */
-    private static String token(TreeNode node) {
-        String image = node.getImage();
-        return node.isKind(SyntaxTreeConstants.N_String) ? TlaText.string(image.substring(1, image.length() - 1)) : image;
-    }
-
-    /** Writes a bound {@code x, y \in S}: the identifiers with commas between them, or a tuple; {@code \in}; the set. */
-    private void bound(TreeNode[] parts, List<String> applied) {
-        TreeNode set = parts[parts.length - 1];
-        int left = Math.min(parts[0].getLocation().beginColumn(), set.getLocation().beginColumn());
-        for (int i = 0; i < applied.size(); i++) {
-            write(parts[2 * i]);
-            insert("\\in " + applied.get(i) + "(", left);
-            write(set);
-            insert(i < applied.size() - 1 ? ")," : ")", left);
+    private void write(int column, String piece) {
+        if (!piece.isBlank()) {
+            text.append('\n').append(" ".repeat(column - 1)).append(piece.stripTrailing());
         }
     }
 
-    private void insert(String what, int at) {
-        pad(false, at);
-        text.append(what);
-        line = -1;
-    }
-
-    private void pad(boolean sameLine, int at) {
-        if (!sameLine || column > at) {
-            text.append('\n');
-            column = 1;
-        }
-        text.append(" ".repeat(at - column));
-        column = at;
+    private static String withoutTabs(String line) {
+        StringBuilder wide = new StringBuilder();
+        line.chars().forEach(c -> wide.append(c == '\t' ? " ".repeat(TAB - wide.length() % TAB) : Character.toString(c)));
+        return wide.toString();
     }
 }

@@ -1,5 +1,10 @@
 package dev.synod.replay.convert;
 
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Symbol.Bound;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,18 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import tla2sany.semantic.ASTConstants;
-import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.LabelNode;
-import tla2sany.semantic.LetInNode;
-import tla2sany.semantic.ModuleNode;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.StringNode;
-import tla2sany.semantic.SymbolNode;
 
 /**
  * Whether TLC can go through the elements of a set, and what they look like, as far as its expression tells.
@@ -59,7 +52,7 @@ record Enumerability(Size size, Predicate<Value> like) {
      * @param set   the set's expression
      * @param known the extents of the parameters that may stand in it; another parameter or identifier is a small set
      */
-    static Enumerability of(ExprOrOpArgNode set, Map<FormalParamNode, Enumerability> known) {
+    static Enumerability of(Expr set, Map<Bound, Enumerability> known) {
         return new Reading(known).of(set);
     }
 
@@ -79,91 +72,56 @@ record Enumerability(Size size, Predicate<Value> like) {
     }
 
     private static final class Reading {
-        private final Map<FormalParamNode, Enumerability> known;
-        private final Set<OpDefNode> open = new HashSet<>();
+        private final Map<Bound, Enumerability> known;
+        private final Set<Definition> open = new HashSet<>();
 
-        Reading(Map<FormalParamNode, Enumerability> known) {
+        Reading(Map<Bound, Enumerability> known) {
             this.known = new HashMap<>(known);
         }
 
-        Enumerability of(SemanticNode node) {
-            if (node instanceof LetInNode let) {
-                return of(let.getBody());
-            } else if (node instanceof LabelNode label) {
-                return of(label.getBody());
-            } else if (node instanceof OpApplNode application) {
-                return ofApplication(application);
+        Enumerability of(Expr node) {
+            if (node instanceof Expr.Let || node instanceof Expr.Instantiated) {
+                return of(node.parts().get(node.parts().size() - 1));
+            } else if (node instanceof Expr.Op op) {
+                return ofOperator(op);
+            } else if (node instanceof Expr.Bind bind && bind.binder() == Binder.FILTER) {
+                return of(bind.ranges().get(0).set());
+            } else if (node instanceof Expr.Bind bind && bind.binder() == Binder.IMAGE) {
+                return bind.ranges().stream().allMatch(range -> of(range.set()).isEnumerable()) ? SMALL
+                        : new Enumerability(Size.OUT_OF_REACH, v -> true);
+            } else if (node instanceof Expr.Fields fields && fields.set()) {
+                return records(fields);
+            } else if (node instanceof Expr.Case arms) {
+                return Stream.concat(arms.values().stream(), Stream.ofNullable(arms.other())).map(this::of).reduce(Enumerability::or)
+                        .orElse(SMALL);
+            } else if (node instanceof Expr.Call call) {
+                return call.symbol() instanceof Definition definition ? ofDefined(definition, call.arguments())
+                        : known.getOrDefault(call.symbol(), SMALL);
             }
             return SMALL;
         }
 
-        private Enumerability ofApplication(OpApplNode application) {
-            SymbolNode operator = application.getOperator();
-            ExprOrOpArgNode[] args = application.getArgs();
-            switch (operator.getName().toString()) {
-                case "STRING" -> {
-                    return new Enumerability(Size.ENDLESS, Value.Str.class::isInstance);
-                }
-                case "$SubsetOf" -> {
-                    return of(application.getBdedQuantBounds()[0]);
-                }
-                case "$SetOfAll" -> {
-                    Size all = Size.SMALL;
-                    for (ExprNode bound : application.getBdedQuantBounds()) {
-                        all = all.or(of(bound).size());
-                    }
-                    return all.compareTo(Size.LARGE) <= 0 ? SMALL : new Enumerability(Size.OUT_OF_REACH, v -> true);
-                }
-                case "SUBSET" -> {
-                    Enumerability elements = of(args[0]);
-                    return new Enumerability(Size.LARGE.or(elements.size()), v -> v instanceof Value.SetOf s
+        private Enumerability ofOperator(Expr.Op op) {
+            return switch (op.operator()) {
+                case STRING -> new Enumerability(Size.ENDLESS, Value.Str.class::isInstance);
+                case SUBSETS -> {
+                    Enumerability elements = of(op.operand(0));
+                    yield new Enumerability(Size.LARGE.or(elements.size()), v -> v instanceof Value.SetOf s
                             && s.elements().stream().allMatch(elements.like()));
                 }
-                case "UNION" -> {
-                    return union(args[0]);
-                }
-                case "$SetOfFcns" -> {
-                    return functions(of(args[0]), of(args[1]));
-                }
-                case "$SetOfRcds" -> {
-                    return records(args);
-                }
-                case "$CartesianProd" -> {
-                    return tuples(args);
-                }
-                case "\\union", "\\cup" -> {
-                    return of(args[0]).or(of(args[1]));
-                }
-                case "\\intersect", "\\cap" -> {
-                    return both(of(args[0]), of(args[1]));
-                }
-                case "\\" -> {
-                    return of(args[0]);
-                }
-                case "$IfThenElse" -> {
-                    return of(args[1]).or(of(args[2]));
-                }
-                case "$Case" -> {
-                    Enumerability any = null;
-                    for (ExprOrOpArgNode arm : args) {
-                        Enumerability one = of(((OpApplNode) arm).getArgs()[1]);
-                        any = any == null ? one : any.or(one);
-                    }
-                    return any;
-                }
-                default -> {
-                    if (operator instanceof FormalParamNode parameter) {
-                        return known.getOrDefault(parameter, SMALL);
-                    }
-                    return operator instanceof OpDefNode definition ? ofDefined(definition, args) : SMALL;
-                }
-            }
+                case UNION -> union(op.operand(0));
+                case FUNCTIONS -> functions(of(op.operand(0)), of(op.operand(1)));
+                case PRODUCT -> tuples(op.operands());
+                case CUP -> of(op.operand(0)).or(of(op.operand(1)));
+                case CAP -> both(of(op.operand(0)), of(op.operand(1)));
+                case DIFFERENCE -> of(op.operand(0));
+                case IF -> of(op.operand(1)).or(of(op.operand(2)));
+                default -> SMALL;
+            };
         }
 
-        private Enumerability ofDefined(OpDefNode definition, ExprOrOpArgNode[] args) {
-            OpDefNode source = definition.getSource();
-            ModuleNode module = source.getOriginallyDefinedInModuleNode();
-            switch ((module == null ? "" : module.getName() + "!") + source.getName()) {
+        private Enumerability ofDefined(Definition definition, List<Expr> args) {
+            switch (definition.source().module() + "!" + definition.source().name()) {
                 case "Naturals!Nat" -> {
                     return new Enumerability(Size.ENDLESS, v -> v instanceof Value.Int i && i.value() >= 0);
                 }
@@ -174,40 +132,32 @@ record Enumerability(Size size, Predicate<Value> like) {
                     return new Enumerability(Size.OUT_OF_REACH, v -> true);
                 }
                 case "Sequences!Seq" -> {
-                    Enumerability elements = of(args[0]);
+                    Enumerability elements = of(args.get(args.size() - 1));
                     return new Enumerability(Size.ENDLESS.or(elements.size()), v -> v instanceof Value.Tup t
                             && t.elements().stream().allMatch(elements.like()));
                 }
                 default -> {
                     // A standard module's operator is TLC's own, and its text says little.
-                    if (!isUserDefined(definition) || definition.isStandardModule() || !open.add(definition)) {
+                    if (definition.source().builtIn() || !open.add(definition)) {
                         return SMALL;
                     }
-                    FormalParamNode[] parameters = definition.getParams();
-                    List<Enumerability> passed = Stream.of(args).map(this::of).toList();
-                    for (int i = 0; i < parameters.length; i++) {
-                        known.put(parameters[i], passed.get(i));
+                    List<Enumerability> passed = args.stream().map(this::of).toList();
+                    for (int i = 0; i < passed.size(); i++) {
+                        known.put(definition.parameters().get(i), passed.get(i));
                     }
-                    Enumerability body = of(definition.getBody());
+                    Enumerability body = of(definition.body());
                     open.remove(definition);
                     return body;
                 }
             }
         }
 
-        private Enumerability union(SemanticNode sets) {
-            if (sets instanceof OpApplNode a) {
-                String operator = a.getOperator().getName().toString();
-                if (operator.equals("$SetEnumerate")) {
-                    Enumerability any = SMALL;
-                    for (ExprOrOpArgNode element : a.getArgs()) {
-                        any = any.or(of(element));
-                    }
-                    return any;
-                } else if (operator.equals("$SetOfAll")) {
-                    Enumerability range = of(a);
-                    return range.isEnumerable() ? of(a.getArgs()[0]) : range;
-                }
+        private Enumerability union(Expr sets) {
+            if (sets.is(Builtin.SET)) {
+                return sets.parts().stream().map(this::of).reduce(SMALL, Enumerability::or);
+            } else if (sets instanceof Expr.Bind image && image.binder() == Binder.IMAGE) {
+                Enumerability range = of(image);
+                return range.isEnumerable() ? of(image.body()) : range;
             }
             Enumerability elements = of(sets);
             return elements.isEnumerable() ? SMALL : new Enumerability(Size.OUT_OF_REACH, v -> true);
@@ -222,23 +172,22 @@ record Enumerability(Size size, Predicate<Value> like) {
                     || v instanceof Value.Tup t && t.elements().stream().allMatch(in));
         }
 
-        private Enumerability records(ExprOrOpArgNode[] pairs) {
+        private Enumerability records(Expr.Fields set) {
             Map<String, Predicate<Value>> fields = new HashMap<>();
             Size size = Size.SMALL;
-            for (ExprOrOpArgNode pair : pairs) {
-                ExprOrOpArgNode[] both = ((OpApplNode) pair).getArgs();
-                Enumerability field = of(both[1]);
+            for (int i = 0; i < set.names().size(); i++) {
+                Enumerability field = of(set.values().get(i));
                 size = size.or(field.size());
-                fields.put(((StringNode) both[0]).getRep().toString(), field.like());
+                fields.put(set.names().get(i), field.like());
             }
             return new Enumerability(size, v -> v instanceof Value.Rec r && r.fields().keySet().equals(fields.keySet())
                     && r.fields().entrySet().stream().allMatch(f -> fields.get(f.getKey()).test(f.getValue())));
         }
 
-        private Enumerability tuples(ExprOrOpArgNode[] factors) {
+        private Enumerability tuples(List<Expr> factors) {
             List<Predicate<Value>> elements = new ArrayList<>();
             Size size = Size.SMALL;
-            for (ExprOrOpArgNode factor : factors) {
+            for (Expr factor : factors) {
                 Enumerability one = of(factor);
                 size = size.or(one.size());
                 elements.add(one.like());
@@ -262,11 +211,5 @@ record Enumerability(Size size, Predicate<Value> like) {
                     : a.size().or(b.size());
             return new Enumerability(size, a.like().and(b.like()));
         }
-    }
-
-    /** Returns whether the operator is defined in a module, with a body that can be examined. */
-    static boolean isUserDefined(OpDefNode definition) {
-        return definition.getKind() == ASTConstants.UserDefinedOpKind
-                && definition.getBody() != null;
     }
 }

@@ -3,11 +3,20 @@ package dev.synod.replay.convert;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Symbol.Bound;
 import dev.synod.spec.sany.ModuleFiles;
-import dev.synod.spec.sany.SanyParser;
+import dev.synod.spec.sany.ResolvedReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -16,20 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.LabelNode;
-import tla2sany.semantic.LetInNode;
-import tla2sany.semantic.ModuleNode;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpArgNode;
-import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.SymbolNode;
-import tla2sany.st.SyntaxTreeConstants;
-import tla2sany.st.TreeNode;
 
 /**
  * The parts of a module that the conversion needs: its variables, the operators that are the disjuncts of its next-state
@@ -40,9 +35,6 @@ import tla2sany.st.TreeNode;
  * with that set behind an operator.
  */
 final class SpecActions {
-    private static final int ACTION_LEVEL = 2;
-    /** The modules that the written module always extends. */
-    private static final Set<String> EXTENDED = Set.of("Naturals", "Integers");
 
     /**
      * An operator that is a disjunct of the relation.
@@ -87,15 +79,15 @@ final class SpecActions {
 
     private final Path module;
     private final List<String> variables = new ArrayList<>();
-    private final Map<OpDefNode, Leaf> leaves = new LinkedHashMap<>();
+    private final Map<Definition, Leaf> leaves = new LinkedHashMap<>();
     /** The quantifiers on the way to the actions, each as often as there are ways. */
     private final List<Quantifier> quantifiers = new ArrayList<>();
     /** Where the quantifiers' identifiers go, in the order in which the relation was walked. */
     private final List<Passed> passed = new ArrayList<>();
     private final List<Range> ranges = new ArrayList<>();
     private final List<Choice> choices = new ArrayList<>();
-    /** The definitions of the module and of those that it extends. */
-    private final Set<OpDefNode> definitions = new LinkedHashSet<>();
+    /** What a module sees that extends this one, as the written module does. */
+    private final ResolvedSpec spec;
     private final Set<String> constants = new LinkedHashSet<>();
     /** What keeps the module from being converted, found while the relation was walked. */
     private final List<String> obstacles = new ArrayList<>();
@@ -104,7 +96,8 @@ final class SpecActions {
     private String init;
     private String next;
 
-    private SpecActions(Path module, SpecConfiguration configuration) {
+    private SpecActions(Path module, ResolvedSpec spec, SpecConfiguration configuration) {
+        this.spec = spec;
         this.module = module;
         this.configuration = configuration;
     }
@@ -115,8 +108,8 @@ final class SpecActions {
      * @throws SpecException if it does not parse, or if its next-state relation has a form that cannot be converted
      */
     static SpecActions of(Path module, Library library, SpecConfiguration configuration) {
-        SpecActions actions = new SpecActions(module, configuration);
-        actions.read(parse(module.toAbsolutePath().normalize(), library));
+        SpecActions actions = new SpecActions(module, parse(module.toAbsolutePath().normalize(), library), configuration);
+        actions.read();
         return actions;
     }
 
@@ -170,28 +163,24 @@ final class SpecActions {
         return file.endsWith(".tla") ? file.substring(0, file.length() - 4) : file;
     }
 
-    private static ModuleNode parse(Path module, Library library) {
-        List<Path> folders = new ArrayList<>(List.of(module.toAbsolutePath().normalize().getParent()));
+    private static ResolvedSpec parse(Path module, Library library) {
+        List<Path> folders = new ArrayList<>(List.of(module.getParent()));
         folders.addAll(library.folders());
-        try (ModuleFiles files = ModuleFiles.unpacking(folders, library::read)) {
-            SanyParser.Parsed parsed = SanyParser.parse(name(module), files, p -> p);
-            if (parsed.root() == null) {
-                throw new SpecException(module + ": the module does not parse:\n" + parsed.errors().indent(2).stripTrailing()
-                        + "\nCorrect the module (SANY says where), or name another");
-            }
-            return parsed.root();
+        String outer = "Trace_" + name(module);
+        byte[] text = ("---- MODULE " + outer + " ----\nEXTENDS " + name(module) + "\n====\n").getBytes(StandardCharsets.UTF_8);
+        try (ModuleFiles files = ModuleFiles.unpacking(folders, file -> file.equals(outer + ".tla") ? text : library.read(file))) {
+            return ResolvedReader.read(outer, files, Overrides.NONE, false);
+        } catch (ResolutionException e) {
+            throw new SpecException(module + ": the module does not parse:\n" + e.getMessage().indent(2).stripTrailing()
+                    + "\nCorrect the module (SANY says where), or name another");
         }
     }
 
-    private void read(ModuleNode root) {
-        Stream.of(root.getVariableDecls())
-                .sorted(Comparator.comparingInt(v -> v.getLocation().beginLine() * 10_000
-                        + v.getLocation().beginColumn()))
-                .forEach(v -> variables.add(v.getName().toString()));
-        Stream.of(root.getConstantDecls()).forEach(c -> constants.add(c.getName().toString()));
-        definitions.addAll(List.of(root.getOpDefs()));
+    private void read() {
+        spec.variables().forEach(variable -> variables.add(variable.name()));
+        spec.constants().forEach(constant -> constants.add(constant.name()));
         nameParts();
-        OpDefNode relation = defined(next);
+        Definition relation = defined(next);
         if (defined(init) == null || relation == null) {
             throw new SpecException(module + ": the module does not define both " + init + " and " + next
                     + ", without which a trace cannot be written as a module. Define them, or say what they are called "
@@ -200,7 +189,7 @@ final class SpecActions {
         if (configuration.gives(next)) {
             throw replaced(next);
         }
-        if (!walk(relation.getBody(), new Way(relation))) {
+        if (isInstantiated(relation) || !walk(relation.body(), new Way(relation))) {
             throw cannot("a disjunct of " + next + " is not the application of an operator of the module, so that there is no "
                     + "name which an event could bear. Give it a name");
         }
@@ -221,13 +210,13 @@ final class SpecActions {
         if (formula == null) {
             return;
         }
-        OpDefNode definition = defined(formula);
+        Definition definition = defined(formula);
         if (definition == null) {
             throw new SpecException(module + ": the module does not define " + formula + ". Correct the configuration");
         }
         List<String> initial = new ArrayList<>();
         List<String> steps = new ArrayList<>();
-        collectParts(definition.getBody(), initial, steps);
+        collectParts(definition.body(), initial, steps);
         if (initial.size() != 1 || steps.size() != 1) {
             throw cannot(formula + " is not written as Init /\\ [][Next]_vars with the names of two definitions. Write it so, "
                     + "or name the definitions (--init and --next)");
@@ -236,30 +225,22 @@ final class SpecActions {
         next = steps.get(0);
     }
 
-    private static void collectParts(SemanticNode node, List<String> initial, List<String> steps) {
-        if (!(node instanceof OpApplNode appl)) {
-            return;
-        }
-        String operator = appl.getOperator().getName().toString();
-        if (operator.equals("$ConjList") || operator.equals("\\land")) {
-            for (ExprOrOpArgNode conjunct : appl.getArgs()) {
-                collectParts(conjunct, initial, steps);
-            }
-        } else if (operator.equals("[]") && appl.getArgs()[0] instanceof OpApplNode step
-                && step.getOperator().getName().toString().equals("$SquareAct")) {
-            steps.add(definitionName(step.getArgs()[0]));
-        } else if (appl.getLevel() < ACTION_LEVEL) {
-            initial.add(definitionName(appl));
-        } else if (appl.getOperator() instanceof OpDefNode definition && Enumerability.isUserDefined(definition)
-                && appl.getArgs().length == 0) {
-            collectParts(definition.getBody(), initial, steps);
+    private static void collectParts(Expr node, List<String> initial, List<String> steps) {
+        if (node.is(Builtin.AND)) {
+            node.parts().forEach(conjunct -> collectParts(conjunct, initial, steps));
+        } else if (node.is(Builtin.ALWAYS) && node.parts().get(0).is(Builtin.BOX_ACTION)) {
+            steps.add(definitionName(node.parts().get(0).parts().get(0)));
+        } else if (node.level().atMost(Level.STATE)) {
+            initial.add(definitionName(node));
+        } else if (node instanceof Expr.Call call && call.symbol() instanceof Definition definition && call.arguments().isEmpty()) {
+            collectParts(definition.body(), initial, steps);
         }
     }
 
     /** Returns the name of the definition if an expression is just that; else a name that no definition has. */
-    private static String definitionName(SemanticNode node) {
-        return node instanceof OpApplNode appl && appl.getOperator() instanceof OpDefNode && appl.getArgs().length == 0
-                ? appl.getOperator().getName().toString() : "an expression";
+    private static String definitionName(Expr node) {
+        return node instanceof Expr.Call call && call.symbol() instanceof Definition && call.arguments().isEmpty() ? call.symbol().name()
+                : "an expression";
     }
 
     private SpecException replaced(String name) {
@@ -267,8 +248,17 @@ final class SpecActions {
                 + next + " and its actions. Write the specification with that definition");
     }
 
-    private OpDefNode defined(String name) {
-        return definitions.stream().filter(d -> d.getName().toString().equals(name)).findFirst().orElse(null);
+    private Definition defined(String name) {
+        return spec.definition(name).orElse(null);
+    }
+
+    private boolean isVisible(Definition definition) {
+        return defined(definition.name()) == definition;
+    }
+
+    /** Returns whether a definition comes from an INSTANCE. A configuration cannot replace what such a definition uses. */
+    private boolean isInstantiated(Definition definition) {
+        return definition.name().contains("!") || !spec.extended().contains(definition.source().module());
     }
 
     private SpecException cannot(String why) {
@@ -278,22 +268,22 @@ final class SpecActions {
     /** The way to a place in the relation. */
     private static final class Way {
         /** The definition of the module in which the place is. */
-        private final OpDefNode host;
+        private final Definition host;
         /** The operators applied. */
         private final Set<String> operators;
         /** What each identifier and parameter is called on the way. */
-        private final Map<FormalParamNode, Set<String>> called;
+        private final Map<Bound, Set<String>> called;
         /** The quantifiers' identifiers, each by itself and by the parameters to which it is passed. */
-        private final Map<FormalParamNode, FormalParamNode> origins;
+        private final Map<Bound, Bound> origins;
         /** The extents of the sets that are passed as arguments. */
-        private final Map<FormalParamNode, Enumerability> extents;
+        private final Map<Bound, Enumerability> extents;
 
-        Way(OpDefNode host) {
+        Way(Definition host) {
             this(host, Set.of(), Map.of(), Map.of(), Map.of());
         }
 
-        private Way(OpDefNode host, Set<String> operators, Map<FormalParamNode, Set<String>> called,
-                Map<FormalParamNode, FormalParamNode> origins, Map<FormalParamNode, Enumerability> extents) {
+        private Way(Definition host, Set<String> operators, Map<Bound, Set<String>> called,
+                Map<Bound, Bound> origins, Map<Bound, Enumerability> extents) {
             this.host = host;
             this.operators = new LinkedHashSet<>(operators);
             this.called = new IdentityHashMap<>(called);
@@ -305,77 +295,64 @@ final class SpecActions {
             return in(host);
         }
 
-        Way in(OpDefNode place) {
+        Way in(Definition place) {
             return new Way(place, operators, called, origins, extents);
         }
 
         /** Returns the quantifiers' identifiers. */
-        Set<FormalParamNode> identifiers() {
+        Set<Bound> identifiers() {
             return new LinkedHashSet<>(origins.values());
         }
     }
 
-    private record Quantifier(OpApplNode exists, OpDefNode host, List<Enumerability> extents) {}
+    private record Quantifier(Expr.Bind exists, Definition host, List<Enumerability> extents) {}
 
-    private record Passed(FormalParamNode identifier, Use use) {}
+    private record Passed(Bound identifier, Use use) {}
 
     /** Notes the operators that an expression chooses from; returns whether it is nothing but such a choice. */
-    private boolean walk(SemanticNode node, Way path) {
-        if (node instanceof LetInNode let) {
-            return walk(let.getBody(), path);
-        } else if (node instanceof LabelNode label) {
-            return walk(label.getBody(), path);
-        } else if (!(node instanceof OpApplNode)) {
-            return false;
+    private boolean walk(Expr node, Way path) {
+        if (node instanceof Expr.Let let) {
+            return walk(let.body(), path);
+        } else if (node.is(Builtin.OR)) {
+            boolean all = true;
+            for (Expr disjunct : node.parts()) {
+                all &= walk(disjunct, path);
+            }
+            return all;
+        } else if (node instanceof Expr.Bind exists && isBoundedExists(exists)) {
+            return walk(exists.body(), quantified(exists, path));
         }
-        OpApplNode application = (OpApplNode) node;
-        String operator = application.getOperator().getName().toString();
-        switch (operator) {
-            case "$DisjList", "\\lor" -> {
-                boolean all = true;
-                for (ExprOrOpArgNode disjunct : application.getArgs()) {
-                    all &= walk(disjunct, path);
-                }
-                return all;
-            }
-            case "$BoundedExists" -> {
-                return walk(application.getArgs()[0], quantified(application, path));
-            }
-            default -> {
-                return application.getOperator() instanceof OpDefNode definition
-                        && Enumerability.isUserDefined(definition)
-                        && apply(application, definition, path);
-            }
-        }
+        return node instanceof Expr.Call call && call.symbol() instanceof Definition definition && apply(call, definition, path);
     }
 
-    private Way quantified(OpApplNode exists, Way path) {
+    private static boolean isBoundedExists(Expr.Bind bind) {
+        return bind.binder() == Binder.EXISTS && bind.ranges().get(0).set() != null;
+    }
+
+    private Way quantified(Expr.Bind exists, Way path) {
         Way inner = path.copy();
-        List<Enumerability> extents = new ArrayList<>();
-        for (ExprNode bound : exists.getBdedQuantBounds()) {
-            extents.add(Enumerability.of(bound, path.extents));
-        }
-        quantifiers.add(new Quantifier(exists, path.host, extents));
-        for (FormalParamNode[] group : exists.getBdedQuantSymbolLists()) {
-            for (FormalParamNode id : group) {
-                inner.called.put(id, new LinkedHashSet<>(Set.of(id.getName().toString())));
+        quantifiers.add(new Quantifier(exists, path.host,
+                exists.ranges().stream().map(range -> Enumerability.of(range.set(), path.extents)).toList()));
+        for (Expr.Range range : exists.ranges()) {
+            for (Bound id : range.symbols()) {
+                inner.called.put(id, new LinkedHashSet<>(Set.of(id.name())));
                 inner.origins.put(id, id);
             }
         }
         return inner;
     }
 
-    private boolean apply(OpApplNode application, OpDefNode definition, Way path) {
-        String name = definition.getName().toString();
+    private boolean apply(Expr.Call application, Definition definition, Way path) {
+        String name = definition.name();
         if (configuration.gives(name)) {
             throw replaced(name);
         }
-        Way inner = path.in(definitions.contains(definition) ? definition : path.host);
-        FormalParamNode[] formals = definition.getParams();
+        Way inner = path.in(isVisible(definition) ? definition : path.host);
+        Bound[] formals = definition.parameters().toArray(Bound[]::new);
         for (int i = 0; i < formals.length; i++) {
             Set<String> called = new LinkedHashSet<>();
-            called.add(formals[i].getName().toString());
-            FormalParamNode passed = identifier(application.getArgs()[i]);
+            called.add(formals[i].name());
+            Bound passed = identifier(application.arguments().get(i));
             inner.origins.remove(formals[i]);
             if (passed != null && path.called.containsKey(passed)) {
                 called.addAll(path.called.get(passed));
@@ -384,17 +361,17 @@ final class SpecActions {
                 }
             }
             inner.called.put(formals[i], called);
-            inner.extents.put(formals[i], Enumerability.of(application.getArgs()[i], path.extents));
+            inner.extents.put(formals[i], Enumerability.of(application.arguments().get(i), path.extents));
         }
-        if (!path.operators.contains(name) && definition.getBody().getLevel() == ACTION_LEVEL) {
+        if (!path.operators.contains(name) && definition.level() == Level.ACTION && !isInstantiated(definition)) {
             Way deeper = inner.copy();
             deeper.operators.add(name);
             // A body that is not only a choice of actions is an action itself, and what was found inside does not count.
-            Map<OpDefNode, Leaf> leavesBefore = new LinkedHashMap<>(leaves);
+            Map<Definition, Leaf> leavesBefore = new LinkedHashMap<>(leaves);
             int quantifiersBefore = quantifiers.size();
             int passedBefore = passed.size();
             int obstaclesBefore = obstacles.size();
-            if (walk(definition.getBody(), deeper)) {
+            if (walk(definition.body(), deeper)) {
                 return true;
             }
             leaves.clear();
@@ -407,34 +384,34 @@ final class SpecActions {
         return true;
     }
 
-    private static FormalParamNode identifier(ExprOrOpArgNode argument) {
-        return argument instanceof OpApplNode a && a.getArgs().length == 0
-                        && a.getOperator() instanceof FormalParamNode id ? id : null;
+    private static Bound identifier(Expr argument) {
+        return argument instanceof Expr.Call call && call.arguments().isEmpty() && call.symbol() instanceof Bound id ? id : null;
     }
 
-    private void leaf(OpDefNode definition, Way path) {
-        String name = definition.getName().toString();
+    private void leaf(Definition definition, Way path) {
+        String name = definition.name();
         if (name.contains("!")) {
             obstacles.add("its action " + name + " comes from an INSTANCE. Define an operator for it");
         }
-        if (!name.contains("!") && !definitions.contains(definition)) {
-            obstacles.add("its action " + name + " is defined inside of another definition. Define it beside that");
+        if (!name.contains("!") && !isVisible(definition)) {
+            obstacles.add("its action " + name + (definition.isNested() ? " is defined inside of another definition. Define it beside that"
+                    : " is LOCAL. Take the word LOCAL away"));
         }
         Map<String, String> arguments = new LinkedHashMap<>();
         List<String> parameters = new ArrayList<>();
-        for (FormalParamNode formal : definition.getParams()) {
-            if (formal.getArity() > 0) {
-                obstacles.add("its action " + name + " has an operator as its parameter " + formal.getName());
+        for (Bound formal : definition.parameters()) {
+            if (formal.arity() > 0) {
+                obstacles.add("its action " + name + " has an operator as its parameter " + formal.name());
             }
-            parameters.add(formal.getName().toString());
-            arguments.put(formal.getName().toString(), formal.getName().toString());
+            parameters.add(formal.name());
+            arguments.put(formal.name(), formal.name());
         }
-        for (FormalParamNode formal : definition.getParams()) {
-            path.called.get(formal).forEach(c -> arguments.putIfAbsent(c, formal.getName().toString()));
+        for (Bound formal : definition.parameters()) {
+            path.called.get(formal).forEach(c -> arguments.putIfAbsent(c, formal.name()));
         }
         Set<String> foreign = new LinkedHashSet<>();
         path.called.values().forEach(foreign::addAll);
-        innerIdentifiers(definition.getBody(), foreign, new HashSet<>());
+        innerIdentifiers(definition.body(), foreign, new HashSet<>());
         foreign.removeAll(arguments.keySet());
         Set<String> names = new LinkedHashSet<>(path.operators);
         names.add(name);
@@ -444,10 +421,10 @@ final class SpecActions {
             obstacles.add("the next-state relation reaches its action " + name + " on two ways, under other names. Give each its own "
                     + "operator");
         }
-        for (FormalParamNode identifier : path.identifiers()) {
-            Set<String> parametersThatAreIt = Stream.of(definition.getParams())
+        for (Bound identifier : path.identifiers()) {
+            Set<String> parametersThatAreIt = definition.parameters().stream()
                     .filter(formal -> path.origins.get(formal) == identifier)
-                    .map(formal -> formal.getName().toString())
+                    .map(formal -> formal.name())
                     .collect(Collectors.toSet());
             passed.add(new Passed(identifier, new Use(name, arguments.keySet().stream()
                     .filter(argument -> parametersThatAreIt.contains(arguments.get(argument)))
@@ -456,36 +433,26 @@ final class SpecActions {
     }
 
     /** Finds the identifiers that an action's own outer quantifiers bind. An event may log them, but no guard can see them. */
-    private static void innerIdentifiers(SemanticNode node, Set<String> found, Set<OpDefNode> open) {
-        if (node instanceof LetInNode let) {
-            innerIdentifiers(let.getBody(), found, open);
-        } else if (node instanceof OpApplNode application) {
-            String operator = application.getOperator().getName().toString();
-            if (operator.equals("$BoundedExists")) {
-                for (FormalParamNode[] group : application.getBdedQuantSymbolLists()) {
-                    Stream.of(group).forEach(id -> found.add(id.getName().toString()));
-                }
-            } else if (application.getOperator() instanceof OpDefNode definition && Enumerability.isUserDefined(definition)) {
-                if (open.add(definition)) {
-                    Stream.of(definition.getParams()).forEach(p -> found.add(p.getName().toString()));
-                    innerIdentifiers(definition.getBody(), found, open);
-                }
-                return;
-            } else if (!operator.equals("$DisjList") && !operator.equals("\\lor")) {
-                return;
-            }
-            for (ExprOrOpArgNode argument : application.getArgs()) {
-                innerIdentifiers(argument, found, open);
-            }
+    private static void innerIdentifiers(Expr node, Set<String> found, Set<Definition> open) {
+        if (node instanceof Expr.Let let) {
+            innerIdentifiers(let.body(), found, open);
+        } else if (node instanceof Expr.Bind exists && isBoundedExists(exists)) {
+            exists.ranges().forEach(range -> range.symbols().forEach(id -> found.add(id.name())));
+            innerIdentifiers(exists.body(), found, open);
+        } else if (node instanceof Expr.Call call && call.symbol() instanceof Definition definition && open.add(definition)) {
+            definition.parameters().forEach(p -> found.add(p.name()));
+            innerIdentifiers(definition.body(), found, open);
+        } else if (node.is(Builtin.OR)) {
+            node.parts().forEach(disjunct -> innerIdentifiers(disjunct, found, open));
         }
     }
 
     /** Checks that no action is used inside of another one, where its guard would stand as well. */
     private void checkUses() {
-        for (OpDefNode leaf : leaves.keySet()) {
-            for (OpDefNode used : uses(leaf.getBody())) {
+        for (Definition leaf : leaves.keySet()) {
+            for (Definition used : uses(leaf.body())) {
                 if (leaves.containsKey(used)) {
-                    throw cannot("its action " + used.getName() + " is used inside of " + leaf.getName()
+                    throw cannot("its action " + used.name() + " is used inside of " + leaf.name()
                             + " too. Give the common part an operator of its own");
                 }
             }
@@ -494,7 +461,7 @@ final class SpecActions {
 
     /** Finds the ranges, and writes the definitions in which they stand. */
     private void boundQuantifiers() {
-        Map<OpApplNode, Quantifier> distinct = new LinkedHashMap<>();
+        Map<Expr.Bind, Quantifier> distinct = new LinkedHashMap<>();
         for (Quantifier q : quantifiers) {
             distinct.merge(q.exists(), q, (one, other) -> {
                 List<Enumerability> both = new ArrayList<>();
@@ -504,70 +471,57 @@ final class SpecActions {
                 return new Quantifier(one.exists(), one.host(), both);
             });
         }
-        Map<OpDefNode, Map<TreeNode, List<String>>> hosts = new LinkedHashMap<>();
+        Map<Definition, Map<Expr.Range, String>> hosts = new LinkedHashMap<>();
         for (Quantifier quantifier : distinct.values()) {
-            Map<TreeNode, List<String>> operators = operators(quantifier);
+            Map<Expr.Range, String> operators = operators(quantifier);
             if (!operators.isEmpty()) {
                 hosts.computeIfAbsent(quantifier.host(), h -> new LinkedHashMap<>()).putAll(operators);
             }
         }
         hosts.forEach((host, operators) -> {
-            String name = host.getName().toString();
-            String parameters = Stream.of(host.getParams())
-                    .map(p -> p.getName() + (p.getArity() == 0 ? "" : "(" + "_, ".repeat(p.getArity() - 1) + "_)"))
+            String name = host.name();
+            String parameters = host.parameters().stream()
+                    .map(p -> p.name() + (p.arity() == 0 ? "" : "(" + "_, ".repeat(p.arity() - 1) + "_)"))
                     .collect(Collectors.joining(", "));
             choices.add(new Choice(name, parameters.isEmpty() ? "" : "(" + parameters + ")",
-                    ChoiceText.of(host.getBody().getTreeNode(), operators)));
+                    ChoiceText.of(spec, host.body(), operators)));
         });
     }
 
     /** Returns the operators to put in front of a quantifier's sets, by the place in the text; empty where none is needed. */
-    private Map<TreeNode, List<String>> operators(Quantifier quantifier) {
-        OpApplNode exists = quantifier.exists();
-        List<TreeNode> places = Stream.of(exists.getTreeNode().heirs())
-                .filter(heir -> heir.isKind(SyntaxTreeConstants.N_QuantBound))
-                .toList();
-        Map<TreeNode, List<String>> operators = new LinkedHashMap<>();
-        for (int i = 0; i < places.size(); i++) {
+    private Map<Expr.Range, String> operators(Quantifier quantifier) {
+        Map<Expr.Range, String> operators = new LinkedHashMap<>();
+        for (int i = 0; i < quantifier.extents().size(); i++) {
             Enumerability extent = quantifier.extents().get(i);
-            FormalParamNode[] ids = exists.getBdedQuantSymbolLists()[i];
-            List<Map<String, Set<Use>>> bounds = new ArrayList<>();
-            if (exists.isBdedQuantATuple()[i]) {
-                bounds.add(bound(ids));
-            } else {
-                Stream.of(ids).forEach(id -> bounds.add(bound(id)));
-            }
+            Expr.Range range = quantifier.exists().ranges().get(i);
+            Map<String, Set<Use>> bound = bound(range.symbols());
             // A set that TLC can enumerate is left alone where no event ever gives the element.
-            boolean wanted = !extent.isEnumerable() || extent.size() == Enumerability.Size.LARGE && bounds.stream()
-                    .allMatch(b -> b.values().stream().allMatch(u -> u.stream().noneMatch(use -> use.names().isEmpty())));
+            boolean wanted = !extent.isEnumerable() || extent.size() == Enumerability.Size.LARGE
+                    && bound.values().stream().allMatch(uses -> uses.stream().noneMatch(use -> use.names().isEmpty()));
             String local = wanted ? local(quantifier.host()) : null;
             if (!wanted || local != null && extent.isEnumerable()) {
                 continue;
             }
-            String which = String.join(", ", Stream.of(ids).map(id -> id.getName().toString()).toList());
+            String which = String.join(", ", bound.keySet());
             if (extent.size() == Enumerability.Size.OUT_OF_REACH) {
-                throw cannot("the set that " + which + " ranges over in " + quantifier.host().getName() + " is one of which "
+                throw cannot("the set that " + which + " ranges over in " + quantifier.host().name() + " is one of which "
                         + "TLC cannot even tell whether a value is in it. Write it without going through all numbers or "
                         + "strings, as {n \\in Nat : n % 2 = 0} instead of {2 * n : n \\in Nat}");
             } else if (local != null) {
-                throw cannot("the set that " + which + " ranges over in " + quantifier.host().getName() + " is one that TLC "
+                throw cannot("the set that " + which + " ranges over in " + quantifier.host().name() + " is one that TLC "
                         + "cannot enumerate, and the definition cannot be written anew, since it uses " + local
                         + ", which is LOCAL. Take the word LOCAL away");
             }
-            List<String> names = new ArrayList<>();
-            for (Map<String, Set<Use>> bound : bounds) {
-                ranges.add(new Range("Trace_Range_" + (ranges.size() + 1), bound, extent));
-                names.add(ranges.get(ranges.size() - 1).operator());
-            }
-            operators.put(places.get(i), names);
+            ranges.add(new Range("Trace_Range_" + (ranges.size() + 1), bound, extent));
+            operators.put(range, ranges.get(ranges.size() - 1).operator());
         }
         return operators;
     }
 
-    private Map<String, Set<Use>> bound(FormalParamNode... identifiers) {
+    private Map<String, Set<Use>> bound(List<Bound> identifiers) {
         Map<String, Set<Use>> bound = new LinkedHashMap<>();
-        for (FormalParamNode identifier : identifiers) {
-            bound.put(identifier.getName().toString(), passed.stream()
+        for (Bound identifier : identifiers) {
+            bound.put(identifier.name(), passed.stream()
                     .filter(p -> p.identifier() == identifier)
                     .map(Passed::use)
                     .collect(Collectors.toCollection(LinkedHashSet::new)));
@@ -576,38 +530,27 @@ final class SpecActions {
     }
 
     /** Returns the name of an operator that the definition's text uses and another module cannot; null if there is none. */
-    private String local(OpDefNode host) {
-        Set<OpDefNode> used = new LinkedHashSet<>();
-        collectUses(host.getBody(), used, false);
+    private String local(Definition host) {
+        Set<Definition> used = new LinkedHashSet<>();
+        collectUses(host.body(), used, false);
         return used.stream()
-                .filter(OpDefNode::isLocal)
-                .filter(d -> !EXTENDED.contains(d.getOriginallyDefinedInModuleNode().getName().toString()))
-                .map(d -> d.getName().toString())
+                .filter(d -> !d.isNested() && defined(d.name()) == null && !d.is("Naturals", d.name()) && !d.is("Integers", d.name()))
+                .map(Definition::name)
                 .findFirst()
                 .orElse(null);
     }
 
     /** Returns all operators that the expression uses, also through others. */
-    private static Set<OpDefNode> uses(SemanticNode node) {
-        Set<OpDefNode> found = new LinkedHashSet<>();
+    private static Set<Definition> uses(Expr node) {
+        Set<Definition> found = new LinkedHashSet<>();
         collectUses(node, found, true);
         return found;
     }
 
-    private static void collectUses(SemanticNode node, Set<OpDefNode> found, boolean throughOthers) {
-        SymbolNode symbol = node instanceof OpApplNode application
-                ? application.getOperator()
-                : node instanceof OpArgNode argument ? argument.getOp() : null;
-        if (symbol instanceof OpDefNode definition && Enumerability.isUserDefined(definition) && found.add(definition) && throughOthers) {
-            collectUses(definition.getBody(), found, true);
+    private static void collectUses(Expr node, Set<Definition> found, boolean throughOthers) {
+        if (node instanceof Expr.Call call && call.symbol() instanceof Definition definition && found.add(definition) && throughOthers) {
+            collectUses(definition.body(), found, true);
         }
-        SemanticNode[] children = node.getChildren();
-        if (children != null) {
-            for (SemanticNode child : children) {
-                if (child != null) {
-                    collectUses(child, found, throughOthers);
-                }
-            }
-        }
+        node.parts().forEach(part -> collectUses(part, found, throughOthers));
     }
 }

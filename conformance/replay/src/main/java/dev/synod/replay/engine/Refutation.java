@@ -1,5 +1,6 @@
 package dev.synod.replay.engine;
 
+import dev.synod.engine.State;
 import dev.synod.replay.engine.explanation.Explainer;
 import dev.synod.replay.engine.search.DecodedEvent;
 import dev.synod.replay.engine.search.EventReader;
@@ -7,11 +8,11 @@ import dev.synod.replay.engine.search.SecondJudge;
 import dev.synod.replay.engine.search.TraceSearch;
 import dev.synod.replay.engine.search.TraceSearch.Refused;
 import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.engine.values.Partial;
 import dev.synod.replay.result.Divergence;
 import dev.synod.replay.result.Verdict;
-import dev.synod.trace.TraceEvent;
+import java.util.Arrays;
 import java.util.List;
-import tlc2.tool.TLCState;
 
 /**
  * Refutes a trace at an event that no state explains, once every evaluator that judges the steps of the trace agrees.
@@ -27,26 +28,14 @@ record Refutation(LoadedSpecification specification, SecondJudge second, TraceSe
     /**
      * Returns the verdict on a trace that leaves the specification at this event.
      *
-     * @param explain whether to say why. If not, a divergence has no reason, and rests on compiled actions alone if these are used
+     * @param explain whether to say why. If not, a divergence has no reason
      * @return a divergence; unknown where the evaluators disagree on the event, or one cannot judge it
      */
     Verdict of(Refused refused, long line, boolean explain) {
         if (isDisputed(refused, line)) {
             return new Verdict.Unknown(second.disagreement(divergence(refused, line)), List.of());
-        } else if (!explain) {
-            return new Verdict.Diverged(null);
-        } else if (!refused.provisional()) {
-            return new Verdict.Diverged(divergence(refused, line));
         }
-        // A compiled action may be wrong. So the event is judged again without any, before the trace is refuted.
-        TraceEvent event = refused.event().event();
-        TraceSearch.Outcome again = search.takeByTlcAlone(event, line);
-        if (again instanceof Refused confirmed) {
-            return new Verdict.Diverged(divergence(confirmed, line));
-        }
-        return again instanceof TraceSearch.Undecided undecided ? undecided.verdict()
-                : new Verdict.Unknown("two evaluators disagree on event " + event.n() + " (" + event.describe()
-                        + "): TLC's explains it, and its compiled action does not", List.of());
+        return new Verdict.Diverged(explain ? divergence(refused, line) : null);
     }
 
     private Divergence divergence(Refused refused, long line) {
@@ -59,13 +48,14 @@ record Refutation(LoadedSpecification specification, SecondJudge second, TraceSe
     /** Returns whether the second judge takes the event for a step from one of the states before it. */
     private boolean isDisputed(Refused refused, long line) {
         DecodedEvent event = refused.event();
-        if (!second.isThere() || event.plans().isEmpty()) {
+        if (!second.isThere() || EventReader.isDetailed(event.event()) || EventReader.isPartial(event.event()) || event.plans().isEmpty()) {
             return false;
         }
         EventReader reader = search.reader();
         return reader.fitting(event, refused.from(), line).states().stream().limit(MOST_ASKED).anyMatch(state -> {
-            TLCState given = reader.given(state, event.event(), event.node(), line);
-            return event.plans().stream().anyMatch(plan -> second.allows(plan, reader.arguments(event, plan), state, given));
+            State given = reader.given(state, event.event(), event.node(), line);
+            return Arrays.stream(reader.logged(state, event.event(), event.node(), line)).noneMatch(Partial.class::isInstance)
+                    && event.plans().stream().anyMatch(plan -> second.allows(plan, reader.arguments(event, plan), state, given));
         });
     }
 }

@@ -1,14 +1,17 @@
 package dev.synod.replay.engine;
 
+import dev.synod.engine.State;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
 import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.SpecChecker;
 import dev.synod.replay.StateChanges;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.explanation.Explainer;
+import dev.synod.replay.engine.search.EventReader;
 import dev.synod.replay.engine.search.InitialStates;
 import dev.synod.replay.engine.search.PropertyTracker;
 import dev.synod.replay.engine.search.ReducedStates;
-import dev.synod.replay.engine.search.SearchEnd;
 import dev.synod.replay.engine.search.TraceSearch;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.Encoding;
@@ -28,8 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import tlc2.tool.TLCState;
-import tlc2.value.impl.Value;
 
 /**
  * Gives the verdict on one trace: {@link TraceSearch} finds the states that explain its events, and {@link Explainer} says why there
@@ -82,12 +83,13 @@ public final class ReplaySession implements SpecChecker.Session {
         try {
             return search.begin(initial) ? null : new Verdict.Diverged(initial.divergence());
         } catch (SpecException e) {
-            return new Verdict.Malformed(trace + ":1: the initial state has " + e.getMessage());
-        } catch (RuntimeException | StackOverflowError e) {
+            return new Verdict.Malformed(trace + ":1: " + (e.getMessage().startsWith(specification.module().toString()) ? "" : "the initial state has ")
+                    + e.getMessage());
+        } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
                 throw e;
             }
-            return new Verdict.Unknown("TLC cannot compare the initial state: " + Evaluation.message(e), List.of());
+            return new Verdict.Unknown("Synod cannot compare the initial state: " + Evaluation.message(e), List.of());
         }
     }
 
@@ -109,22 +111,23 @@ public final class ReplaySession implements SpecChecker.Session {
             if (outcome instanceof TraceSearch.Undecided undecided) {
                 return undecided.verdict();
             }
-            boolean first = search.mayComeFirst();
+            if (assignment.independence() != null && EventReader.isDetailed(event)) {
+                assignment.independence().revoke();
+            }
+            boolean first = search.mayComeFirst() && !assignment.independence().isRevoked();
             Verdict verdict = outcome instanceof TraceSearch.Refused refused
                     ? new Refutation(specification, assignment.second(), search).of(refused, line, explain) : null;
             // Where the evaluators disagree, no order of the events is refuted.
             mayComeFirst = first && !(verdict instanceof Verdict.Unknown);
             return verdict;
-        } catch (SearchEnd.Disagreement e) {
-            return new Verdict.Unknown(e.getMessage(), List.of());
         } catch (SpecException e) {
             throw new TraceFormatException(trace, line, 0, e.getMessage(), "a value that the specification can take",
                     "Correct the event, or record the trace again");
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
                 throw e;
             }
-            return new Verdict.Unknown("TLC cannot evaluate the specification at event " + event.n() + " ("
+            return new Verdict.Unknown("Synod cannot evaluate the specification at event " + event.n() + " ("
                     + event.describe() + "): " + Evaluation.message(e), List.of());
         }
     }
@@ -137,6 +140,18 @@ public final class ReplaySession implements SpecChecker.Session {
     @Override
     public boolean explain(List<TraceEvent> events) {
         return search.guess(events);
+    }
+
+    @Override
+    public SpecChecker.Witness witness(List<TraceEvent> events, long[] lines) {
+        try {
+            TraceSearch.Searched searched = search.witness(events, lines);
+            return new SpecChecker.Witness(searched.events(), searched.outcome() instanceof TraceSearch.Refused refused
+                    ? new Refutation(specification, assignment.second(), search).of(refused, lines[searched.events()], true)
+                    : searched.outcome() instanceof TraceSearch.Undecided undecided ? undecided.verdict() : null);
+        } catch (EvalException | LimitException e) {
+            return new SpecChecker.Witness(0, new Verdict.Unknown("Synod cannot evaluate the specification: " + Evaluation.message(e), List.of()));
+        }
     }
 
     @Override
@@ -193,7 +208,7 @@ public final class ReplaySession implements SpecChecker.Session {
         }
         return plain.states().stream().map(state -> {
             Map<String, dev.synod.trace.Value> values = new LinkedHashMap<>();
-            specification.variables().forEach((name, v) -> values.put(name, encoding.of((Value) state.lookup(v.getName()))));
+            specification.variables().forEach((name, v) -> values.put(name, encoding.of(state.find(v))));
             return values;
         }).toList();
     }
@@ -201,12 +216,12 @@ public final class ReplaySession implements SpecChecker.Session {
     @Override
     public void changes(StateChanges to) {
         if (difference == null || !difference.tells(to)) {
-            difference = new StateDifference(to);
+            difference = new StateDifference(to, specification.values());
         }
         Set<String> open = search.open();
-        TLCState state = search.states().states().get(0);
+        State state = search.states().states().get(0);
         specification.variables().forEach((name, v) -> difference.now(name, open.contains(name) ? null
-                : (Value) state.lookup(v.getName())));
+                : state.find(v)));
     }
 
     @Override

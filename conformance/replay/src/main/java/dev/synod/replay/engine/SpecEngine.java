@@ -4,19 +4,16 @@ import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.SpecChecker;
 import dev.synod.replay.SpecOutline;
 import dev.synod.replay.SpecStepper;
-import dev.synod.replay.StepEvaluation;
 import dev.synod.replay.StepJudge;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.analysis.Independence;
 import dev.synod.replay.engine.analysis.Property;
 import dev.synod.replay.engine.analysis.Separability;
-import dev.synod.replay.engine.compiled.CompiledSteps;
 import dev.synod.replay.engine.search.SecondJudge;
 import dev.synod.replay.engine.search.TraceSearch;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.MappedNames;
-import dev.synod.replay.engine.specification.NextRelation;
 import dev.synod.replay.engine.specification.SourceText;
 import dev.synod.replay.engine.specification.SpecLoader;
 import dev.synod.replay.engine.stepping.Stepper;
@@ -24,6 +21,8 @@ import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Level;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.MappedName;
 import java.util.ArrayList;
@@ -36,9 +35,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tla2sany.semantic.OpDefNode;
 
-/** One specification in TLC's evaluator. Loaded by its name, in a class loader of its own. */
+/** One specification in the engine. */
 public final class SpecEngine implements SpecChecker {
     private final LoadedSpecification specification;
     private final ReplayLimits limits;
@@ -47,23 +45,24 @@ public final class SpecEngine implements SpecChecker {
     /** The places of the next-state relation to be counted, or null. */
     private final CoveragePoints places;
     private final Map<List<Object>, Optional<Footprints>> footprints = new HashMap<>();
-    private final CompiledSteps compiled;
+    /** The number of evaluations before the trace that was opened last. */
+    private long questionsBefore;
+    /** What was concluded for the logs that were merged last; null if nothing was. */
+    private Independence independence;
     /** Who else judges each step; null for nobody. */
     private StepJudge second;
 
     /**
      * Loads a specification.
      *
-     * @param largeSets sets from this size on are kept with structural sharing
      * @param choice    the properties to be judged
      * @param coverage  whether to count which places of the next-state relation are taken
      * @throws SpecException if it does not parse or does not fit the constants, or if a bound or property names what the
      *                       module does not define
      */
-    public SpecEngine(SpecSource source, ReplayLimits limits, int largeSets, PropertyChoice choice, boolean coverage) {
-        this.specification = new LoadedSpecification(source, largeSets, choice.module());
+    public SpecEngine(SpecSource source, ReplayLimits limits,  PropertyChoice choice, boolean coverage) {
+        this.specification = new LoadedSpecification(source, choice.module());
         this.limits = limits;
-        this.compiled = new CompiledSteps(specification, StepEvaluation.chosen());
         this.properties = properties(choice);
         this.notes = Stream.concat(specification.notes().stream(), unjudged()).toList();
         this.places = coverage ? new CoveragePoints(specification) : null;
@@ -72,8 +71,8 @@ public final class SpecEngine implements SpecChecker {
     private List<Property> properties(PropertyChoice choice) {
         List<Property> found = new ArrayList<>();
         for (String name : choice.invariants()) {
-            OpDefNode operator = property(choice, name, "invariant");
-            if (operator.getBody().getLevel() >= NextRelation.ACTION_LEVEL) {
+            Definition operator = property(choice, name, "invariant");
+            if (!operator.level().atMost(Level.STATE)) {
                 throw new SpecException("the invariant " + name + " speaks of more than one state. Name it as a property "
                         + "(--property " + name + ")");
             }
@@ -85,24 +84,24 @@ public final class SpecEngine implements SpecChecker {
         return found;
     }
 
-    private OpDefNode property(PropertyChoice choice, String name, String kind) {
-        OpDefNode operator = choice.module() == null ? null : specification.definition(SpecLoader.MODEL + name);
+    private Definition property(PropertyChoice choice, String name, String kind) {
+        Definition operator = choice.module() == null ? null : specification.definition(SpecLoader.MODEL + name);
         if (operator == null) {
             operator = specification.definition(name);
         }
-        if (operator == null || operator.getBody() == null) {
+        if (operator == null ) {
             throw new SpecException("the " + kind + " " + name + " is not defined in "
                     + (choice.module() == null ? "" : choice.module() + " or ") + specification.module()
                     + ". Correct the name" + (choice.module() == null ? ", or name the model that defines it (--model)" : ""));
         }
-        if (operator.getArity() > 0) {
+        if (operator.arity() > 0) {
             throw new SpecException("the " + kind + " " + name + " has parameters. Define it with values for them");
         }
         return operator;
     }
 
     private Stream<String> unjudged() {
-        SourceText source = new SourceText(specification.folders());
+        SourceText source = specification.source();
         List<String> notes = new ArrayList<>();
         for (Property property : properties) {
             if (!property.unjudged().isEmpty()) {
@@ -127,7 +126,7 @@ public final class SpecEngine implements SpecChecker {
 
     @Override
     public StepCounts steps() {
-        return compiled.counts();
+        return new StepCounts(specification.questions() - questionsBefore, 0, 0, Map.of());
     }
 
     @Override
@@ -144,21 +143,28 @@ public final class SpecEngine implements SpecChecker {
     public Session openMerged(String trace, TraceHeader header) {
         checkHeader(header);
         // Whoever puts states of several orders together asks how many they are: so nothing may be left out.
-        return session(trace, header, specification.isConstrained() ? null : Independence.of(specification, header), null);
+        boolean everyOrder = specification.isConstrained() || hasRevokedOrders();
+        independence = everyOrder ? independence : Independence.of(specification, header);
+        return session(trace, header, everyOrder ? null : independence, null);
+    }
+
+    /** Returns whether the logs that were merged last have events that orders must not be left out for. The next merge leaves out none. */
+    public boolean hasRevokedOrders() {
+        return independence != null && independence.isRevoked();
     }
 
     @Override
     public Session open(String trace, TraceHeader header) {
         checkHeader(header);
         boolean all = !properties.isEmpty() || places != null || specification.isConstrained() || second != null
-                || limits.reduceFrom() == Integer.MAX_VALUE;
+                || limits.reduceFrom() == Integer.MAX_VALUE || header.options().midRun();
         return session(trace, header, null, all ? null : footprints(header));
     }
 
     private Session session(String trace, TraceHeader header, Independence independence, Footprints footprints) {
-        compiled.beginCounting();
+        questionsBefore = specification.questions();
         return new ReplaySession(new TraceSearch.Assignment(specification, limits, properties, places,
-                new SecondJudge(specification, second), independence, footprints, compiled), trace, header);
+                new SecondJudge(specification, second), independence, footprints), trace, header);
     }
 
     /**

@@ -54,7 +54,7 @@ public record ReplayResult(
      * What the second evaluator judged, which shares no code with TLC.
      *
      * @param judged how many initial states, steps and invariants both judged
-     * @param open   how many it could not judge: nothing is known of these but what TLC's evaluator says
+     * @param open   how many it could not judge: nothing is known of these but what the engine says
      * @param why    what stood in the way, with how often it did
      */
     public record Second(long judged, long open, Map<String, Long> why) {

@@ -5,13 +5,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The number of questions where an action leads from a state, by who answered them.
+ * How often an action was evaluated from a state. One engine evaluates all, so the other components are always zero or empty.
  *
- * @param compiled the compiled form of the action
- * @param tlc      TLC's evaluator, because the compiled form could not or was not to say it; what it said only for the sake of a
- *                 comparison does not count
- * @param compared how many answers of the compiled form were compared with that of TLC's evaluator
- * @param left     what is left to TLC's evaluator and why, by actions: the whole action, or expressions in it
+ * @param compiled the number of evaluations
+ * @param tlc      zero
+ * @param compared zero
+ * @param left     empty
  */
 public record StepCounts(long compiled, long tlc, long compared, Map<String, List<String>> left) {
     /** Copies the map. */

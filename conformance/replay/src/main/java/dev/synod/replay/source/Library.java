@@ -212,4 +212,9 @@ public final class Library {
     private static boolean isJar(Path entry) {
         return Files.isRegularFile(entry) && entry.getFileName().toString().endsWith(".jar");
     }
+
+    /** Returns whether any folder or jar was named, from which alone classes are loaded. */
+    public boolean hasCode() {
+        return !named.isEmpty();
+    }
 }

@@ -4,6 +4,7 @@ import dev.synod.spec.resolved.Symbol.Declared;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.NullMarked;
 
@@ -18,10 +19,11 @@ import org.jspecify.annotations.NullMarked;
  *                   theorems and USE statements
  * @param sources    the lines of each module's file
  * @param words      identifiers and strings in the order in which TLC first meets them, which is the order in which it sorts strings
+ * @param extended   the names of the root module and of those that it extends, directly or not
  */
 @NullMarked
 public record ResolvedSpec(String name, List<Declared> constants, List<Declared> variables, Map<String, Symbol> names,
-        List<Step> statements, Map<String, List<String>> sources, List<String> words) {
+        List<Step> statements, Map<String, List<String>> sources, List<String> words, Set<String> extended) {
 
     /** Returns the definition that has a name in the root module. */
     public Optional<Definition> definition(String written) {

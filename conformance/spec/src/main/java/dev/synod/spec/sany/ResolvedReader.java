@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import tla2sany.semantic.ASTConstants;
@@ -71,7 +72,9 @@ public final class ResolvedReader {
         files.contents().forEach((file, content) ->
                 sources.put(file.replaceFirst("\\.tla$", ""), new String(content, StandardCharsets.UTF_8).lines().toList()));
         return new ResolvedSpec(root.getName().toString(), modules.constants(), modules.variables(), Collections.unmodifiableMap(names),
-                statements, Collections.unmodifiableMap(sources), words(parsed.modules(), sources.keySet()));
+                statements, Collections.unmodifiableMap(sources), words(parsed.modules(), sources.keySet()),
+                Stream.concat(Stream.of(root), root.getExtendedModuleSet().stream()).map(module -> module.getName().toString())
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     /** TLC numbers every token when it parses the files, root first, and then each string literal when it checks them, root last. */

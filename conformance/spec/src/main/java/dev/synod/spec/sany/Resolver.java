@@ -56,6 +56,7 @@ final class Resolver {
     private final Instance root = new Instance(null, null, "");
     private final Deque<Runnable> pending = new ArrayDeque<>();
     private final List<Definition> definitions = new ArrayList<>();
+    private final Map<List<Object>, Definition> aliases = new HashMap<>();
 
     /** Something that introduces symbols, and the scope that has them. */
     record Scoped<T>(T value, Scope scope) {
@@ -262,7 +263,23 @@ final class Resolver {
         } else if (meant.getKind() != ASTConstants.UserDefinedOpKind && !(meant instanceof ThmOrAssumpDefNode)) {
             throw unsupported("this use of " + meant.getName(), at);
         }
-        return defined(meant, arguments.subList(arguments.size() - meant.getArity(), arguments.size()), scope, at);
+        Expr call = defined(meant, arguments.subList(arguments.size() - meant.getArity(), arguments.size()), scope, at);
+        return meant != symbol && call instanceof Expr.Call found && found.symbol() instanceof Definition replacement
+                ? new Expr.Call(alias(symbol.getName().toString(), replacement), found.arguments(), at) : call;
+    }
+
+    /** Returns a replacement under the name that it replaces, by which actions are still known. */
+    private Definition alias(String name, Definition replacement) {
+        return aliases.computeIfAbsent(List.of(name, replacement), key -> {
+            Definition alias = new Definition(name, Definition.Kind.OPERATOR, new Definition.Source(replacement.source().module(), name, false),
+                    replacement.parameters(), false, replacement.position());
+            pending.add(() -> {
+                alias.define(replacement.kind() == Definition.Kind.OPERATOR && !replacement.source().builtIn() ? replacement.body()
+                        : new Expr.Call(replacement, replacement.parameters().stream().map(Exprs::argument).toList(), alias.position()), List.of());
+                definitions.add(alias);
+            });
+            return alias;
+        });
     }
 
     /** Returns a substituted expression at the place of the name that it replaces. */

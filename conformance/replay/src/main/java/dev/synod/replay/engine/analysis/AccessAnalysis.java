@@ -1,40 +1,27 @@
 package dev.synod.replay.engine.analysis;
 
+import dev.synod.engine.Variable;
 import dev.synod.replay.engine.specification.Dependencies;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation;
-import dev.synod.replay.engine.specification.NextRelation.Call;
-import dev.synod.replay.engine.specification.NextRelation.Condition;
-import dev.synod.replay.engine.specification.NextRelation.Conjunction;
-import dev.synod.replay.engine.specification.NextRelation.Exists;
-import dev.synod.replay.engine.specification.NextRelation.Node;
-import dev.synod.replay.engine.specification.NextRelation.Substitution;
 import dev.synod.replay.engine.specification.Plan;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.NextRelation.Call;
+import dev.synod.spec.resolved.NextRelation.Condition;
+import dev.synod.spec.resolved.NextRelation.Conjunction;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.NextRelation.Node;
+import dev.synod.spec.resolved.Symbol.Bound;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import tla2sany.semantic.AtNode;
-import tla2sany.semantic.DecimalNode;
-import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.LabelNode;
-import tla2sany.semantic.LetInNode;
-import tla2sany.semantic.LevelNode;
-import tla2sany.semantic.NumeralNode;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpArgNode;
-import tla2sany.semantic.OpDeclNode;
-import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.StringNode;
-import tla2sany.semantic.SubstInNode;
-import tlc2.tool.BuiltInOPs;
-import tlc2.tool.ToolGlobals;
-import tlc2.util.Context;
+import java.util.stream.Stream;
 
 /**
  * How a disjunct of the next-state relation accesses the variables, read off its text: which it reads or changes at one
@@ -49,44 +36,44 @@ final class AccessAnalysis {
     /** What is found. */
     interface Listener {
         /** Reports that {@code v[k]} is read. */
-        void readsOwn(OpDeclNode variable);
+        void readsOwn(Variable variable);
 
         /**
          * Reports a test whether something is an element of the variable's value; it stays true if the value grows.
          *
          * @param quantifier that on the way to the disjunct which ranges over such elements, or null
          */
-        void asks(OpDeclNode variable, SemanticNode where, Exists quantifier);
+        void asks(Variable variable, Expr where, Exists quantifier);
 
         /** Reports that the variable is read in another way. */
-        void reads(OpDeclNode variable, SemanticNode where);
+        void reads(Variable variable, Expr where);
 
         /** Reports that the step changes only one entry: {@code v' = [v EXCEPT ![k] = e]}. */
-        void changesOwn(OpDeclNode variable);
+        void changesOwn(Variable variable);
 
         /** Reports that the step only adds elements: {@code v' = v \cup e}. */
-        void grows(OpDeclNode variable, SemanticNode where);
+        void grows(Variable variable, Expr where);
 
         /** Reports that the step changes the variable in another way. */
-        void changes(OpDeclNode variable, SemanticNode where, String why);
+        void changes(Variable variable, Expr where, String why);
 
         /** Reports a second conjunct on {@code v'}; together the two constrain {@code v}. */
-        void repeats(OpDeclNode variable, SemanticNode where);
+        void repeats(Variable variable, Expr where);
 
         /** Reports something that is not analysed; the set has the positions of all variables on which it may depend. */
-        void opaque(SemanticNode where, BitSet variables, String why);
+        void opaque(Expr where, BitSet variables, String why);
     }
 
     private final LoadedSpecification specification;
     private final Dependencies dependencies;
     private final Listener listener;
     /** The quantified identifier that is the key, and the parameters that stand for it. */
-    private List<FormalParamNode> keys = List.of();
-    private List<OpDefNode> open = List.of();
+    private List<Bound> keys = List.of();
+    private List<Definition> open = List.of();
     /** The quantifier on the way to the disjunct whose set is looked at, or null. */
     private Exists quantifier;
     /** The variables whose next value was determined earlier, on the way through the conjunctions. */
-    private Set<OpDeclNode> said = new HashSet<>();
+    private Set<Variable> said = new HashSet<>();
 
     private AccessAnalysis(LoadedSpecification specification, Dependencies dependencies, Listener listener) {
         this.specification = specification;
@@ -99,7 +86,7 @@ final class AccessAnalysis {
      *
      * @param key an identifier of a quantifier on the way to it; null for none, and then no access is to a part
      */
-    static void tell(LoadedSpecification specification, Dependencies dependencies, Plan plan, FormalParamNode key, Listener listener) {
+    static void tell(LoadedSpecification specification, Dependencies dependencies, Plan plan, Bound key, Listener listener) {
         new AccessAnalysis(specification, dependencies, listener).plan(plan, key);
     }
 
@@ -107,8 +94,8 @@ final class AccessAnalysis {
      * Returns the quantified identifier that is bound to an argument; null if there is none, or if it depends on the name that an
      * event uses for the disjunct.
      */
-    static FormalParamNode key(Plan plan, String argument) {
-        FormalParamNode key = null;
+    static Bound key(Plan plan, String argument) {
+        Bound key = null;
         for (String name : plan.names()) {
             if (!(plan.target(name, argument) instanceof Plan.Identifier identifier)
                     || key != null && key != identifier.id()) {
@@ -119,21 +106,17 @@ final class AccessAnalysis {
         return key;
     }
 
-    private void plan(Plan plan, FormalParamNode key) {
-        if (plan.disjunct().path().stream().anyMatch(Substitution.class::isInstance)) {
-            listener.opaque(plan.disjunct().body(), all(), "which is in an INSTANCE");
-            return;
-        }
+    private void plan(Plan plan, Bound key) {
         for (Node node : plan.disjunct().path()) {
             if (node instanceof Exists exists) {
                 quantifier = exists;
                 elements(exists.bound());
                 quantifier = null;
-                if (Arrays.asList(exists.ids()).contains(key)) {
+                if (key != null && exists.ids().contains(key)) {
                     keys = with(keys, key);
                 }
             } else if (node instanceof Call call) {
-                enter(call.operator(), call.args());
+                enter(call.operator(), call.site().arguments());
             } else if (node instanceof Condition condition) {
                 expression(condition.expression());
             } else if (node instanceof Conjunction conjunction) {
@@ -151,59 +134,50 @@ final class AccessAnalysis {
     }
 
     /** Analyses the arguments of an operator, and then its body. */
-    private void enter(OpDefNode operator, ExprOrOpArgNode[] args) {
-        List<FormalParamNode> inside = keys;
-        for (int i = 0; i < args.length; i++) {
-            FormalParamNode parameter = operator.getParams()[i];
+    private void enter(Definition operator, List<Expr> args) {
+        List<Bound> inside = keys;
+        for (int i = 0; i < args.size(); i++) {
+            Bound parameter = operator.parameters().get(i);
             inside = inside.stream().filter(k -> k != parameter).toList();
-            if (isKey(args[i])) {
+            if (isKey(args.get(i))) {
                 inside = with(inside, parameter);
             } else {
-                expression(args[i]);
+                expression(args.get(i));
             }
         }
         keys = inside;
         open = with(open, operator);
     }
 
-    private boolean isKey(SemanticNode node) {
-        return node instanceof OpApplNode appl && appl.getArgs().length == 0
-                && appl.getOperator() instanceof FormalParamNode formal && keys.contains(formal);
+    private boolean isKey(Expr node) {
+        return node instanceof Expr.Call call && keys.contains(call.symbol());
     }
 
-    private OpDeclNode variable(SemanticNode node) {
-        return node instanceof OpApplNode appl && appl.getArgs().length == 0
-                && appl.getOperator() instanceof OpDeclNode declared
-                && specification.variables().get(declared.getName().toString()) == declared ? declared : null;
-    }
-
-    private static int opcode(OpApplNode appl) {
-        return BuiltInOPs.getOpCode(appl.getOperator().getName());
+    private Variable variable(Expr node) {
+        return specification.engine().variable(node);
     }
 
     /** Returns the definition that is evaluated for an application, or null. */
-    private OpDefNode definition(SemanticNode node) {
-        return node instanceof OpApplNode appl && opcode(appl) == 0
-                && specification.tool().meaning(appl.getOperator(), Context.Empty) instanceof OpDefNode operator
-                && operator.getBody() != null && BuiltInOPs.getOpCode(operator.getName()) == 0 ? operator : null;
+    private Definition definition(Expr node) {
+        return specification.engine().definition(node);
     }
 
     /** Analyses a definition's body, and then restores the state of the analysis. Not for one that is recursive. */
-    private void inside(SemanticNode node, OpDefNode operator, Runnable look) {
+    private void inside(Expr node, Definition operator, Runnable look) {
         if (isRecursive(operator)) {
             opaque(node, "which is recursive");
             return;
         }
-        List<FormalParamNode> keysBefore = keys;
-        List<OpDefNode> openBefore = open;
-        enter(operator, ((OpApplNode) node).getArgs());
+        List<Bound> keysBefore = keys;
+        List<Definition> openBefore = open;
+        enter(operator, node.parts());
         look.run();
         keys = keysBefore;
         open = openBefore;
     }
 
     /** Reports an expression that is not analysed, if it depends on variables. */
-    private void opaque(SemanticNode node, String why) {
+    private void opaque(Expr node, String why) {
         BitSet variables = spokenOf(node);
         if (!variables.isEmpty()) {
             listener.opaque(node, variables, why);
@@ -214,10 +188,8 @@ final class AccessAnalysis {
      * Returns the variables that an expression may read or change. What is handed to a parameter counts as read where it is
      * handed over; but in an action a parameter that is a variable may be primed.
      */
-    private BitSet spokenOf(SemanticNode node) {
-        boolean mayChange = node instanceof LevelNode leveled && leveled.getLevel() >= NextRelation.ACTION_LEVEL;
-        return mayChange && (!(node instanceof OpApplNode) || hasParameter(node, new HashSet<>())) ? all()
-                : dependencies.of(node);
+    private BitSet spokenOf(Expr node) {
+        return !node.level().atMost(Level.STATE) && hasParameter(node) ? all() : dependencies.of(node);
     }
 
     private BitSet all() {
@@ -226,107 +198,59 @@ final class AccessAnalysis {
         return all;
     }
 
-    private boolean hasParameter(SemanticNode node, Set<OpDefNode> seen) {
-        if (node instanceof OpApplNode appl) {
-            OpDefNode operator = definition(appl);
-            if (appl.getOperator() instanceof FormalParamNode formal && !keys.contains(formal)
-                    || operator != null && seen.add(operator) && hasParameter(operator.getBody(), seen)) {
-                return true;
-            }
-        } else if (node instanceof OpArgNode || node instanceof SubstInNode) {
-            return true;
-        }
-        return node.getChildren() != null
-                && Arrays.stream(node.getChildren()).anyMatch(child -> child != null && hasParameter(child, seen));
+    private boolean hasParameter(Expr node) {
+        boolean[] found = new boolean[1];
+        Exprs.reach(node, new HashSet<>(), part -> found[0] |= part instanceof Expr.Call call && call.symbol() instanceof Bound
+                && !keys.contains(call.symbol()));
+        return found[0];
     }
 
-    private boolean isRecursive(OpDefNode operator) {
-        return open.contains(operator) || operator.getInRecursive();
+    private boolean isRecursive(Definition operator) {
+        return open.contains(operator) || operator.kind() != Definition.Kind.OPERATOR;
     }
 
     // -- what is asserted --------------------------------------------------------------------------------------------
 
-    private void asserted(SemanticNode node) {
-        if (node instanceof LetInNode let) {
-            asserted(let.getBody());
-        } else if (node instanceof LabelNode label) {
-            asserted(label.getBody());
-        } else if (node instanceof OpApplNode appl) {
-            assertedApplication(appl);
+    private void asserted(Expr node) {
+        List<Expr> parts = node.parts();
+        Definition operator = definition(node);
+        Variable changed = node.is(Builtin.EQUAL) && parts.get(0).is(Builtin.PRIME) ? variable(parts.get(0).parts().get(0)) : null;
+        if (node instanceof Expr.Let let) {
+            asserted(let.body());
+        } else if (node.is(Builtin.AND)) {
+            parts.forEach(this::asserted);
+        } else if (node.is(Builtin.OR)) {
+            arms(parts);
+        } else if (node instanceof Expr.Bind bind && (bind.binder() == Binder.EXISTS
+                || bind.binder() == Binder.FOR_ALL && bind.level().atMost(Level.STATE))) {
+            parts.subList(0, parts.size() - 1).forEach(bind.binder() == Binder.EXISTS ? this::elements : this::expression);
+            asserted(bind.body());
+        } else if (node.is(Builtin.IF)) {
+            expression(parts.get(0));
+            arms(parts.subList(1, 3));
+        } else if (node instanceof Expr.Case cases) {
+            cases.guards().forEach(this::expression);
+            arms(Stream.concat(cases.values().stream(), Stream.ofNullable(cases.other())).toList());
+        } else if (node.is(Builtin.UNCHANGED)) {
+            unchanged(parts.get(0));
+        } else if (node.is(Builtin.IN)) {
+            expression(parts.get(0));
+            elements(parts.get(1));
+        } else if (changed != null) {
+            say(changed, node);
+            change(changed, parts.get(1));
+        } else if (operator != null) {
+            inside(node, operator, () -> asserted(operator.body()));
         } else {
             expression(node);
         }
     }
 
-    private void assertedApplication(OpApplNode appl) {
-        ExprOrOpArgNode[] args = appl.getArgs();
-        switch (opcode(appl)) {
-            case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> {
-                for (ExprOrOpArgNode arg : args) {
-                    asserted(arg);
-                }
-            }
-            case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> arms(List.of(args));
-            case ToolGlobals.OPCODE_be -> {
-                for (ExprNode bound : appl.getBdedQuantBounds()) {
-                    elements(bound);
-                }
-                asserted(args[0]);
-            }
-            case ToolGlobals.OPCODE_bf -> {
-                if (appl.getLevel() == NextRelation.ACTION_LEVEL) {
-                    expression(appl);
-                } else {
-                    bounds(appl);
-                    asserted(args[0]);
-                }
-            }
-            case ToolGlobals.OPCODE_ite -> {
-                expression(args[0]);
-                arms(List.of(args[1], args[2]));
-            }
-            case ToolGlobals.OPCODE_case -> {
-                List<ExprOrOpArgNode> arms = new ArrayList<>();
-                for (ExprOrOpArgNode arg : args) {
-                    ExprOrOpArgNode[] pair = ((OpApplNode) arg).getArgs();
-                    // OTHER has no condition.
-                    expression(pair[0]);
-                    arms.add(pair[1]);
-                }
-                arms(arms);
-            }
-            case ToolGlobals.OPCODE_unchanged -> unchanged(args[0]);
-            case ToolGlobals.OPCODE_in -> {
-                expression(args[0]);
-                elements(args[1]);
-            }
-            case ToolGlobals.OPCODE_eq -> {
-                OpDeclNode changed = args[0] instanceof OpApplNode left && opcode(left) == ToolGlobals.OPCODE_prime
-                        ? variable(left.getArgs()[0]) : null;
-                if (changed == null) {
-                    expression(appl);
-                } else {
-                    say(changed, appl);
-                    change(changed, args[1]);
-                }
-            }
-            case 0 -> {
-                OpDefNode operator = definition(appl);
-                if (operator == null) {
-                    expression(appl);
-                } else {
-                    inside(appl, operator, () -> asserted(operator.getBody()));
-                }
-            }
-            default -> expression(appl);
-        }
-    }
-
     /** Analyses the arms of a disjunction or condition, of which one is asserted. */
-    private void arms(List<ExprOrOpArgNode> arms) {
-        Set<OpDeclNode> before = said;
-        Set<OpDeclNode> after = new HashSet<>();
-        for (ExprOrOpArgNode arm : arms) {
+    private void arms(List<Expr> arms) {
+        Set<Variable> before = said;
+        Set<Variable> after = new HashSet<>();
+        for (Expr arm : arms) {
             said = new HashSet<>(before);
             asserted(arm);
             after.addAll(said);
@@ -334,84 +258,78 @@ final class AccessAnalysis {
         said = after;
     }
 
-    private void say(OpDeclNode variable, SemanticNode where) {
+    private void say(Variable variable, Expr where) {
         if (!said.add(variable)) {
             listener.repeats(variable, where);
         }
     }
 
-    private void unchanged(SemanticNode node) {
-        OpDeclNode variable = variable(node);
-        OpDefNode operator = node instanceof OpApplNode appl && appl.getArgs().length == 0 ? definition(node) : null;
+    private void unchanged(Expr node) {
+        Variable variable = variable(node);
+        Definition operator = node.parts().isEmpty() ? definition(node) : null;
         if (variable != null) {
             say(variable, node);
         } else if (operator != null) {
-            unchanged(operator.getBody());
-        } else if (node instanceof OpApplNode appl && opcode(appl) == ToolGlobals.OPCODE_tup) {
-            for (ExprOrOpArgNode arg : appl.getArgs()) {
-                unchanged(arg);
-            }
+            unchanged(operator.body());
+        } else if (node.is(Builtin.TUPLE)) {
+            node.parts().forEach(this::unchanged);
         } else {
             opaque(node, "which is no variable that stays as it is");
         }
     }
 
     /** Analyses the expression that is the next value of a variable. */
-    private void change(OpDeclNode variable, SemanticNode value) {
-        OpDefNode operator = definition(value);
+    private void change(Variable variable, Expr value) {
+        Definition operator = definition(value);
         if (variable(value) == variable) {
             return;
-        } else if (value instanceof LetInNode let) {
-            change(variable, let.getBody());
-        } else if (value instanceof LabelNode label) {
-            change(variable, label.getBody());
+        } else if (value instanceof Expr.Let let) {
+            change(variable, let.body());
         } else if (operator != null && !isRecursive(operator)) {
-            inside(value, operator, () -> change(variable, operator.getBody()));
-        } else if (value instanceof OpApplNode appl && opcode(appl) == ToolGlobals.OPCODE_ite) {
-            expression(appl.getArgs()[0]);
-            change(variable, appl.getArgs()[1]);
-            change(variable, appl.getArgs()[2]);
+            inside(value, operator, () -> change(variable, operator.body()));
+        } else if (value instanceof Expr.Op appl && appl.is(Builtin.IF)) {
+            expression(appl.operand(0));
+            change(variable, appl.operand(1));
+            change(variable, appl.operand(2));
         } else if (isUnionWith(variable, value)) {
             listener.grows(variable, value);
             added(variable, value);
-        } else if (value instanceof OpApplNode appl && opcode(appl) == ToolGlobals.OPCODE_exc
-                && variable(appl.getArgs()[0]) == variable) {
-            except(variable, appl);
+        } else if (variable(base(value)) == variable) {
+            except(variable, value);
         } else {
-            listener.changes(variable, value, "which is not " + variable.getName() + " with another value at "
-                    + (keys.isEmpty() ? "a key" : keys.get(0).getName()));
+            listener.changes(variable, value, "which is not " + variable.name() + " with another value at "
+                    + (keys.isEmpty() ? "a key" : keys.get(0).name()));
             expression(value);
         }
     }
 
-    private void except(OpDeclNode variable, OpApplNode value) {
+    private static Expr base(Expr value) {
+        return value instanceof Expr.Except except ? base(except.function()) : value;
+    }
+
+    private void except(Variable variable, Expr value) {
         boolean own = true;
-        for (int i = 1; i < value.getArgs().length; i++) {
-            ExprOrOpArgNode[] pair = ((OpApplNode) value.getArgs()[i]).getArgs();
-            ExprOrOpArgNode[] path = ((OpApplNode) pair[0]).getArgs();
-            own &= isKey(path[0]);
-            for (ExprOrOpArgNode at : path) {
-                expression(at);
-            }
-            expression(pair[1]);
+        for (Expr clause = value; clause instanceof Expr.Except except; clause = except.function()) {
+            own &= isKey(except.path().get(0));
+            except.path().forEach(this::expression);
+            expression(except.value());
         }
         if (own) {
             // Other values than the one at the key are handed on, not read; @ is that one.
             listener.readsOwn(variable);
             listener.changesOwn(variable);
         } else {
-            listener.changes(variable, value, "which changes " + variable.getName() + " elsewhere than at "
-                    + (keys.isEmpty() ? "a key" : keys.get(0).getName()));
+            listener.changes(variable, value, "which changes " + variable.name() + " elsewhere than at "
+                    + (keys.isEmpty() ? "a key" : keys.get(0).name()));
         }
     }
 
-    private boolean isUnionWith(OpDeclNode variable, SemanticNode value) {
-        return value instanceof OpApplNode appl && opcode(appl) == ToolGlobals.OPCODE_cup
-                && Arrays.stream(appl.getArgs()).anyMatch(a -> variable(a) == variable || isUnionWith(variable, a));
+    private boolean isUnionWith(Variable variable, Expr value) {
+        return value.is(Builtin.CUP) && value.parts().stream().anyMatch(a -> variable(a) == variable || isUnionWith(variable, a));
     }
 
-    private void added(OpDeclNode variable, SemanticNode union) {
-        for (ExprOrOpArgNode arg : ((OpApplNode) union).getArgs()) {
+    private void added(Variable variable, Expr union) {
+        for (Expr arg : union.parts()) {
             if (isUnionWith(variable, arg)) {
                 added(variable, arg);
             } else if (variable(arg) != variable) {
@@ -421,19 +339,19 @@ final class AccessAnalysis {
     }
 
     /** Analyses a set of which it is asserted that something is an element. */
-    private void elements(SemanticNode set) {
-        OpDeclNode variable = variable(set);
-        OpDefNode operator = definition(set);
+    private void elements(Expr set) {
+        Variable variable = variable(set);
+        Definition operator = definition(set);
         if (variable != null) {
             listener.asks(variable, set, quantifier);
         } else if (operator != null) {
-            inside(set, operator, () -> elements(operator.getBody()));
-        } else if (set instanceof OpApplNode appl && opcode(appl) == ToolGlobals.OPCODE_cup) {
-            elements(appl.getArgs()[0]);
-            elements(appl.getArgs()[1]);
-        } else if (set instanceof OpApplNode appl && opcode(appl) == ToolGlobals.OPCODE_sso) {
-            elements(appl.getBdedQuantBounds()[0]);
-            expression(appl.getArgs()[0]);
+            inside(set, operator, () -> elements(operator.body()));
+        } else if (set instanceof Expr.Op appl && appl.is(Builtin.CUP)) {
+            elements(appl.operand(0));
+            elements(appl.operand(1));
+        } else if (set instanceof Expr.Bind bind && bind.binder() == Binder.FILTER) {
+            elements(bind.ranges().get(0).set());
+            expression(bind.body());
         } else {
             expression(set);
         }
@@ -441,61 +359,32 @@ final class AccessAnalysis {
 
     // -- what is evaluated -------------------------------------------------------------------------------------------
 
-    private void bounds(OpApplNode appl) {
-        if (appl.getBdedQuantBounds() != null) {
-            for (ExprNode bound : appl.getBdedQuantBounds()) {
-                expression(bound);
-            }
-        }
-    }
-
-    private void expression(SemanticNode node) {
-        if (node == null || node instanceof NumeralNode || node instanceof StringNode || node instanceof DecimalNode
-                || node instanceof AtNode) {
-            return;
-        }
-        if (node instanceof LetInNode let) {
-            expression(let.getBody());
-        } else if (node instanceof LabelNode label) {
-            expression(label.getBody());
-        } else if (node instanceof OpApplNode appl) {
-            application(appl);
-        } else if (node instanceof OpArgNode || node instanceof SubstInNode) {
+    private void expression(Expr node) {
+        Variable variable = variable(node);
+        Definition operator = definition(node);
+        if (node instanceof Expr.Let let) {
+            expression(let.body());
+        } else if (node instanceof Expr.Lambda || node instanceof Expr.Instantiated) {
             opaque(node, "which speaks of variables");
-        } else {
-            listener.opaque(node, all(), "which is not known");
-        }
-    }
-
-    private void application(OpApplNode appl) {
-        ExprOrOpArgNode[] args = appl.getArgs();
-        int opcode = opcode(appl);
-        OpDeclNode variable = variable(appl);
-        OpDefNode operator = definition(appl);
-        if (Set.of(ToolGlobals.OPCODE_prime, ToolGlobals.OPCODE_unchanged, ToolGlobals.OPCODE_enabled,
-                ToolGlobals.OPCODE_cdot).contains(opcode)) {
-            listener.opaque(appl, spokenOf(appl), "where the next state is more than the value of a variable");
+        } else if (node instanceof Expr.Op op && (op.is(Builtin.ENABLED) || new Expr.Op(op.operator(), List.of(), op.position()).level() == Level.ACTION)) {
+            listener.opaque(node, hasParameter(node) ? all() : spokenOf(node), "where the next state is more than the value of a variable");
         } else if (variable != null) {
-            listener.reads(variable, appl);
-        } else if (opcode == ToolGlobals.OPCODE_fa && variable(args[0]) != null) {
-            if (isKey(args[1])) {
-                listener.readsOwn(variable(args[0]));
+            listener.reads(variable, node);
+        } else if (node instanceof Expr.Index index && variable(index.function()) != null) {
+            if (isKey(index.argument())) {
+                listener.readsOwn(variable(index.function()));
             } else {
-                listener.reads(variable(args[0]), appl);
-                expression(args[1]);
+                listener.reads(variable(index.function()), node);
+                expression(index.argument());
             }
         } else if (operator != null) {
-            inside(appl, operator, () -> expression(operator.getBody()));
-        } else if (args.length > 0 && appl.getOperator() instanceof FormalParamNode) {
-            opaque(appl, "whose operator is not known");
-            for (ExprOrOpArgNode arg : args) {
-                expression(arg);
-            }
+            inside(node, operator, () -> expression(operator.body()));
         } else {
-            for (ExprOrOpArgNode arg : args) {
-                expression(arg);
+            if (node instanceof Expr.Call call && call.symbol() instanceof Bound && !call.arguments().isEmpty()) {
+                opaque(node, "whose operator is not known");
             }
-            bounds(appl);
+            node.parts().forEach(this::expression);
         }
     }
+
 }

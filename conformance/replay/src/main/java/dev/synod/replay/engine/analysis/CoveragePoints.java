@@ -1,14 +1,25 @@
 package dev.synod.replay.engine.analysis;
 
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.compile.Probes;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
 import dev.synod.replay.engine.specification.Binding;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.specification.SourceText;
 import dev.synod.replay.engine.values.Evaluation;
-import dev.synod.replay.engine.values.Membership;
 import dev.synod.replay.result.Coverage;
 import dev.synod.replay.result.Coverage.Kind;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.NextRelation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -18,24 +29,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.LabelNode;
-import tla2sany.semantic.LetInNode;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpArgNode;
-import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.Subst;
-import tla2sany.semantic.SubstInNode;
-import tla2sany.semantic.SymbolNode;
-import tlc2.tool.BuiltInOPs;
-import tlc2.tool.TLCState;
-import tlc2.tool.ToolGlobals;
-import tlc2.tool.impl.Recording;
-import tlc2.tool.impl.ReplayTool.Item;
-import tlc2.util.Context;
-import tlc2.value.impl.Value;
 
 /**
  * The places of a next-state relation that a step may take: its disjuncts, and in their text, through operators, LET and
@@ -52,20 +45,20 @@ public final class CoveragePoints {
     private final List<Coverage.Place> places = new ArrayList<>();
     private final Map<Plan, Set<Integer>> own = new IdentityHashMap<>();
     private final Map<String, Integer> actions = new HashMap<>();
-    private final Map<Plan, Recording> recordings = new IdentityHashMap<>();
-    private final Map<Plan, Set<SemanticNode>> texts = new IdentityHashMap<>();
+    private final Map<Plan, Probes> recordings = new IdentityHashMap<>();
+    private final Map<Plan, Set<Expr>> texts = new IdentityHashMap<>();
     /** The numbers of the places, by their actions and their nodes, since several actions may share a text. */
-    private final Map<String, Map<SemanticNode, Integer>> numbers = new HashMap<>();
+    private final Map<String, Map<Expr, Integer>> numbers = new HashMap<>();
 
     /** @param specification loaded, with its disjuncts */
     public CoveragePoints(LoadedSpecification specification) {
         this.specification = specification;
-        this.source = new SourceText(specification.folders());
+        this.source = specification.source();
         specification.plans().forEach(this::add);
     }
 
     private void add(Plan plan) {
-        SemanticNode body = plan.disjunct().body();
+        Expr body = plan.disjunct().body();
         String action = plan.disjunct().name();
         Set<Integer> numbers = new HashSet<>();
         numbers.add(actions.computeIfAbsent(action, name -> place(name, Kind.ACTION, name, definition(plan))));
@@ -84,24 +77,24 @@ public final class CoveragePoints {
         }
         walk.formula(body, Set.of());
         texts.put(plan, walk.text);
-        recordings.put(plan, new Recording(walk.arms, walk.disjunctions, walk.witnesses));
+        recordings.put(plan, new Probes(walk.arms, walk.disjunctions));
     }
 
-    private int number(String action, Kind kind, SemanticNode text, SemanticNode at) {
+    private int number(String action, Kind kind, Expr text, Expr at) {
         return numbers.computeIfAbsent(action, a -> new IdentityHashMap<>()).computeIfAbsent(at,
                 node -> place(action, kind, source.text(text), at));
     }
 
-    private int place(String action, Kind kind, String text, SemanticNode at) {
+    private int place(String action, Kind kind, String text, Expr at) {
         places.add(new Coverage.Place(action, kind, text, source.location(at), 0));
         return places.size() - 1;
     }
 
     /** Returns the text of the action of which a disjunct is the whole or a part. */
-    private static SemanticNode definition(Plan plan) {
+    private static Expr definition(Plan plan) {
         return plan.disjunct().calls().stream()
                 .filter(c -> c.getKey().name().equals(plan.disjunct().name()))
-                .map(c -> (SemanticNode) c.getKey().operator().getBody())
+                .map(c -> c.getKey().operator().body())
                 .findFirst()
                 .orElse(plan.disjunct().body());
     }
@@ -127,7 +120,7 @@ public final class CoveragePoints {
      * @param items what is to be evaluated of the disjunct, with its identifiers bound
      * @param to    the next state, whole
      */
-    public int[] taken(Plan plan, List<Item> items, TLCState from, TLCState to) {
+    public int[] taken(Plan plan, List<Item> items, State from, State to) {
         Set<Integer> all = new HashSet<>();
         if (own.containsKey(plan)) {
             all.addAll(own.get(plan));
@@ -139,7 +132,7 @@ public final class CoveragePoints {
     }
 
     /** Adds the places that a whole disjunct takes where an event names only a part of it. */
-    private void whole(Plan part, TLCState from, TLCState to, Set<Integer> all) {
+    private void whole(Plan part, State from, State to, Set<Integer> all) {
         List<NextRelation.Node> path = part.disjunct().path();
         for (Plan plan : specification.plans()) {
             List<NextRelation.Node> prefix = plan.disjunct().path();
@@ -163,7 +156,7 @@ public final class CoveragePoints {
                         return ++tried[0] <= MAX_TRIED;
                     }
                 });
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException e) {
                 if (!Evaluation.isEvaluationError(e)) {
                     throw e;
                 }
@@ -173,141 +166,85 @@ public final class CoveragePoints {
         }
     }
 
-    private Set<Integer> recorded(Plan plan, List<Item> items, TLCState from, TLCState to) {
-        Recording recording = recordings.get(plan);
+    private Set<Integer> recorded(Plan plan, List<Item> items, State from, State to) {
+        Set<Integer> taken = new HashSet<>();
+        Evaluator evaluator = new Evaluator(specification.engine());
         try {
-            return specification.tool().record(recording, items, from, to, next -> true);
-        } catch (RuntimeException | StackOverflowError e) {
-            if (!Evaluation.isEvaluationError(e)) {
-                throw e;
-            }
+            evaluator.nextStates(items, from, to, List.of(), recordings.get(plan), next -> {
+                Arrays.stream(evaluator.watch().arms()).forEach(taken::add);
+                return false;
+            });
+        } catch (EvalException | LimitException e) {
+            // The ways that were found before count.
         }
-        try {
-            // TLC cannot compare the next values with those that some other way through the action gives.
-            return specification.tool().record(recording, items, from, TLCState.Empty.createEmpty(), next -> same(next, to));
-        } catch (RuntimeException | StackOverflowError e) {
-            if (!Evaluation.isEvaluationError(e)) {
-                throw e;
-            }
-            return Set.of();
-        }
-    }
-
-    private boolean same(TLCState next, TLCState to) {
-        return Arrays.stream(TLCState.Empty.getVars()).allMatch(v -> next.lookup(v.getName()) == null || Membership.same(
-                specification.values().settle((Value) next.lookup(v.getName())), (Value) to.lookup(v.getName())));
+        return taken;
     }
 
     /** Collects the places in an action's text. */
     private final class Walk {
         private final String action;
-        private final Map<SemanticNode, Integer> arms = new IdentityHashMap<>();
-        private final Set<SemanticNode> disjunctions = Collections.newSetFromMap(new IdentityHashMap<>());
-        private final Set<SemanticNode> witnesses = Collections.newSetFromMap(new IdentityHashMap<>());
-        private final Set<SemanticNode> text = Collections.newSetFromMap(new IdentityHashMap<>());
+        private final Map<Expr, Integer> arms = new IdentityHashMap<>();
+        private final Set<Expr> disjunctions = Collections.newSetFromMap(new IdentityHashMap<>());
+        private final Set<Expr> text = Collections.newSetFromMap(new IdentityHashMap<>());
         private final Set<List<Object>> seen = new HashSet<>();
 
         Walk(String action) {
             this.action = action;
         }
 
-        private void arm(Kind kind, SemanticNode text, SemanticNode arm) {
+        private void arm(Kind kind, Expr text, Expr arm) {
             arms.put(arm, number(action, kind, text, arm));
         }
 
         /** Collects the places of a formula that must be true for the step: a disjunction in it has alternatives. */
-        void formula(SemanticNode node, Set<OpDefNode> open) {
+        void formula(Expr node, Set<Definition> open) {
             walk(node, true, open);
         }
 
-        private void walk(SemanticNode node, boolean formula, Set<OpDefNode> open) {
+        private void walk(Expr node, boolean formula, Set<Definition> open) {
             text.add(node);
-            if (node instanceof LetInNode let) {
+            List<Expr> parts = node.parts();
+            if (node instanceof Expr.Let let) {
                 // Its definitions are looked at where they are used.
-                walk(let.getBody(), formula, open);
-            } else if (node instanceof LabelNode label) {
-                walk(label.getBody(), formula, open);
-            } else if (node instanceof SubstInNode subst) {
-                for (Subst s : subst.getSubsts()) {
-                    walk(s.getExpr(), false, open);
+                walk(let.body(), formula, open);
+            } else if (node.is(Builtin.OR) && formula) {
+                disjunctions.add(node);
+                for (Expr alternative : parts) {
+                    arm(Kind.DISJUNCT, alternative, alternative);
+                    walk(alternative, true, open);
                 }
-                walk(subst.getBody(), formula, open);
-            } else if (node instanceof OpArgNode passed) {
-                operator(passed.getOp(), false, open);
-            } else if (node instanceof OpApplNode appl) {
-                application(appl, formula, open);
+            } else if (node.is(Builtin.IF)) {
+                walk(parts.get(0), false, open);
+                arm(Kind.THEN, parts.get(0), parts.get(1));
+                walk(parts.get(1), formula, open);
+                arm(Kind.ELSE, parts.get(0), parts.get(2));
+                walk(parts.get(2), formula, open);
+            } else if (node instanceof Expr.Case cases) {
+                for (int i = 0; i < cases.guards().size(); i++) {
+                    walk(cases.guards().get(i), false, open);
+                    arm(Kind.CASE, cases.guards().get(i), cases.values().get(i));
+                    walk(cases.values().get(i), formula, open);
+                }
+                if (cases.other() != null) {
+                    arm(Kind.OTHER, cases.other(), cases.other());
+                    walk(cases.other(), formula, open);
+                }
+            } else {
+                boolean exists = node instanceof Expr.Bind bind && bind.binder() == Binder.EXISTS;
+                for (int i = 0; i < parts.size(); i++) {
+                    walk(parts.get(i), formula && (node.is(Builtin.AND) || exists && i == parts.size() - 1), open);
+                }
+                operator(specification.engine().definition(node), formula, open);
             }
         }
 
-        private void application(OpApplNode appl, boolean formula, Set<OpDefNode> open) {
-            ExprOrOpArgNode[] args = appl.getArgs();
-            if (appl.getBdedQuantBounds() != null) {
-                for (ExprNode bound : appl.getBdedQuantBounds()) {
-                    walk(bound, false, open);
-                }
-            }
-            switch (BuiltInOPs.getOpCode(appl.getOperator().getName())) {
-                case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> {
-                    if (formula) {
-                        disjunctions.add(appl);
-                    }
-                    for (ExprOrOpArgNode arg : args) {
-                        if (formula) {
-                            arm(Kind.DISJUNCT, arg, arg);
-                        }
-                        walk(arg, formula, open);
-                    }
-                }
-                case ToolGlobals.OPCODE_ite -> {
-                    walk(args[0], false, open);
-                    arm(Kind.THEN, args[0], args[1]);
-                    walk(args[1], formula, open);
-                    arm(Kind.ELSE, args[0], args[2]);
-                    walk(args[2], formula, open);
-                }
-                case ToolGlobals.OPCODE_case -> {
-                    for (ExprOrOpArgNode arg : args) {
-                        ExprOrOpArgNode[] pair = ((OpApplNode) arg).getArgs();
-                        if (pair[0] == null) {
-                            arm(Kind.OTHER, pair[1], pair[1]);
-                        } else {
-                            walk(pair[0], false, open);
-                            arm(Kind.CASE, pair[0], pair[1]);
-                        }
-                        walk(pair[1], formula, open);
-                    }
-                }
-                case ToolGlobals.OPCODE_be -> {
-                    witnesses.add(args[0]);
-                    walk(args[0], formula, open);
-                }
-                case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> all(args, formula, open);
-                case 0 -> {
-                    all(args, false, open);
-                    operator(appl.getOperator(), formula, open);
-                }
-                default -> all(args, false, open);
-            }
-        }
-
-        private void all(ExprOrOpArgNode[] args, boolean formula, Set<OpDefNode> open) {
-            for (ExprOrOpArgNode arg : args) {
-                if (arg != null) {
-                    walk(arg, formula, open);
-                }
-            }
-        }
-
-        /** Collects the places of a definition, unless TLC has evaluated it in advance. */
-        private void operator(SymbolNode symbol, boolean formula, Set<OpDefNode> open) {
-            if (specification.tool().meaning(symbol, Context.Empty) instanceof OpDefNode operator
-                    && BuiltInOPs.getOpCode(operator.getName()) == 0
-                    && operator.getBody() != null
-                    && !open.contains(operator)
-                    && seen.add(List.of(operator, formula))) {
-                Set<OpDefNode> more = new HashSet<>(open);
+        /** Collects the places of a definition, unless it is a constant or belongs to a built-in module. */
+        private void operator(Definition operator, boolean formula, Set<Definition> open) {
+            if (operator != null && !operator.source().builtIn() && (operator.isNested() || operator.arity() > 0 || operator.level() != Level.CONSTANT)
+                    && !open.contains(operator) && seen.add(List.of(operator, formula))) {
+                Set<Definition> more = new HashSet<>(open);
                 more.add(operator);
-                walk(operator.getBody(), formula, more);
+                walk(operator.body(), formula, more);
             }
         }
     }

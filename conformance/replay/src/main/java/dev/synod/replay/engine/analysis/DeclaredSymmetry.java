@@ -1,8 +1,10 @@
 package dev.synod.replay.engine.analysis;
 
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.SpecLoader;
-import dev.synod.replay.engine.values.TlcValues;
+import dev.synod.replay.engine.specification.ModelText;
+import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.engine.values.ValueTable;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceHeader;
@@ -13,15 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
-import tlc2.value.impl.Enumerable;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.RecordValue;
-import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.StringValue;
-import tlc2.value.impl.TupleValue;
-import tlc2.value.impl.Value;
-import tlc2.value.impl.ValueEnumeration;
-import tlc2.value.impl.ValueVec;
 
 /**
  * The ways in which the elements of some constants can change places.
@@ -32,7 +25,7 @@ import tlc2.value.impl.ValueVec;
 public final class DeclaredSymmetry {
     private static final int MOST = 5_040;
 
-    private final TlcValues values;
+    private final TraceValues values;
     private final ValueTable table;
     private final List<Map<String, String>> permutations = new ArrayList<>();
     private final List<ConcurrentHashMap<Integer, Integer>> images = new ArrayList<>();
@@ -43,7 +36,7 @@ public final class DeclaredSymmetry {
         this.table = table;
         permutations.add(Map.of());
         for (String set : specification.bounds().symmetry()) {
-            List<String> elements = SpecLoader.symmetric(header, set);
+            List<String> elements = ModelText.symmetric(header, set);
             List<Map<String, String>> all = new ArrayList<>();
             for (List<String> order : orders(elements)) {
                 for (Map<String, String> before : permutations) {
@@ -115,36 +108,12 @@ public final class DeclaredSymmetry {
     }
 
     private int number(Value value) {
-        return table.number(values.settle(value));
+        return table.number(value.settled());
     }
 
     private Value permuted(Value value, Map<String, String> places) {
-        if (value instanceof StringValue s) {
-            String other = places.get(s.val.toString());
-            return other == null ? s : values.string(other);
-        } else if (value instanceof TupleValue tuple) {
-            return new TupleValue(all(tuple.elems, places));
-        } else if (value instanceof RecordValue record) {
-            return new RecordValue(record.names.clone(), all(record.values, places), false);
-        } else if (value instanceof FcnRcdValue function) {
-            return new FcnRcdValue(all(function.getDomainAsValues(), places), all(function.values, places), false);
-        } else if (value instanceof Enumerable set) {
-            ValueVec elements = new ValueVec(set.size());
-            ValueEnumeration each = set.elements();
-            for (Value v = each.nextElement(); v != null; v = each.nextElement()) {
-                elements.addElement(permuted(v, places));
-            }
-            return new SetEnumValue(elements, false);
-        }
-        // Numbers, booleans and model values stay.
-        return value;
+        return dev.synod.engine.value.Renaming.apply(value, atom -> Atom.isString(atom) && places.containsKey(Atom.string(atom))
+                ? values.string(places.get(Atom.string(atom))) : atom);
     }
 
-    private Value[] all(Value[] parts, Map<String, String> places) {
-        Value[] permuted = new Value[parts.length];
-        for (int i = 0; i < parts.length; i++) {
-            permuted[i] = permuted(parts[i], places);
-        }
-        return permuted;
-    }
 }

@@ -1,14 +1,26 @@
 package dev.synod.replay.engine.analysis;
 
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.Dependencies;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation;
-import dev.synod.replay.engine.specification.NextRelation.Call;
-import dev.synod.replay.engine.specification.NextRelation.Condition;
-import dev.synod.replay.engine.specification.NextRelation.Conjunction;
-import dev.synod.replay.engine.specification.NextRelation.Exists;
-import dev.synod.replay.engine.specification.NextRelation.Node;
 import dev.synod.replay.engine.specification.Plan;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.NextRelation;
+import dev.synod.spec.resolved.NextRelation.Call;
+import dev.synod.spec.resolved.NextRelation.Condition;
+import dev.synod.spec.resolved.NextRelation.Conjunction;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.NextRelation.Node;
+import dev.synod.spec.resolved.Symbol.Bound;
 import dev.synod.trace.TraceHeader;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,29 +29,6 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import tla2sany.semantic.ASTConstants;
-import tla2sany.semantic.AtNode;
-import tla2sany.semantic.DecimalNode;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.LabelNode;
-import tla2sany.semantic.LetInNode;
-import tla2sany.semantic.LevelNode;
-import tla2sany.semantic.NumeralNode;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpDeclNode;
-import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.StringNode;
-import tlc2.tool.BuiltInOPs;
-import tlc2.tool.TLCState;
-import tlc2.tool.ToolGlobals;
-import tlc2.util.Context;
-import tlc2.value.impl.Enumerable;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.IntValue;
-import tlc2.value.impl.MethodValue;
-import tlc2.value.impl.Value;
 
 /**
  * What each disjunct of the next-state relation does to the variables, read off the text as three kinds of them, so that
@@ -99,10 +88,10 @@ public final class Footprints {
     public enum Kind { BAG, SET }
 
     /** A variable whose value, or each of whose values as a function, is a stock. */
-    public record Stock(OpDeclNode variable, Kind kind, boolean ofKeys) {}
+    public record Stock(Variable variable, Kind kind, boolean ofKeys) {}
 
     /** A function, a bag or a set that is a variable, or a variable's value at an identifier. */
-    private record Container(OpDeclNode variable, FormalParamNode index) {
+    private record Container(Variable variable, Bound index) {
         boolean ofKeys() {
             return index != null;
         }
@@ -112,15 +101,15 @@ public final class Footprints {
     private record At(Container container, boolean own) {}
 
     /** An expression, with the meanings of the parameters in it. */
-    private record Term(SemanticNode node, Map<FormalParamNode, Term> meanings, At at) {
-        Term with(SemanticNode other) {
+    private record Term(Expr node, Map<Bound, Term> meanings, At at) {
+        Term with(Expr other) {
             return new Term(other, meanings, at);
         }
     }
 
     /** The effect of a disjunct on the variables. The bits are the variables' positions. */
     private static final class Footprint {
-        private final FormalParamNode owner;
+        private final Bound owner;
         private final BitSet own = new BitSet();
         private final BitSet reads = new BitSet();
         private final BitSet changes = new BitSet();
@@ -129,7 +118,7 @@ public final class Footprints {
         private final BitSet takes = new BitSet();
         /** The variables from which an element that was asked for may not be removed entirely. */
         private final BitSet leaves = new BitSet();
-        private final Map<FormalParamNode, Container> asked = new HashMap<>();
+        private final Map<Bound, Container> asked = new HashMap<>();
         private final BitSet said = new BitSet();
         /** The variables on which the way to the disjunct depends, other than by the owner's entries. */
         private final BitSet wayReads = new BitSet();
@@ -139,9 +128,9 @@ public final class Footprints {
          * The conjuncts of the body, each with the variables on which it depends; null where it depends on more than the owner's
          * entries.
          */
-        private final Map<SemanticNode, BitSet> conjuncts = new IdentityHashMap<>();
+        private final Map<Expr, BitSet> conjuncts = new IdentityHashMap<>();
 
-        Footprint(FormalParamNode owner) {
+        Footprint(Bound owner) {
             this.owner = owner;
         }
     }
@@ -156,14 +145,14 @@ public final class Footprints {
     }
 
     private final LoadedSpecification specification;
-    private final Map<OpDeclNode, Integer> positions = new HashMap<>();
-    private final List<OpDeclNode> variables = new ArrayList<>();
+    private final Map<Variable, Integer> positions = new HashMap<>();
+    private final List<Variable> variables = new ArrayList<>();
     private final Map<Plan, Footprint> byPlan = new IdentityHashMap<>();
     private final BitSet owned = new BitSet();
     private final List<Stock> stocks = new ArrayList<>();
     /** Whether each variable was found as a function of the owner; a variable that is found in both forms is shared. */
-    private final Map<OpDeclNode, Boolean> ownOfKeys = new HashMap<>();
-    private final Map<OpDeclNode, Stock> stockForms = new HashMap<>();
+    private final Map<Variable, Boolean> ownOfKeys = new HashMap<>();
+    private final Map<Variable, Stock> stockForms = new HashMap<>();
     private final BitSet mixed = new BitSet();
     /** The disjunct that is being read. */
     private Footprint current;
@@ -193,7 +182,7 @@ public final class Footprints {
             positions.put(v, positions.size());
             variables.add(v);
         });
-        Dependencies dependencies = new Dependencies(specification.tool(), variables);
+        Dependencies dependencies = specification.dependencies();
         for (Plan plan : specification.allPlans()) {
             if (specification.unsteady(plan) != null) {
                 throw new NotKnown();
@@ -202,7 +191,7 @@ public final class Footprints {
             byPlan.put(plan, current);
             plan(plan);
             // An event may say what such an argument is, and is then held to its value.
-            for (SemanticNode argument : plan.compared()) {
+            for (Expr argument : plan.compared()) {
                 current.reads.or(dependencies.of(argument));
             }
         }
@@ -211,7 +200,7 @@ public final class Footprints {
             mixed.or(f.reads);
             mixed.or(f.changes);
         });
-        for (OpDeclNode v : variables) {
+        for (Variable v : variables) {
             int i = positions.get(v);
             if (mixed.get(i) || ownOfKeys.containsKey(v) && stockForms.containsKey(v)) {
                 mixed.set(i);
@@ -237,19 +226,17 @@ public final class Footprints {
     }
 
     /** Returns whether a variable is a stock in a state. What is done to bags and finite sets leaves them such. */
-    private static boolean isOne(Stock stock, TLCState state) {
-        Value value = (Value) state.lookup(stock.variable().getName());
+    private static boolean isOne(Stock stock, State state) {
+        Value value = state.find(stock.variable());
         if (!stock.ofKeys()) {
             return isOne(stock.kind(), value);
         }
-        return value.toFcnRcd() instanceof FcnRcdValue function
-                && Arrays.stream(function.values).allMatch(v -> isOne(stock.kind(), v));
+        return value instanceof FunctionValue function && Arrays.stream(function.values()).allMatch(v -> isOne(stock.kind(), v));
     }
 
     private static boolean isOne(Kind kind, Value value) {
-        return kind == Kind.SET ? value instanceof Enumerable && value.isFinite()
-                : value.toFcnRcd() instanceof FcnRcdValue bag
-                        && Arrays.stream(bag.values).allMatch(n -> n instanceof IntValue count && count.val > 0);
+        return kind == Kind.SET ? value instanceof SetValue set && set.isEnumerable() : value instanceof FunctionValue bag
+                && Arrays.stream(bag.values()).allMatch(n -> n instanceof IntValue count && count.toBig().signum() > 0);
     }
 
     // -- what follows ------------------------------------------------------------------------------------------------
@@ -258,17 +245,17 @@ public final class Footprints {
         return stocks;
     }
 
-    public boolean isStock(OpDeclNode variable) {
+    public boolean isStock(Variable variable) {
         return stocks.stream().anyMatch(s -> s.variable() == variable);
     }
 
     /** Returns the variables whose values count as a whole. */
-    public List<OpDeclNode> others() {
+    public List<Variable> others() {
         return variables.stream().filter(v -> !isStock(v)).toList();
     }
 
     /** Returns the identifier whose value is the owner, or null for none. */
-    public FormalParamNode owner(Plan plan) {
+    public Bound owner(Plan plan) {
         return byPlan.containsKey(plan) ? byPlan.get(plan).owner : null;
     }
 
@@ -300,8 +287,8 @@ public final class Footprints {
     }
 
     /** Returns the conjuncts of a disjunct's body that depend on nothing but constants and its owner's entries. */
-    public List<SemanticNode> ownConjuncts(Plan plan) {
-        List<SemanticNode> own = new ArrayList<>();
+    public List<Expr> ownConjuncts(Plan plan) {
+        List<Expr> own = new ArrayList<>();
         byPlan.get(plan).conjuncts.forEach((node, of) -> {
             if (of != null && !of.intersects(mixed)) {
                 own.add(node);
@@ -311,7 +298,7 @@ public final class Footprints {
     }
 
     /** Returns whether a disjunct may change a variable. */
-    public boolean mayChange(Plan plan, OpDeclNode variable) {
+    public boolean mayChange(Plan plan, Variable variable) {
         Footprint f = byPlan.get(plan);
         int v = positions.get(variable);
         return f.changes.get(v) || f.own.get(v) || f.adds.get(v) || f.takes.get(v);
@@ -320,22 +307,22 @@ public final class Footprints {
     // -- reading the text --------------------------------------------------------------------------------------------
 
     private void plan(Plan plan) {
-        Map<FormalParamNode, Term> meanings = Map.of();
+        Map<Bound, Term> meanings = Map.of();
         for (Node node : plan.disjunct().path()) {
             if (node instanceof Exists exists && !exists.tuple()) {
                 bound(exists, new Term(exists.bound(), meanings, null));
             } else if (node instanceof Call call) {
-                meanings = entered(call.operator(), call.args(), new Term(null, meanings, null));
+                meanings = entered(call.operator(), call.site().arguments(), new Term(null, meanings, null));
             } else if (node instanceof Condition condition) {
                 reads(new Term(condition.expression(), meanings, null));
             } else if (node instanceof Conjunction conjunction) {
-                for (ExprOrOpArgNode e : conjunction.before()) {
+                for (Expr e : conjunction.before()) {
                     asserted(new Term(e, meanings, null));
                 }
-                for (ExprOrOpArgNode e : conjunction.after()) {
+                for (Expr e : conjunction.after()) {
                     asserted(new Term(e, meanings, null));
                 }
-            } else {
+            } else if (!(node instanceof NextRelation.Local)) {
                 throw new NotKnown();
             }
         }
@@ -346,8 +333,8 @@ public final class Footprints {
         current.wayReads.or(current.takes);
         current.wayOwn.or(current.own);
         body(plan.disjunct().body(), meanings);
-        for (Map.Entry<FormalParamNode, Container> a : current.asked.entrySet()) {
-            for (Map.Entry<FormalParamNode, Container> b : current.asked.entrySet()) {
+        for (Map.Entry<Bound, Container> a : current.asked.entrySet()) {
+            for (Map.Entry<Bound, Container> b : current.asked.entrySet()) {
                 if (a.getKey() != b.getKey() && a.getValue().variable() == b.getValue().variable()) {
                     current.leaves.set(positions.get(a.getValue().variable()));
                 }
@@ -359,9 +346,9 @@ public final class Footprints {
     }
 
     /** Notes for each conjunct of a body whether it depends on the owner's entries only. */
-    private void body(SemanticNode node, Map<FormalParamNode, Term> meanings) {
-        if (node instanceof OpApplNode appl && isConjunction(appl)) {
-            for (ExprOrOpArgNode arg : appl.getArgs()) {
+    private void body(Expr node, Map<Bound, Term> meanings) {
+        if (node.is(Builtin.AND)) {
+            for (Expr arg : node.parts()) {
                 body(arg, meanings);
             }
             return;
@@ -374,8 +361,7 @@ public final class Footprints {
         asserted(new Term(node, meanings, null));
         current = whole;
         boolean own = part.reads.isEmpty() && part.changes.isEmpty() && part.asks.isEmpty() && part.adds.isEmpty()
-                && part.takes.isEmpty() && part.said.equals(whole.said) && node instanceof LevelNode leveled
-                && leveled.getLevel() < NextRelation.ACTION_LEVEL;
+                && part.takes.isEmpty() && part.said.equals(whole.said) && node.level().atMost(Level.STATE);
         whole.conjuncts.put(node, own ? (BitSet) part.own.clone() : null);
         whole.own.or(part.own);
         whole.reads.or(part.reads);
@@ -388,37 +374,29 @@ public final class Footprints {
         whole.said.or(part.said);
     }
 
-    private static boolean isConjunction(OpApplNode appl) {
-        int opcode = opcode(appl);
-        return opcode == ToolGlobals.OPCODE_cl || opcode == ToolGlobals.OPCODE_land;
-    }
-
-    private static int opcode(OpApplNode appl) {
-        return BuiltInOPs.getOpCode(appl.getOperator().getName());
-    }
-
-    private static int opcode(Term term) {
-        return term.node() instanceof OpApplNode appl ? opcode(appl) : 0;
+    private static Builtin opcode(Term term) {
+        return term.node() instanceof Expr.Op op ? op.operator() : null;
     }
 
     private static Term arg(Term term, int i) {
-        return term.with(((OpApplNode) term.node()).getArgs()[i]);
+        return term.with(term.node().parts().get(i));
     }
 
-    private OpDefNode definition(SemanticNode node) {
-        return node instanceof OpApplNode appl && opcode(appl) == 0
-                && !(appl.getOperator() instanceof FormalParamNode)
-                && specification.tool().meaning(appl.getOperator(), Context.Empty) instanceof OpDefNode operator
-                && operator.getBody() != null && BuiltInOPs.getOpCode(operator.getName()) == 0 ? operator : null;
+    private static boolean isAt(Expr node) {
+        return node instanceof Expr.Call call && call.symbol().name().equals("@");
     }
 
-    private static Map<FormalParamNode, Term> entered(OpDefNode operator, ExprOrOpArgNode[] args, Term at) {
-        if (operator.getInRecursive()) {
+    private Definition definition(Expr node) {
+        return specification.engine().definition(node);
+    }
+
+    private static Map<Bound, Term> entered(Definition operator, List<Expr> args, Term at) {
+        if (operator.kind() != Definition.Kind.OPERATOR) {
             throw new NotKnown();
         }
-        Map<FormalParamNode, Term> inside = new HashMap<>(at.meanings());
-        for (int i = 0; i < args.length; i++) {
-            inside.put(operator.getParams()[i], at.with(args[i]));
+        Map<Bound, Term> inside = new HashMap<>(at.meanings());
+        for (int i = 0; i < args.size(); i++) {
+            inside.put(operator.parameters().get(i), at.with(args.get(i)));
         }
         return inside;
     }
@@ -427,16 +405,14 @@ public final class Footprints {
     private Term resolved(Term term) {
         Term t = term;
         for (int steps = 0; steps < MAX_DEPTH; steps++) {
-            if (t.node() instanceof LetInNode let) {
-                t = t.with(let.getBody());
-            } else if (t.node() instanceof LabelNode label) {
-                t = t.with(label.getBody());
-            } else if (t.node() instanceof OpApplNode appl && appl.getArgs().length == 0
-                    && appl.getOperator() instanceof FormalParamNode formal && t.meanings().containsKey(formal)) {
+            if (t.node() instanceof Expr.Let let) {
+                t = t.with(let.body());
+            } else if (t.node() instanceof Expr.Call call && call.arguments().isEmpty() && !isAt(call)
+                && call.symbol() instanceof Bound formal && t.meanings().containsKey(formal)) {
                 t = t.meanings().get(formal);
             } else if (definition(t.node()) != null) {
-                OpDefNode operator = definition(t.node());
-                t = new Term(operator.getBody(), entered(operator, ((OpApplNode) t.node()).getArgs(), t), null);
+                Definition operator = definition(t.node());
+                t = new Term(operator.body(), entered(operator, t.node().parts(), t), null);
             } else {
                 return t;
             }
@@ -445,16 +421,15 @@ public final class Footprints {
     }
 
     /** Returns the variable that a resolved term is, or null. */
-    private OpDeclNode variable(Term term) {
-        return term.node() instanceof OpApplNode appl && appl.getArgs().length == 0
-                && appl.getOperator() instanceof OpDeclNode declared && positions.containsKey(declared) ? declared : null;
+    private Variable variable(Term term) {
+        return specification.engine().variable(term.node());
     }
 
     /** Returns the identifier that a term is, or null: one of a quantifier, or one that is bound in an expression. */
-    private FormalParamNode identifier(Term term) {
+    private Bound identifier(Term term) {
         Term t = resolved(term);
-        return t.node() instanceof OpApplNode appl && appl.getArgs().length == 0
-                && appl.getOperator() instanceof FormalParamNode formal ? formal : null;
+        return t.node() instanceof Expr.Call call && call.arguments().isEmpty() && !isAt(call)
+                && call.symbol() instanceof Bound formal ? formal : null;
     }
 
     private boolean isOwner(Term term) {
@@ -463,14 +438,14 @@ public final class Footprints {
 
     private Container container(Term term) {
         Term t = resolved(term);
-        if (t.node() instanceof AtNode) {
+        if (isAt(t.node())) {
             return t.at() == null || t.at().own() ? null : t.at().container();
         }
-        OpDeclNode variable = variable(t);
+        Variable variable = variable(t);
         if (variable != null) {
             return new Container(variable, null);
-        } else if (opcode(t) == ToolGlobals.OPCODE_fa && variable(resolved(arg(t, 0))) != null) {
-            FormalParamNode index = identifier(arg(t, 1));
+        } else if (t.node() instanceof Expr.Index && variable(resolved(arg(t, 0))) != null) {
+            Bound index = identifier(arg(t, 1));
             return index == null || index == current.owner ? null : new Container(variable(resolved(arg(t, 0))), index);
         }
         return null;
@@ -484,13 +459,11 @@ public final class Footprints {
     /** Returns the function of which a term is the domain, or null. */
     private Container domain(Term term) {
         Term t = resolved(term);
-        return opcode(t) == ToolGlobals.OPCODE_domain ? container(arg(t, 0)) : null;
+        return opcode(t) == Builtin.DOMAIN ? container(arg(t, 0)) : null;
     }
 
-    private boolean isJava(Term term, String method) {
-        return term.node() instanceof OpApplNode appl
-                && specification.tool().meaning(appl.getOperator(), Context.Empty) instanceof MethodValue value
-                && value.toString().contains(" tlc2.module." + method + "(");
+    private static boolean isBags(Term term, String name) {
+        return term.node() instanceof Expr.Call call && call.symbol() instanceof Definition operator && operator.is("Bags", name);
     }
 
     // -- what is found -----------------------------------------------------------------------------------------------
@@ -514,9 +487,9 @@ public final class Footprints {
         }
     }
 
-    private boolean isStock(Term term, FormalParamNode element) {
+    private boolean isStock(Term term, Bound element) {
         Term set = resolved(term);
-        boolean bag = isJava(set, "Bags.BagToSet");
+        boolean bag = isBags(set, "BagToSet");
         Container of = container(bag ? arg(set, 0) : set);
         if (of == null || element == null || current.asked.containsKey(element)) {
             return false;
@@ -528,7 +501,7 @@ public final class Footprints {
 
     /** Analyses the set over which a quantifier on the way ranges. */
     private void bound(Exists exists, Term set) {
-        FormalParamNode only = exists.ids().length == 1 ? exists.ids()[0] : null;
+        Bound only = exists.ids().get(0);
         Container of = only != null && only == current.owner ? domain(set) : null;
         if (of != null) {
             own(of);
@@ -540,15 +513,15 @@ public final class Footprints {
     private void asserted(Term term) {
         Term t = resolved(term);
         enter();
-        int opcode = opcode(t);
-        if (opcode == ToolGlobals.OPCODE_cl || opcode == ToolGlobals.OPCODE_land) {
-            for (int i = 0; i < ((OpApplNode) t.node()).getArgs().length; i++) {
+        Builtin opcode = opcode(t);
+        if (opcode == Builtin.AND) {
+            for (int i = 0; i < t.node().parts().size(); i++) {
                 asserted(arg(t, i));
             }
-        } else if (opcode == ToolGlobals.OPCODE_unchanged) {
+        } else if (opcode == Builtin.UNCHANGED) {
             unchanged(arg(t, 0));
-        } else if (opcode == ToolGlobals.OPCODE_eq && opcode(arg(t, 0)) == ToolGlobals.OPCODE_prime) {
-            OpDeclNode changed = variable(resolved(arg(arg(t, 0), 0)));
+        } else if (opcode == Builtin.EQUAL && opcode(arg(t, 0)) == Builtin.PRIME) {
+            Variable changed = variable(resolved(arg(arg(t, 0), 0)));
             if (changed == null) {
                 throw new NotKnown();
             }
@@ -556,7 +529,7 @@ public final class Footprints {
             if (!change(changed, arg(t, 1))) {
                 current.leaves.set(positions.get(changed));
             }
-        } else if (opcode != ToolGlobals.OPCODE_in || !isStock(arg(t, 1), identifier(arg(t, 0)))) {
+        } else if (opcode != Builtin.IN || !isStock(arg(t, 1), identifier(arg(t, 0)))) {
             // Whatever else speaks of the next state is not known.
             reads(t);
         }
@@ -570,7 +543,7 @@ public final class Footprints {
     }
 
     /** Notes that the next value of a variable is determined; a second time would constrain its value before. */
-    private void say(OpDeclNode variable) {
+    private void say(Variable variable) {
         int v = positions.get(variable);
         if (current.said.get(v)) {
             throw new NotKnown();
@@ -580,8 +553,8 @@ public final class Footprints {
 
     private void unchanged(Term term) {
         Term t = resolved(term);
-        if (opcode(t) == ToolGlobals.OPCODE_tup) {
-            for (int i = 0; i < ((OpApplNode) t.node()).getArgs().length; i++) {
+        if (opcode(t) == Builtin.TUPLE) {
+            for (int i = 0; i < t.node().parts().size(); i++) {
                 unchanged(arg(t, i));
             }
         } else if (variable(t) != null) {
@@ -596,35 +569,30 @@ public final class Footprints {
      *
      * @return whether an element is taken from it for which it was asked, whatever the state
      */
-    private boolean change(OpDeclNode variable, Term value) {
+    private boolean change(Variable variable, Term value) {
         Term t = resolved(value);
         enter();
         boolean taken = false;
-        if (opcode(t) == ToolGlobals.OPCODE_ite) {
+        if (opcode(t) == Builtin.IF) {
             reads(arg(t, 0));
             taken = change(variable, arg(t, 1)) & change(variable, arg(t, 2));
-        } else if (opcode(t) != ToolGlobals.OPCODE_exc || variable(resolved(arg(t, 0))) != variable) {
+        } else if (!(t.node() instanceof Expr.Except except) || variable(resolved(arg(t, 0))) != variable) {
             taken = entries(new Container(variable, null), t);
-        } else if (((OpApplNode) t.node()).getArgs().length == 2) {
-            Term pair = arg(t, 1);
-            Term path = arg(pair, 0);
-            ExprOrOpArgNode[] keys = ((OpApplNode) path.node()).getArgs();
-            FormalParamNode key = identifier(path.with(keys[0]));
-            SemanticNode at = ((OpApplNode) pair.node()).getArgs()[1];
-            if (keys.length == 1 && key != null && key != current.owner) {
+        } else {
+            List<Expr> keys = except.path();
+            Bound key = identifier(t.with(keys.get(0)));
+            if (keys.size() == 1 && key != null && key != current.owner) {
                 Container of = new Container(variable, key);
-                taken = entries(of, new Term(at, t.meanings(), new At(of, false)));
-            } else if (keys.length == 1 && key != null) {
+                taken = entries(of, new Term(except.value(), t.meanings(), new At(of, false)));
+            } else if (keys.size() == 1 && key != null) {
                 own(new Container(variable, null));
-                reads(new Term(at, t.meanings(), new At(null, true)));
-            } else if (keys.length == 2 && key != null && key != current.owner && isOwner(path.with(keys[1]))) {
+                reads(new Term(except.value(), t.meanings(), new At(null, true)));
+            } else if (keys.size() == 2 && key != null && key != current.owner && isOwner(t.with(keys.get(1)))) {
                 own(new Container(variable, key));
-                reads(new Term(at, t.meanings(), new At(null, true)));
+                reads(new Term(except.value(), t.meanings(), new At(null, true)));
             } else {
                 throw new NotKnown();
             }
-        } else {
-            throw new NotKnown();
         }
         depth--;
         return taken;
@@ -641,25 +609,25 @@ public final class Footprints {
             return false;
         }
         enter();
-        int opcode = opcode(t);
+        Builtin opcode = opcode(t);
         boolean taken = false;
-        if (opcode == ToolGlobals.OPCODE_ite) {
+        if (opcode == Builtin.IF) {
             reads(arg(t, 0));
             taken = entries(of, arg(t, 1)) & entries(of, arg(t, 2));
-        } else if (opcode == ToolGlobals.OPCODE_fc && isEntryOfOwner(of, t)) {
+        } else if (t.node() instanceof Expr.Bind bind && bind.binder() == Binder.FUNCTION && isEntryOfOwner(of, t)) {
             own(of);
-        } else if (isJava(t, "Bags.BagCup") && of.equals(container(arg(t, 0)))
-                && isJava(resolved(arg(t, 1)), "Bags.SetToBag")) {
+        } else if (isBags(t, "\\oplus") && of.equals(container(arg(t, 0)))
+                && isBags(resolved(arg(t, 1)), "SetToBag")) {
             stock(of, Kind.BAG, current.adds);
             reads(arg(t, 1));
-        } else if (isJava(t, "Bags.BagDiff") && of.equals(container(arg(t, 0)))
-                && isJava(resolved(arg(t, 1)), "Bags.SetToBag") && isAsked(of, arg(resolved(arg(t, 1)), 0))) {
+        } else if (isBags(t, "\\ominus") && of.equals(container(arg(t, 0)))
+                && isBags(resolved(arg(t, 1)), "SetToBag") && isAsked(of, arg(resolved(arg(t, 1)), 0))) {
             stock(of, Kind.BAG, current.takes);
             taken = true;
-        } else if (opcode == ToolGlobals.OPCODE_cup && of.equals(container(arg(t, 0)))) {
+        } else if (opcode == Builtin.CUP && of.equals(container(arg(t, 0)))) {
             stock(of, Kind.SET, current.adds);
             reads(arg(t, 1));
-        } else if (opcode == ToolGlobals.OPCODE_setdiff && of.equals(container(arg(t, 0))) && isAsked(of, arg(t, 1))) {
+        } else if (opcode == Builtin.DIFFERENCE && of.equals(container(arg(t, 0))) && isAsked(of, arg(t, 1))) {
             stock(of, Kind.SET, current.takes);
             taken = true;
         } else {
@@ -674,7 +642,7 @@ public final class Footprints {
     /** Returns whether a set is that of one element for which a stock was asked. */
     private boolean isAsked(Container of, Term set) {
         Term t = resolved(set);
-        return opcode(t) == ToolGlobals.OPCODE_se && ((OpApplNode) t.node()).getArgs().length == 1
+        return opcode(t) == Builtin.SET && t.node().parts().size() == 1
                 && of.equals(current.asked.get(identifier(arg(t, 0))));
     }
 
@@ -683,31 +651,30 @@ public final class Footprints {
      * {c} |-> f[d]]}.
      */
     private boolean isEntryOfOwner(Container of, Term function) {
-        OpApplNode appl = (OpApplNode) function.node();
-        if (appl.getBdedQuantBounds().length != 1 || appl.getBdedQuantSymbolLists()[0].length != 1
-                || appl.isBdedQuantATuple()[0]) {
+        Expr.Bind bind = (Expr.Bind) function.node();
+        if (bind.ranges().size() != 1 || bind.ranges().get(0).tuple()) {
             return false;
         }
-        FormalParamNode id = appl.getBdedQuantSymbolLists()[0][0];
-        Term domain = resolved(function.with(appl.getBdedQuantBounds()[0]));
-        Term body = resolved(arg(function, 0));
-        boolean more = opcode(domain) == ToolGlobals.OPCODE_cup;
-        if (!more && opcode(domain) != ToolGlobals.OPCODE_setdiff || !isDomain(arg(domain, 0), of)) {
+        Bound id = bind.ranges().get(0).symbols().get(0);
+        Term domain = resolved(arg(function, 0));
+        Term body = resolved(arg(function, 1));
+        boolean more = opcode(domain) == Builtin.CUP;
+        if (!more && opcode(domain) != Builtin.DIFFERENCE || !isDomain(arg(domain, 0), of)) {
             return false;
         }
         Term owner = resolved(arg(domain, 1));
-        if (opcode(owner) != ToolGlobals.OPCODE_se || ((OpApplNode) owner.node()).getArgs().length != 1
+        if (opcode(owner) != Builtin.SET || owner.node().parts().size() != 1
                 || !isOwner(arg(owner, 0))) {
             return false;
         }
         if (!more) {
             return isValueAt(of, id, body);
         }
-        if (opcode(body) != ToolGlobals.OPCODE_ite || !isValueAt(of, id, resolved(arg(body, 2)))) {
+        if (opcode(body) != Builtin.IF || !isValueAt(of, id, resolved(arg(body, 2)))) {
             return false;
         }
         Term condition = resolved(arg(body, 0));
-        if (opcode(condition) != ToolGlobals.OPCODE_eq
+        if (opcode(condition) != Builtin.EQUAL
                 || !(identifier(arg(condition, 0)) == id && isOwner(arg(condition, 1))
                         || identifier(arg(condition, 1)) == id && isOwner(arg(condition, 0)))) {
             return false;
@@ -716,8 +683,8 @@ public final class Footprints {
         return true;
     }
 
-    private boolean isValueAt(Container of, FormalParamNode id, Term term) {
-        return opcode(term) == ToolGlobals.OPCODE_fa && of.equals(container(arg(term, 0)))
+    private boolean isValueAt(Container of, Bound id, Term term) {
+        return term.node() instanceof Expr.Index && of.equals(container(arg(term, 0)))
                 && identifier(arg(term, 1)) == id;
     }
 
@@ -725,47 +692,33 @@ public final class Footprints {
     private void reads(Term term) {
         Term t = resolved(term);
         enter();
-        SemanticNode node = t.node();
-        if (node instanceof AtNode) {
+        Expr node = t.node();
+        if (isAt(node)) {
             if (t.at() == null) {
                 throw new NotKnown();
             } else if (!t.at().own()) {
                 current.reads.set(positions.get(t.at().container().variable()));
             }
-        } else if (node instanceof OpApplNode appl) {
-            application(t, appl);
-        } else if (!(node instanceof NumeralNode || node instanceof StringNode || node instanceof DecimalNode)) {
-            throw new NotKnown();
+        } else {
+            application(t);
         }
         depth--;
     }
 
-    private void application(Term t, OpApplNode appl) {
-        int opcode = opcode(appl);
+    private void application(Term t) {
+        Expr node = t.node();
         if (variable(t) != null) {
             current.reads.set(positions.get(variable(t)));
-        } else if (appl.getOperator().getKind() == ASTConstants.VariableDeclKind
-                || opcode == ToolGlobals.OPCODE_prime || opcode == ToolGlobals.OPCODE_unchanged
-                || opcode == ToolGlobals.OPCODE_enabled || opcode == ToolGlobals.OPCODE_cdot
-                || appl.getArgs().length > 0 && appl.getOperator() instanceof FormalParamNode) {
+        } else if (node.is(Builtin.ENABLED) || node instanceof Expr.Op op && new Expr.Op(op.operator(), List.of(), op.position()).level() == Level.ACTION
+                || node instanceof Expr.Except || node instanceof Expr.Lambda || node instanceof Expr.Instantiated
+                || node instanceof Expr.Call call && call.symbol() instanceof Bound && !call.arguments().isEmpty()) {
             throw new NotKnown();
-        } else if (opcode == ToolGlobals.OPCODE_fa && isOwner(arg(t, 1)) && container(arg(t, 0)) != null) {
+        } else if (node instanceof Expr.Index && isOwner(arg(t, 1)) && container(arg(t, 0)) != null) {
             own(container(arg(t, 0)));
-        } else if (opcode == ToolGlobals.OPCODE_in && isOwner(arg(t, 0)) && domain(arg(t, 1)) != null) {
+        } else if (node.is(Builtin.IN) && isOwner(arg(t, 0)) && domain(arg(t, 1)) != null) {
             own(domain(arg(t, 1)));
-        } else if (opcode == ToolGlobals.OPCODE_exc) {
-            throw new NotKnown();
         } else {
-            for (int i = 0; i < appl.getArgs().length; i++) {
-                if (appl.getArgs()[i] != null) {
-                    reads(arg(t, i));
-                }
-            }
-            if (appl.getBdedQuantBounds() != null) {
-                for (SemanticNode bound : appl.getBdedQuantBounds()) {
-                    reads(t.with(bound));
-                }
-            }
+            node.parts().forEach(part -> reads(t.with(part)));
         }
     }
 }

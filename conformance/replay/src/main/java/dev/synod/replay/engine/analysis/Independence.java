@@ -1,9 +1,12 @@
 package dev.synod.replay.engine.analysis;
 
+import dev.synod.engine.Variable;
 import dev.synod.replay.engine.specification.Dependencies;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation.Exists;
 import dev.synod.replay.engine.specification.Plan;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.Symbol.Bound;
 import dev.synod.trace.TraceHeader;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -14,9 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.OpDeclNode;
-import tla2sany.semantic.SemanticNode;
 
 /**
  * Decides whether an event of merged logs may come before all events of other nodes that are still to come, without the loss of a
@@ -64,6 +64,7 @@ public final class Independence {
     private final Map<String, Integer> positions = new HashMap<>();
     private final Map<Plan, Accesses> byPlan = new IdentityHashMap<>();
     private final Map<Plan, Boolean> movable = new IdentityHashMap<>();
+    private boolean revoked;
 
     /** The variables that a disjunct accesses, by the kind of access. */
     private static final class Accesses {
@@ -99,11 +100,11 @@ public final class Independence {
 
     private Independence(LoadedSpecification specification, TraceHeader header) {
         specification.variables().keySet().forEach(v -> positions.put(v, positions.size()));
-        Dependencies dependencies = new Dependencies(specification.tool(), List.copyOf(specification.variables().values()));
+        Dependencies dependencies = specification.dependencies();
         BitSet observed = new BitSet();
         header.observed().forEach(v -> observed.set(positions.get(v)));
         for (Plan plan : specification.allPlans()) {
-            FormalParamNode key = header.self() == null ? null : AccessAnalysis.key(plan, header.self());
+            Bound key = header.self() == null ? null : AccessAnalysis.key(plan, header.self());
             Accesses accesses = accesses(specification, dependencies, plan, key);
             accesses.readsOwn.or(observed);
             accesses.changesOwn.or(observed);
@@ -117,7 +118,7 @@ public final class Independence {
                 !own.asksWithin && others.stream().allMatch(other -> mayMove(own, other))));
     }
 
-    private Accesses accesses(LoadedSpecification specification, Dependencies dependencies, Plan plan, FormalParamNode key) {
+    private Accesses accesses(LoadedSpecification specification, Dependencies dependencies, Plan plan, Bound key) {
         Accesses accesses = new Accesses();
         if (specification.unsteady(plan) != null) {
             accesses.all(positions.size());
@@ -126,12 +127,12 @@ public final class Independence {
         BitSet repeated = new BitSet();
         AccessAnalysis.tell(specification, dependencies, plan, key, new AccessAnalysis.Listener() {
             @Override
-            public void readsOwn(OpDeclNode variable) {
+            public void readsOwn(Variable variable) {
                 accesses.readsOwn.set(position(variable));
             }
 
             @Override
-            public void asks(OpDeclNode variable, SemanticNode where, Exists quantifier) {
+            public void asks(Variable variable, Expr where, Exists quantifier) {
                 accesses.asks.set(position(variable));
                 if (quantifier == null) {
                     accesses.asksWithin = true;
@@ -141,32 +142,32 @@ public final class Independence {
             }
 
             @Override
-            public void reads(OpDeclNode variable, SemanticNode where) {
+            public void reads(Variable variable, Expr where) {
                 accesses.reads.set(position(variable));
             }
 
             @Override
-            public void changesOwn(OpDeclNode variable) {
+            public void changesOwn(Variable variable) {
                 accesses.changesOwn.set(position(variable));
             }
 
             @Override
-            public void grows(OpDeclNode variable, SemanticNode where) {
+            public void grows(Variable variable, Expr where) {
                 accesses.grows.set(position(variable));
             }
 
             @Override
-            public void changes(OpDeclNode variable, SemanticNode where, String why) {
+            public void changes(Variable variable, Expr where, String why) {
                 accesses.changes.set(position(variable));
             }
 
             @Override
-            public void repeats(OpDeclNode variable, SemanticNode where) {
+            public void repeats(Variable variable, Expr where) {
                 repeated.set(position(variable));
             }
 
             @Override
-            public void opaque(SemanticNode where, BitSet variables, String why) {
+            public void opaque(Expr where, BitSet variables, String why) {
                 accesses.reads.or(variables);
                 accesses.changes.or(variables);
             }
@@ -177,8 +178,8 @@ public final class Independence {
         return accesses;
     }
 
-    private int position(OpDeclNode variable) {
-        return positions.get(variable.getName().toString());
+    private int position(Variable variable) {
+        return positions.get(variable.name());
     }
 
     /** Returns whether a step of one disjunct may come before a step of another disjunct at another node. */
@@ -202,5 +203,15 @@ public final class Independence {
     /** Returns whether a quantifier on the way to a disjunct asks a variable for an element. */
     public boolean asks(Plan plan, Exists exists) {
         return !byPlan.containsKey(plan) || byPlan.get(plan).asking.contains(exists);
+    }
+
+    /** Notes that an event reads more than its action does, so that nothing may be concluded. */
+    public void revoke() {
+        revoked = true;
+    }
+
+    /** Returns whether {@link #revoke} was called. */
+    public boolean isRevoked() {
+        return revoked;
     }
 }

@@ -1,19 +1,16 @@
 package dev.synod.replay.engine.analysis;
 
+import dev.synod.engine.Variable;
 import dev.synod.replay.engine.specification.Dependencies;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation.Exists;
-import dev.synod.replay.engine.specification.NextRelation.Node;
-import dev.synod.replay.engine.specification.NextRelation.Substitution;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.specification.SourceText;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.NextRelation.Node;
+import dev.synod.spec.resolved.Symbol.Bound;
 import java.util.BitSet;
-import java.util.List;
-import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpDeclNode;
-import tla2sany.semantic.SemanticNode;
 
 /**
  * Checks that a specification consists of independent parts, one for each value of an argument that all its actions have. It does
@@ -35,8 +32,8 @@ public final class Separability {
     private Separability(LoadedSpecification specification, String argument) {
         this.specification = specification;
         this.argument = argument;
-        this.source = new SourceText(specification.folders());
-        this.dependencies = new Dependencies(specification.tool(), List.copyOf(specification.variables().values()));
+        this.source = specification.source();
+        this.dependencies = specification.dependencies();
     }
 
     /** @throws SpecException if it does not, or if that cannot be read off the text; says where */
@@ -53,13 +50,13 @@ public final class Separability {
                 + specification.moduleName() + " " + why + ". Replay the trace as a whole (without --by)");
     }
 
-    private SpecException inseparable(SemanticNode where, String why) {
+    private SpecException inseparable(Expr where, String why) {
         return inseparable("has " + source.text(where) + " at " + source.location(where) + ", " + why);
     }
 
     private void check(Plan plan) {
         String name = plan.disjunct().name();
-        FormalParamNode key = key(plan, null);
+        Bound key = key(plan, null);
         for (String other : plan.disjunct().names()) {
             if (key(plan, other) != key) {
                 throw inseparable("has the action " + other + " with another argument of that name around it");
@@ -70,18 +67,16 @@ public final class Separability {
                     + ", whose value is not the same each time");
         }
         for (Node node : plan.disjunct().path()) {
-            if (node instanceof Exists exists && List.of(exists.ids()).contains(key)
+            if (node instanceof Exists exists && exists.ids().contains(key)
                     && (exists.tuple() || !dependencies.of(exists.bound()).isEmpty())) {
                 throw inseparable(exists.bound(), "a set of values for " + argument + " that is not constant");
-            } else if (node instanceof Substitution) {
-                throw inseparable("has the action " + name + " in an INSTANCE, which is not looked into");
             }
         }
         AccessAnalysis.tell(specification, dependencies, plan, key, new Refusal());
     }
 
     /** Returns the quantified identifier that is bound to the argument of an event with a given name. */
-    private FormalParamNode key(Plan plan, String action) {
+    private Bound key(Plan plan, String action) {
         if (plan.target(action, argument) instanceof Plan.Identifier identifier) {
             return identifier.id();
         }
@@ -92,16 +87,16 @@ public final class Separability {
     /** Refuses every access but those to the part that belongs to the key. */
     private final class Refusal implements AccessAnalysis.Listener {
         @Override
-        public void readsOwn(OpDeclNode variable) {}
+        public void readsOwn(Variable variable) {}
 
         @Override
-        public void asks(OpDeclNode variable, SemanticNode where, Exists quantifier) {
+        public void asks(Variable variable, Expr where, Exists quantifier) {
             reads(variable, where);
         }
 
         @Override
-        public void reads(OpDeclNode variable, SemanticNode where) {
-            if (((OpApplNode) where).getArgs().length > 0) {
+        public void reads(Variable variable, Expr where) {
+            if (!where.parts().isEmpty()) {
                 throw inseparable(where, "which is not its value at " + argument);
             }
             throw inseparable("uses " + source.text(where) + " as a whole at " + source.location(where)
@@ -109,23 +104,23 @@ public final class Separability {
         }
 
         @Override
-        public void changesOwn(OpDeclNode variable) {}
+        public void changesOwn(Variable variable) {}
 
         @Override
-        public void grows(OpDeclNode variable, SemanticNode where) {
-            changes(variable, where, "which is not " + variable.getName() + " with another value at " + argument);
+        public void grows(Variable variable, Expr where) {
+            changes(variable, where, "which is not " + variable.name() + " with another value at " + argument);
         }
 
         @Override
-        public void changes(OpDeclNode variable, SemanticNode where, String why) {
+        public void changes(Variable variable, Expr where, String why) {
             throw inseparable(where, why);
         }
 
         @Override
-        public void repeats(OpDeclNode variable, SemanticNode where) {}
+        public void repeats(Variable variable, Expr where) {}
 
         @Override
-        public void opaque(SemanticNode where, BitSet variables, String why) {
+        public void opaque(Expr where, BitSet variables, String why) {
             throw inseparable(where, why + ", and is not looked into");
         }
     }

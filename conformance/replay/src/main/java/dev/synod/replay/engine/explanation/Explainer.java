@@ -1,6 +1,22 @@
 package dev.synod.replay.engine.explanation;
 
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.TemporalFormula;
+import dev.synod.engine.Variable;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.MapValue;
+import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
 import dev.synod.replay.engine.analysis.Property;
+import dev.synod.replay.engine.search.Checks;
 import dev.synod.replay.engine.search.DecodedEvent;
 import dev.synod.replay.engine.search.EventReader;
 import dev.synod.replay.engine.search.PropertyTracker;
@@ -8,62 +24,41 @@ import dev.synod.replay.engine.search.Quiescence;
 import dev.synod.replay.engine.search.ReducedStates;
 import dev.synod.replay.engine.specification.Binding;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation;
-import dev.synod.replay.engine.specification.NextRelation.Disjunct;
-import dev.synod.replay.engine.specification.NextRelation.Exists;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.specification.SourceText;
 import dev.synod.replay.engine.values.Evaluation;
-import dev.synod.replay.engine.values.Membership;
-import dev.synod.replay.engine.values.TlcValues;
-import dev.synod.replay.engine.values.ValueText;
+import dev.synod.replay.engine.values.Partial;
+import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Divergence;
 import dev.synod.replay.result.Operand;
 import dev.synod.replay.result.SourceLocation;
 import dev.synod.replay.result.VariableDifference;
 import dev.synod.replay.result.Violation;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.NextRelation;
+import dev.synod.spec.resolved.NextRelation.Disjunct;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.Symbol.Bound;
 import dev.synod.trace.TraceEvent;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.LabelNode;
-import tla2sany.semantic.LetInNode;
-import tla2sany.semantic.LevelNode;
-import tla2sany.semantic.NumeralNode;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpDeclNode;
-import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.StringNode;
-import tla2sany.semantic.Subst;
-import tla2sany.semantic.SubstInNode;
-import tla2sany.semantic.SymbolNode;
-import tlc2.tool.BuiltInOPs;
-import tlc2.tool.TLCState;
-import tlc2.tool.ToolGlobals;
-import tlc2.tool.impl.ReplayTool;
-import tlc2.tool.impl.ReplayTool.Item;
-import tlc2.util.Context;
-import tlc2.value.impl.BoolValue;
-import tlc2.value.impl.Enumerable;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.ModelValue;
-import tlc2.value.impl.RecordValue;
-import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.StringValue;
-import tlc2.value.impl.Value;
-import tlc2.value.impl.ValueEnumeration;
 
 /**
  * Explains why no action allows an event.
@@ -84,11 +79,10 @@ public final class Explainer {
     /** The longest time for an explanation. */
     private static final long NANOSECONDS = 700_000_000;
     private static final String NO_VALUE = "(no value)";
-    private static final Found FOUND = new Found();
 
     private final LoadedSpecification specification;
     private final EventReader reader;
-    private final ReplayTool tool;
+    private final Evaluator tool;
     private final SourceText source;
     private int tried;
     /** The arms of IF and CASE in which conjuncts stand; by identity. */
@@ -99,16 +93,16 @@ public final class Explainer {
     public Explainer(LoadedSpecification specification, EventReader reader) {
         this.specification = specification;
         this.reader = reader;
-        this.tool = specification.tool();
-        this.source = new SourceText(specification.folders());
+        this.tool = specification.evaluator();
+        this.source = specification.source();
     }
 
     /** Explains why the event is a step from none of the states. It never fails: what cannot be evaluated is reported as such. */
     public Divergence explain(DecodedEvent decoded, ReducedStates states, long line) {
-        tool.limit(NANOSECONDS);
+        tool.watch().limit(NANOSECONDS);
         try {
             return closest(decoded, states, line);
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
                 throw e;
             }
@@ -120,19 +114,19 @@ public final class Explainer {
                     shown(states.states().get(0)), List.of(),
                     new Divergence.Enabled(List.of(), 0, List.of(), true));
         } finally {
-            tool.unlimited();
+            tool.watch().unlimited();
         }
     }
 
     private String unevaluated(Throwable e) {
-        return tool.isLate() ? "to say more takes too long" : "TLC cannot evaluate it: " + Evaluation.message(e);
+        return tool.watch().isLate() ? "to say more takes too long" : "Synod cannot evaluate it: " + Evaluation.message(e);
     }
 
     private Divergence closest(DecodedEvent decoded, ReducedStates states, long line) {
         Set<Attempt> found = new LinkedHashSet<>();
         for (int i = 0; i < Math.min(states.states().size(), MAX_STATES) && (i < MIN_STATES || tried < CHEAP_BODIES); i++) {
-            TLCState state = states.states().get(i);
-            TLCState given = reader.given(state, decoded.event(), decoded.node(), line);
+            State state = states.states().get(i);
+            State given = reader.given(state, decoded.event(), decoded.node(), line);
             for (Plan plan : decoded.plans()) {
                 found.add(attempt(plan, decoded, reader.arguments(decoded, plan), state, given));
             }
@@ -144,7 +138,7 @@ public final class Explainer {
 
     /** Explains that the event has the name of an operator that is no disjunct of the next-state relation. */
     public Divergence notADisjunct(TraceEvent event, ReducedStates states, long line) {
-        SemanticNode definition = specification.actionDefinition(event.action());
+        Position definition = specification.actionDefinition(event.action()).position();
         Attempt attempt = new Attempt(event.action(), Map.of(), event.action(), source.location(definition),
                 event.action() + " is defined, but it is no disjunct of the next-state relation, whose actions are "
                         + String.join(", ", specification.actions()),
@@ -169,7 +163,7 @@ public final class Explainer {
 
     private Divergence divergence(
             TraceEvent event, Value node, List<Attempt> attempts, ReducedStates states, long line) {
-        TLCState state = states.states().get(0);
+        State state = states.states().get(0);
         return new Divergence(event, line, List.copyOf(attempts.subList(0, Math.min(MAX_ATTEMPTS, attempts.size()))),
                 count(states), states.states().size(), shown(state), possible(event, node, states),
                 enabled(state, event.hasNode() ? node : null));
@@ -183,32 +177,32 @@ public final class Explainer {
      * Returns the values that the unlogged variables may have had, at the event's arguments where they are functions of these.
      */
     private List<Divergence.Possible> possible(TraceEvent event, Value node, ReducedStates states) {
-        List<TLCState> some = states.states().subList(0, Math.min(states.states().size(), MAX_STATES));
+        List<State> some = states.states().subList(0, Math.min(states.states().size(), MAX_STATES));
         if (some.size() == 1) {
             return List.of();
         }
         List<Value> arguments = new ArrayList<>();
         if (event.args() != null) {
-            event.args().values().forEach(v -> arguments.add(specification.values().decode(v)));
+            event.args().values().forEach(v -> arguments.add(specification.values().pattern(v)));
         }
         arguments.add(node);
         List<Divergence.Possible> possible = new ArrayList<>();
         for (String name : reader.unobserved()) {
-            OpDeclNode variable = specification.variables().get(name);
+            Variable variable = specification.variables().get(name);
             Value at = null;
             for (Value argument : arguments) {
                 if (at == null && some.stream()
-                        .allMatch(s -> valueAt((Value) s.lookup(variable.getName()), argument) != null)) {
+                        .allMatch(s -> valueAt(s.find(variable), argument) != null)) {
                     at = argument;
                 }
             }
             Set<String> values = new LinkedHashSet<>();
-            for (TLCState state : some) {
-                Value value = (Value) state.lookup(variable.getName());
-                values.add(TlcValues.show(at == null ? value : valueAt(value, at)));
+            for (State state : some) {
+                Value value = state.find(variable);
+                values.add(ValueText.brief(at == null ? value : valueAt(value, at)));
             }
             List<String> first = values.stream().limit(MAX_POSSIBLE).toList();
-            possible.add(new Divergence.Possible(at == null ? name : name + "[" + TlcValues.show(at) + "]", first,
+            possible.add(new Divergence.Possible(at == null ? name : name + "[" + ValueText.brief(at) + "]", first,
                     values.size() - first.size()));
         }
         return possible;
@@ -217,7 +211,7 @@ public final class Explainer {
     /** Returns the function's value, or null where it has none or it is no function. */
     private static Value valueAt(Value function, Value argument) {
         try {
-            return TlcValues.apply(function, argument);
+            return TraceValues.apply(function, argument);
         } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
                 throw e;
@@ -234,64 +228,66 @@ public final class Explainer {
     public Violation violation(Property judged, PropertyTracker.Witness witness, int explanations) {
         property = true;
         Property.Part part = witness.part();
-        boolean step = part.when() == Property.When.STEP;
-        TLCState state = step ? witness.from() : witness.to();
-        TLCState next = step ? witness.to() : TLCState.Empty;
-        Described described = new Described(source.text(part.node()), source.location(part.node()),
-                source.text(part.node()) + " is false", List.of());
-        tool.limit(NANOSECONDS);
+        boolean step = part.when() == TemporalFormula.When.STEP;
+        State state = step ? witness.from() : witness.to();
+        State next = step ? witness.to() : specification.unknown();
+        Described described = new Described(source.text(part.part().expr()), source.location(part.part().expr()),
+                source.text(part.part().expr()) + " is false", List.of());
+        tool.watch().limit(NANOSECONDS);
         try {
             List<Item> conjuncts = new ArrayList<>();
-            flatten(part.formula(), part.context(), state, next, conjuncts);
+            flatten(part.part().formula(), part.part().context(), state, next, conjuncts);
             for (Item item : conjuncts) {
-                if (Boolean.FALSE.equals(truth(item.node(), item.context(), state, next))) {
+                if (Boolean.FALSE.equals(truth(item.expr(), item.context(), state, next))) {
                     described = describe(item, state, new Step(next, next));
                     break;
                 }
             }
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
                 throw e;
             }
         } finally {
-            tool.unlimited();
+            tool.watch().unlimited();
         }
-        List<String> reads = part.reads().stream().map(v -> v.getName().toString()).toList();
+        List<String> reads = part.reads().stream().map(v -> v.name()).toList();
         return new Violation(judged.name(), part.when().toString(), source.location(judged.definition()),
                 witness.event(), witness.line(), witness.hidden(), described.text(), described.location(),
                 described.reason(), described.operands(), witness.from() == null ? Map.of() : shown(witness.from()),
                 shown(witness.to()), reads, explanations);
     }
 
-    private Map<String, String> shown(TLCState state) {
+    private Map<String, String> shown(State state) {
         Map<String, String> values = new LinkedHashMap<>();
-        for (OpDeclNode variable : specification.variables().values()) {
-            values.put(variable.getName().toString(), TlcValues.show((Value) state.lookup(variable.getName())));
+        for (Variable variable : specification.variables().values()) {
+            values.put(variable.name(), ValueText.brief(state.find(variable)));
         }
         return values;
     }
 
     // -- one disjunct ------------------------------------------------------------------------------------------------
 
-    private Attempt attempt(Plan plan, DecodedEvent decoded, Map<String, Value> args, TLCState from, TLCState given) {
+    private Attempt attempt(Plan plan, DecodedEvent decoded, Map<String, Value> args, State from, State given) {
         Binding binding = Binding.of(specification, plan, decoded.event().action(), args, List::of);
         if (binding == null) {
             return new Attempt(plan.disjunct().name(), shown(args), "the event's arguments",
                     source.location(plan.disjunct().body()),
                     "two arguments name the same identifier and have different values", List.of(), List.of(), 0);
         }
-        Best best = new Best(plan, from, given);
+        Best best = new Best(plan, decoded, from, given);
+        tool.watch().watchChoices(true);
         try {
             binding.walk(from, given, best);
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
                 throw e;
             }
             best.offer(new Attempt(plan.disjunct().name(), shown(args), "a quantifier's set",
                     source.location(plan.disjunct().body()), unevaluated(e), List.of(), List.of(), 0));
         }
-        return best.attempt != null ? best.attempt
-                : new Attempt(plan.disjunct().name(), shown(args), "the arguments that the event does not give",
+        Position choice = tool.watch().ambiguousChoice();
+        tool.watch().watchChoices(false);
+        return best.attempt != null ? withChoice(best.attempt, choice) : new Attempt(plan.disjunct().name(), shown(args), "the arguments that the event does not give",
                         source.location(plan.disjunct().body()), "there is no value for them: a quantifier's set is empty",
                         List.of(), List.of(), 0);
     }
@@ -299,12 +295,14 @@ public final class Explainer {
     /** Finds the attempt that gets furthest, over all ways of binding the arguments that the event does not give. */
     private final class Best implements Binding.Visitor {
         private final Plan plan;
-        private final TLCState from;
-        private final TLCState given;
+        private final State from;
+        private final State given;
+        private final DecodedEvent decoded;
         private Attempt attempt;
         private int bodies;
 
-        Best(Plan plan, TLCState from, TLCState given) {
+        Best(Plan plan, DecodedEvent decoded, State from, State given) {
+            this.decoded = decoded;
             this.plan = plan;
             this.from = from;
             this.given = given;
@@ -319,7 +317,7 @@ public final class Explainer {
         @Override
         public void body(List<Item> items, Context context) {
             tried++;
-            offer(explainBody(plan, items, context, from, given));
+            offer(explainBody(plan, decoded, items, context, from, given));
         }
 
         @Override
@@ -331,27 +329,28 @@ public final class Explainer {
         }
 
         @Override
-        public void notMember(Exists exists, Value value, Value set, Context context) {
+        public void notMember(Exists exists, Value value, Context context) {
+            Value set = tool.value(exists.bound(), context, from, given);
             String ids = exists.names();
             String bound = source.text(exists.bound());
             List<Operand> operands = new ArrayList<>();
-            operands.add(new Operand(ids, TlcValues.show(value)));
-            operands.add(new Operand(bound, TlcValues.show(set)));
+            operands.add(new Operand(ids, Partial.show(value)));
+            operands.add(new Operand(bound, ValueText.brief(set)));
             operands.removeIf(o -> o.expression().equals(o.value()));
             Value nearest = nearest(set, value);
             if (nearest != null) {
-                operands.add(new Operand("the most similar element of " + bound, TlcValues.show(nearest)));
+                operands.add(new Operand("the most similar element of " + bound, ValueText.brief(nearest)));
             }
             offer(new Attempt(plan.disjunct().name(), bindings(plan, context), ids + " \\in " + bound,
-                    source.location(exists.bound()), TlcValues.show(value) + " \\notin " + bound + namesake(value, set), operands, List.of(), 0));
+                    source.location(exists.bound()), Partial.show(value) + " \\notin " + bound + namesake(value, set), operands, List.of(), 0));
         }
 
         @Override
-        public void notEqual(ExprOrOpArgNode expression, Value value, Value actual, Context context) {
+        public void notEqual(Expr expression, Value value, Value actual, Context context) {
             String text = source.text(expression);
             offer(new Attempt(plan.disjunct().name(), bindings(plan, context), text, source.location(expression),
-                    "the event's argument is " + TlcValues.show(value) + ", but " + text + " = "
-                            + TlcValues.show(actual), List.of(), List.of(), 0));
+                    "the event's argument is " + Partial.show(value) + ", but " + text + " = "
+                            + ValueText.brief(actual), List.of(), List.of(), 0));
         }
 
         @Override
@@ -362,93 +361,109 @@ public final class Explainer {
         }
 
         @Override
+        public Iterable<Value> inOrder(SetValue set) {
+            return Explainer.inOrder(set);
+        }
+
+        @Override
         public boolean mayTry() {
             return ++bodies <= MAX_BODIES;
         }
     }
 
-    /** Returns whether TLC knows that a set is finite; of some it cannot say. */
-    private static boolean isFinite(Value set) {
-        try {
-            return set.isFinite();
-        } catch (RuntimeException e) {
-            if (!Evaluation.isEvaluationError(e)) {
-                throw e;
-            }
-            return false;
-        }
-    }
-
     /** Returns the element of a set of records that has the most fields in common with a record. */
     private static Value nearest(Value set, Value value) {
-        if (!(value instanceof RecordValue record) || !(set instanceof Enumerable enumerable) || !isFinite(set)) {
+        if (!(value instanceof MapValue || value instanceof Partial) || !(set instanceof SetValue all) || all.bound() > MAX_SEARCHED) {
             return null;
         }
+        Map<Value, Value> fields = new HashMap<>(value instanceof Partial partial ? partial.entries() : Map.of());
+        if (value instanceof MapValue record) {
+            record.domain().forEach(name -> fields.put(name, record.apply(name)));
+        }
         Value nearest = null;
-        int most = 0;
-        ValueEnumeration all = enumerable.elements();
-        int searched = 0;
-        for (Value v = all.nextElement(); v != null && searched < MAX_SEARCHED; v = all.nextElement(), searched++) {
-            if (v instanceof RecordValue other && other.names.length == record.names.length) {
-                int common = 0;
-                for (int i = 0; i < record.names.length; i++) {
-                    if (record.names[i] == other.names[i] && Membership.same(record.values[i], other.values[i])) {
-                        common++;
-                    }
-                }
-                if (common > most) {
-                    most = common;
-                    nearest = v;
-                }
+        long most = 0;
+        for (Value element : Order.sorted(all)) {
+            if (element instanceof MapValue other && (value instanceof Partial || other.domain().size() == fields.size())) {
+                long common = fields.keySet().stream().filter(name -> Partial.matches(fields.get(name), other.get(name))).count();
+                nearest = common > most ? element : nearest;
+                most = Math.max(most, common);
             }
         }
         return nearest;
     }
 
-    private Attempt explainBody(Plan plan, List<Item> items, Context context, TLCState from, TLCState given) {
+    /** Says that an attempt has met a CHOOSE or CASE for which TLA+ allows another choice than TLC's. */
+    private static Attempt withChoice(Attempt a, Position choice) {
+        return choice == null ? a : new Attempt(a.action(), a.bindings(), a.conjunct(), a.location(), a.reason() + "; the choice at " + choice
+                + " has several candidates, and TLC's is assumed", a.operands(), a.differences(), a.passed(), a.besides());
+    }
+
+    /** Explains why no step of an action agrees with an event's partial values and checks; null if one does. */
+    private Attempt unmet(Plan plan, DecodedEvent decoded, List<Item> conjuncts, Context context, State from, State given) {
+        Value[] logged = reader.logged(from, decoded.event(), decoded.node(), 0);
+        Attempt[] best = new Attempt[1];
+        tool.nextStates(conjuncts, from, given, next -> {
+            Variable wrong = specification.variables().values().stream().filter(v -> logged[v.index()] instanceof Partial known
+                    && next.find(v) != null && !Partial.matches(known, next.get(v))).findFirst().orElse(null);
+            Checks.Failure failure = wrong != null || !next.isComplete() ? null : reader.checks().failure(decoded, plan, context, from, next);
+            if (wrong != null || failure != null) {
+                String text = wrong != null ? wrong.name() + "'" : failure.check().expression();
+                int passed = conjuncts.size() + 1 + (wrong != null ? 0 : 1 + decoded.event().details().checks().indexOf(failure.check()));
+                best[0] = best[0] != null && best[0].passed() >= passed ? best[0] : new Attempt(plan.disjunct().name(), bindings(plan, context),
+                        text, source.location(plan.disjunct().body()), text + " is " + shown(wrong != null ? next.get(wrong) : failure.actual())
+                        + " by the specification and " + Partial.show(wrong != null ? logged[wrong.index()] : failure.logged()) + " in the trace",
+                        List.of(), List.of(), passed);
+            }
+            return ++tried > MAX_SEARCHED;
+        });
+        return best[0];
+    }
+
+    private Attempt explainBody(Plan plan, DecodedEvent decoded, List<Item> items, Context context, State from, State given) {
         List<Item> conjuncts = new ArrayList<>();
-        items.forEach(item -> flatten(item.node(), item.context(), from, given, conjuncts));
+        items.forEach(item -> flatten(item.expr(), item.context(), from, given, conjuncts));
         String name = plan.disjunct().name();
         Map<String, String> bindings = bindings(plan, context);
-        TLCState reached = given;
+        State reached = given;
         for (int i = 0; i < conjuncts.size(); i++) {
             Item item = conjuncts.get(i);
             try {
-                TLCState next = first(conjuncts.subList(0, i + 1), from, given);
+                State next = first(conjuncts.subList(0, i + 1), from, given);
                 if (next != null) {
                     reached = next;
                 } else {
                     Described d = describe(item, from, new Step(given, reached));
                     List<VariableDifference> differences =
-                            isAction(item.node()) ? differences(conjuncts, from, given) : List.of();
+                            isAction(item.expr()) ? differences(conjuncts, from, given) : List.of();
                     return new Attempt(name, bindings, d.text(), d.location(), d.reason(), d.operands(), differences,
                             i + 1, refuted(conjuncts.subList(i + 1, conjuncts.size()), from, given));
                 }
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException e) {
                 if (!Evaluation.isEvaluationError(e)) {
                     throw e;
                 }
                 List<VariableDifference> differences = differences(conjuncts, from, given);
-                return new Attempt(name, bindings, source.text(item.node()), source.location(item.node()),
-                        tool.isLate() ? unevaluated(e)
+                return new Attempt(name, bindings, source.text(item.expr()), source.location(item.expr()),
+                        tool.watch().isLate() ? unevaluated(e)
                                 : "it cannot be evaluated with these values: " + Evaluation.message(e),
                         operands(item, from, reached), differences, i + 1);
             }
         }
-        return new Attempt(name, bindings, source.text(plan.disjunct().body()),
+        Attempt unmet = unmet(plan, decoded, conjuncts, context, from, given);
+        return unmet != null ? unmet : new Attempt(name, bindings, source.text(plan.disjunct().body()),
                 source.location(plan.disjunct().body()), "its conjuncts hold one by one, but not together",
                 List.of(), differences(conjuncts, from, given), conjuncts.size());
     }
 
     /** Returns those of some conjuncts that are false by themselves, whatever the others say. */
-    private List<String> refuted(List<Item> conjuncts, TLCState from, TLCState given) {
+    private List<String> refuted(List<Item> conjuncts, State from, State given) {
         List<String> refuted = new ArrayList<>();
         for (Item item : conjuncts) {
             try {
                 if (!satisfiable(List.of(item), from, given)) {
-                    refuted.add(source.text(item.node()));
+                    refuted.add(source.text(item.expr()));
                 }
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException e) {
                 // It may have a meaning only where those before it hold.
                 if (!Evaluation.isEvaluationError(e)) {
                     throw e;
@@ -458,93 +473,44 @@ public final class Explainer {
         return refuted;
     }
 
-    private static boolean isAction(SemanticNode node) {
-        return node instanceof LevelNode leveled && leveled.getLevel() == NextRelation.ACTION_LEVEL;
+    private static boolean isAction(Expr node) {
+        return node.level() == Level.ACTION;
     }
 
-    private boolean satisfiable(List<Item> items, TLCState from, TLCState given) {
+    private boolean satisfiable(List<Item> items, State from, State given) {
         return first(items, from, given) != null;
     }
 
     /** Returns the first next state that the items lead to, as far as they say what it is; null if there is none. */
-    private TLCState first(List<Item> items, TLCState from, TLCState given) {
-        TLCState[] found = new TLCState[1];
-        try {
-            tool.nextStates(items, from, given, next -> {
-                found[0] = next;
-                throw FOUND;
-            });
-        } catch (Found e) {
-            return found[0];
-        }
-        return null;
-    }
-
-    /** Ends the search for a next state at the first; no error. */
-    private static final class Found extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        Found() {
-            super(null, null, false, false);
-        }
+    private State first(List<Item> items, State from, State given) {
+        State[] found = new State[1];
+        tool.nextStates(items, from, given, next -> {
+            found[0] = next;
+            return true;
+        });
+        return found[0];
     }
 
     /** Collects the conjuncts of a formula, through operators, LET, INSTANCE, and the arm of an IF that is taken. */
-    private void flatten(SemanticNode node, Context context, TLCState from, TLCState given, List<Item> conjuncts) {
-        if (node instanceof LetInNode let) {
-            flatten(let.getBody(), context, from, given, conjuncts);
-        } else if (node instanceof LabelNode label) {
-            flatten(label.getBody(), context, from, given, conjuncts);
-        } else if (node instanceof SubstInNode subst) {
-            Context inner = context;
-            for (Subst s : subst.getSubsts()) {
-                inner = inner.cons(s.getOp(), tool.argument(s.getExpr(), context));
-            }
-            flatten(subst.getBody(), inner, from, given, conjuncts);
-        } else if (node instanceof OpApplNode appl) {
-            switch (BuiltInOPs.getOpCode(appl.getOperator().getName())) {
-                case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> {
-                    for (ExprOrOpArgNode arg : appl.getArgs()) {
-                        flatten(arg, context, from, given, conjuncts);
-                    }
-                }
-                case ToolGlobals.OPCODE_ite -> {
-                    Boolean condition = truth(appl.getArgs()[0], context, from, given);
-                    if (condition == null) {
-                        conjuncts.add(new Item(node, context));
-                    } else {
-                        int first = conjuncts.size();
-                        flatten(appl.getArgs()[condition ? 1 : 2], context, from, given, conjuncts);
-                        because(conjuncts.subList(first, conjuncts.size()), new Arm(
-                                () -> source.text(appl.getArgs()[0]) + " is " + (condition ? "true" : "false"),
-                                List.of(new Item(appl.getArgs()[0], context))));
-                    }
-                }
-                case ToolGlobals.OPCODE_case -> {
-                    ExprOrOpArgNode[] arm = arm(appl, context, from, given);
-                    if (arm == null) {
-                        conjuncts.add(new Item(node, context));
-                    } else {
-                        int first = conjuncts.size();
-                        flatten(arm[1], context, from, given, conjuncts);
-                        because(conjuncts.subList(first, conjuncts.size()), arm[0] == null
-                                ? new Arm(() -> "no other condition of the CASE is true", List.of())
-                                : new Arm(() -> source.text(arm[0]) + " is true", List.of(new Item(arm[0], context))));
-                    }
-                }
-                case 0 -> {
-                    if (tool.meaning(appl.getOperator(), context) instanceof OpDefNode operator
-                            && BuiltInOPs.getOpCode(operator.getName()) == 0
-                            && operator.getBody() != null
-                            && !operator.getInRecursive()) {
-                        flatten(operator.getBody(), tool.bodyContext(operator, appl.getArgs(), context), from, given,
-                                conjuncts);
-                    } else {
-                        conjuncts.add(new Item(node, context));
-                    }
-                }
-                default -> conjuncts.add(new Item(node, context));
-            }
+    private void flatten(Expr node, Context context, State from, State given, List<Item> conjuncts) {
+        Definition operator = specification.engine().definition(node);
+        Boolean condition = node.is(Builtin.IF) ? truth(node.parts().get(0), context, from, given) : null;
+        Expr[] arm = node instanceof Expr.Case cases ? arm(cases, context, from, given) : null;
+        int first = conjuncts.size();
+        if (node instanceof Expr.Let let) {
+            flatten(let.body(), context.enter(let), from, given, conjuncts);
+        } else if (node.is(Builtin.AND)) {
+            node.parts().forEach(part -> flatten(part, context, from, given, conjuncts));
+        } else if (condition != null) {
+            flatten(node.parts().get(condition ? 1 : 2), context, from, given, conjuncts);
+            because(conjuncts.subList(first, conjuncts.size()), new Arm(() -> source.text(node.parts().get(0)) + " is " + condition,
+                    List.of(new Item(node.parts().get(0), context))));
+        } else if (arm != null) {
+            flatten(arm[1], context, from, given, conjuncts);
+            because(conjuncts.subList(first, conjuncts.size()), arm[0] == null ? new Arm(() -> "no other condition of the CASE is true", List.of())
+                    : new Arm(() -> source.text(arm[0]) + " is true", List.of(new Item(arm[0], context))));
+        } else if (operator != null && operator.kind() == Definition.Kind.OPERATOR && !operator.source().builtIn()) {
+            flatten(operator.body(), context.enter((Expr.Call) node), from, given, conjuncts);
         } else {
             conjuncts.add(new Item(node, context));
         }
@@ -571,25 +537,20 @@ public final class Explainer {
     }
 
     /** Returns the arm of a CASE that is taken, its condition first, or null if that is not known. */
-    private ExprOrOpArgNode[] arm(OpApplNode cases, Context context, TLCState from, TLCState given) {
-        for (ExprOrOpArgNode arg : cases.getArgs()) {
-            ExprOrOpArgNode[] pair = ((OpApplNode) arg).getArgs();
-            // OTHER has no condition and comes last.
-            Boolean condition = pair[0] == null ? Boolean.TRUE : truth(pair[0], context, from, given);
-            if (condition == null) {
-                return null;
-            }
-            if (condition) {
-                return pair;
+    private Expr[] arm(Expr.Case cases, Context context, State from, State given) {
+        for (int i = 0; i < cases.guards().size(); i++) {
+            Boolean condition = truth(cases.guards().get(i), context, from, given);
+            if (condition == null || condition) {
+                return condition == null ? null : new Expr[] {cases.guards().get(i), cases.values().get(i)};
             }
         }
-        return null;
+        return cases.other() == null ? null : new Expr[] {null, cases.other()};
     }
 
-    private Boolean truth(SemanticNode node, Context context, TLCState from, TLCState given) {
+    private Boolean truth(Expr node, Context context, State from, State given) {
         try {
-            return tool.value(node, context, from, given) instanceof BoolValue b ? b.val : null;
-        } catch (RuntimeException | StackOverflowError e) {
+            return tool.value(node, context, from, given) instanceof BoolValue b ? Boolean.valueOf(b.value()) : null;
+        } catch (RuntimeException e) {
             if (Evaluation.isEvaluationError(e)) {
                 return null;
             }
@@ -607,11 +568,11 @@ public final class Explainer {
      * @param given   what the trace says
      * @param reached that, and what the conjuncts before say
      */
-    private record Step(TLCState given, TLCState reached) {}
+    private record Step(State given, State reached) {}
 
-    private Described describe(Item item, TLCState from, Step to) {
-        String text = source.text(item.node());
-        SourceLocation location = source.location(item.node());
+    private Described describe(Item item, State from, Step to) {
+        String text = source.text(item.expr());
+        SourceLocation location = source.location(item.expr());
         List<Operand> operands = operands(item, from, to.reached());
         String reason = reason(item, from, to);
         Arm arm = arms.get(item);
@@ -623,76 +584,55 @@ public final class Explainer {
         return new Described(text, location, reason + "; it counts since " + arm.why().get(), all);
     }
 
-    private String reason(Item item, TLCState from, Step to) {
-        if (!(item.node() instanceof OpApplNode appl)) {
-            return source.text(item.node()) + " is false";
-        }
+    private String reason(Item item, State from, Step to) {
+        Expr node = item.expr();
         Context context = item.context();
-        ExprOrOpArgNode[] args = appl.getArgs();
-        int opcode = BuiltInOPs.getOpCode(appl.getOperator().getName());
-        SymbolNode primed = args.length == 2 ? tool.getPrimedVar(args[0], context, false) : null;
-        if (opcode == ToolGlobals.OPCODE_eq && primed != null) {
-            return effect(primed, value(args[1], context, from, to.reached()), from, to);
+        List<Expr> args = node.parts();
+        Variable primed = node.is(Builtin.EQUAL) ? primed(args.get(0), context, false) : null;
+        if (primed != null) {
+            return effect(primed, value(args.get(1), context, from, to.reached()), from, to);
+        } else if (node.is(Builtin.UNCHANGED)) {
+            return property ? "the step changes it" : "the specification leaves this unchanged, the trace does not";
+        } else if (node instanceof Expr.Bind bind && bind.ranges().get(0).set() != null && bind.binder() == Binder.FOR_ALL) {
+            return Objects.requireNonNullElse(forAll(bind, 0, context, from, to), "is false");
+        } else if (node instanceof Expr.Bind bind && bind.binder() == Binder.EXISTS) {
+            return "no value of " + String.join(", ", quantified(bind).stream().map(Bound::name).toList()) + " makes it true";
+        } else if (node.is(Builtin.OR)) {
+            return "no alternative holds: " + String.join("; ", args.stream().map(arg -> reason(new Item(arg, context), from, to)).toList());
+        } else if (node.is(Builtin.AND)) {
+            return args.stream().filter(arg -> Boolean.FALSE.equals(truth(arg, context, from, to.reached()))).findFirst()
+                    .map(arg -> reason(new Item(arg, context), from, to)).orElse("is false");
+        } else if (node.is(Builtin.IMPLIES)) {
+            return source.text(args.get(0)) + " is true, but " + reason(new Item(args.get(1), context), from, to);
         }
-        switch (opcode) {
-            case ToolGlobals.OPCODE_unchanged -> {
-                return property ? "the step changes it" : "the specification leaves this unchanged, the trace does not";
-            }
-            case ToolGlobals.OPCODE_bf -> {
-                return forAll(appl, context, from, to);
-            }
-            case ToolGlobals.OPCODE_be -> {
-                return "no value of " + quantified(appl) + " makes it true";
-            }
-            case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> {
-                List<String> reasons = new ArrayList<>();
-                for (ExprOrOpArgNode arg : args) {
-                    reasons.add(reason(new Item(arg, context), from, to));
-                }
-                return "no alternative holds: " + String.join("; ", reasons);
-            }
-            case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> {
-                for (ExprOrOpArgNode arg : args) {
-                    if (Boolean.FALSE.equals(truth(arg, context, from, to.reached()))) {
-                        return reason(new Item(arg, context), from, to);
-                    }
-                }
-                return "is false";
-            }
-            case ToolGlobals.OPCODE_implies -> {
-                return source.text(args[0]) + " is true, but " + reason(new Item(args[1], context), from, to);
-            }
-            case ToolGlobals.OPCODE_lnot, ToolGlobals.OPCODE_neg -> {
-                return source.text(args[0]) + " is true";
-            }
-            default -> {
-                return relation(appl, opcode, context, from, to.reached());
-            }
-        }
+        return node.is(Builtin.NOT) ? source.text(args.get(0)) + " is true" : relation(node, context, from, to.reached());
+    }
+
+    /** Returns the variable whose next value an expression is, also through parameters; null if it is none. */
+    private Variable primed(Expr node, Context context, boolean inPrime) {
+        Item argument = node instanceof Expr.Call call ? context.argument(call.symbol()) : null;
+        return node.is(Builtin.PRIME) ? primed(node.parts().get(0), context, true)
+                : argument != null ? primed(argument.expr(), argument.context(), inPrime) : inPrime ? specification.engine().variable(node) : null;
     }
 
     /** Returns what to add where a string is not in a set that has the model value of the same name: they look alike in a log. */
     private static String namesake(Value value, Value set) {
-        if (value instanceof StringValue string && set instanceof SetEnumValue all) {
-            ValueEnumeration elements = all.elements();
-            for (Value e = elements.nextElement(); e != null; e = elements.nextElement()) {
-                if (e instanceof ModelValue && e.toString().equals(string.val.toString())) {
-                    return ": the trace has a string, and the set a model value of that name, which is written {\"#model\":\"" + e
-                            + "\"}, or read by a mapping with a type in capitals, \"type\":\"NODE\"";
-                }
-            }
+        if (Atom.isString(value) && set instanceof ArraySet all
+                && all.anyMatch(e -> e.kind() == Value.Kind.MODEL && e.toString().equals(Atom.string(value)))) {
+            return ": the trace has a string, and the set a model value of that name, which is written {\"#model\":\""
+                    + Atom.string(value) + "\"}, or read by a mapping with a type in capitals, \"type\":\"NODE\"";
         }
         return "";
     }
 
     /** Describes the values between which a relation does not hold. */
-    private String relation(OpApplNode appl, int opcode, Context context, TLCState from, TLCState to) {
-        ExprOrOpArgNode[] args = appl.getArgs();
-        if (args.length == 2 && value(args[0], context, from, to) instanceof Value left) {
+    private String relation(Expr appl, Context context, State from, State to) {
+        Expr[] args = appl.parts().toArray(Expr[]::new);
+        if (args.length == 2 && (appl instanceof Expr.Op || appl instanceof Expr.Call) && value(args[0], context, from, to) instanceof Value left) {
             Object right = value(args[1], context, from, to);
-            if (opcode == ToolGlobals.OPCODE_in) {
+            if (appl.is(Builtin.IN)) {
                 return shown(left) + " \\notin "
-                        + (right instanceof Value set && ValueText.isWholly(set) ? shown(set) : source.text(args[1]))
+                        + (right instanceof SetValue set && ValueText.isShownWhole(set) ? shown(set) : source.text(args[1]))
                         + (right instanceof Value set ? namesake(left, set) : "");
             } else if (right instanceof Value) {
                 return shown(left) + " " + source.operator(appl) + " " + shown(right) + " is false";
@@ -701,16 +641,16 @@ public final class Explainer {
         return source.text(appl) + " is false";
     }
 
-    private String effect(SymbolNode variable, Object expected, TLCState from, Step to) {
-        Value logged = (Value) to.given().lookup(variable.getName());
-        Value settled = (Value) to.reached().lookup(variable.getName());
+    private String effect(Variable variable, Object expected, State from, Step to) {
+        Value logged = to.given().find(variable);
+        Value settled = to.reached().find(variable);
         if (logged == null && settled != null) {
-            return variable.getName() + "' is " + shown(expected) + " here, and " + shown(settled)
+            return variable.name() + "' is " + shown(expected) + " here, and " + shown(settled)
                     + " by what stands before it";
         }
         if (expected instanceof Value value && logged != null) {
             List<VariableDifference> differences = new ArrayList<>();
-            compare(variable.getName().toString(), (Value) from.lookup(variable.getName()), value, logged, differences);
+            compare(variable.name(), from.find(variable), value, logged, differences);
             if (!differences.isEmpty()) {
                 VariableDifference d = differences.get(0);
                 if (property) {
@@ -720,97 +660,66 @@ public final class Explainer {
                         + " in the trace";
             }
         }
-        return variable.getName() + "' is " + shown(expected) + " by the specification, which the trace contradicts";
+        return variable.name() + "' is " + shown(expected) + " by the specification, which the trace contradicts";
     }
 
-    private String forAll(OpApplNode appl, Context context, TLCState from, Step to) {
-        var contexts = tool.contexts(appl, context, from, to.reached(), tlc2.tool.EvalControl.Clear,
-                tlc2.tool.coverage.CostModel.DO_NOT_RECORD);
-        for (Context c = contexts.nextElement(); c != null; c = contexts.nextElement()) {
-            if (Boolean.FALSE.equals(truth(appl.getArgs()[0], c, from, to.reached()))) {
-                List<String> witness = new ArrayList<>();
-                for (FormalParamNode[] ids : appl.getBdedQuantSymbolLists()) {
-                    for (FormalParamNode id : ids) {
-                        witness.add(id.getName() + " = " + shown(c.lookup(id)));
-                    }
-                }
-                return "for " + String.join(", ", witness) + ": "
-                        + reason(new Item(appl.getArgs()[0], c), from, to);
-            }
+    /** Returns why a universal quantifier is false, with values for its ranges from one on; null if no values show it. */
+    private String forAll(Expr.Bind bind, int index, Context context, State from, Step to) {
+        if (index == bind.ranges().size()) {
+            return !Boolean.FALSE.equals(truth(bind.body(), context, from, to.reached())) ? null : "for " + String.join(", ", quantified(bind).stream()
+                    .map(id -> id.name() + " = " + shown(context.lookup(id))).toList()) + ": " + reason(new Item(bind.body(), context), from, to);
         }
-        return "is false";
+        Expr.Range range = bind.ranges().get(index);
+        return Order.sorted(SetValue.cast(tool.value(range.set(), context, from, to.reached()))).stream()
+                .map(v -> forAll(bind, index + 1, Binding.bound(context, new Exists(range.symbols(), range.tuple(), range.set()), v), from, to))
+                .filter(Objects::nonNull).findFirst().orElse(null);
     }
 
-    private static String quantified(OpApplNode appl) {
-        List<String> names = new ArrayList<>();
-        for (FormalParamNode[] ids : appl.getBdedQuantSymbolLists()) {
-            for (FormalParamNode id : ids) {
-                names.add(id.getName().toString());
-            }
-        }
-        return String.join(", ", names);
+    private static List<Bound> quantified(Expr.Bind bind) {
+        return bind.ranges().stream().flatMap(range -> range.symbols().stream()).toList();
     }
 
-    private List<Operand> operands(Item item, TLCState from, TLCState given) {
+    private List<Operand> operands(Item item, State from, State given) {
         Map<String, String> operands = new LinkedHashMap<>();
-        collectOperands(item.node(), item.context(), from, given, operands, 0);
+        collectOperands(item.expr(), item.context(), from, given, operands, 0);
         return operands.entrySet().stream()
-                .filter(e -> !e.getKey().equals(e.getValue()) && !(tool.isLate() && e.getValue().equals(NO_VALUE)))
+                .filter(e -> !e.getKey().equals(e.getValue()) && !(tool.watch().isLate() && e.getValue().equals(NO_VALUE)))
                 .map(e -> new Operand(e.getKey(), e.getValue()))
                 .toList();
     }
 
     /** Collects the direct operands of a comparison, down to the arguments of function applications and fields. */
-    private void collectOperands(SemanticNode node, Context context, TLCState from, TLCState given,
-            Map<String, String> operands, int depth) {
-        if (!(node instanceof OpApplNode appl) || depth > 3) {
+    private void collectOperands(Expr node, Context context, State from, State given, Map<String, String> operands, int depth) {
+        if (depth > 3 || node.is(Builtin.UNCHANGED) || node instanceof Expr.Except || node instanceof Expr.Let || node instanceof Expr.Case
+                || node instanceof Expr.Instantiated) {
             return;
         }
-        int opcode = BuiltInOPs.getOpCode(appl.getOperator().getName());
-        if (opcode == ToolGlobals.OPCODE_bf || opcode == ToolGlobals.OPCODE_be) {
-            for (SemanticNode bound : appl.getBdedQuantBounds()) {
-                operands.putIfAbsent(source.text(bound), shown(value(bound, context, from, given)));
-            }
-            return;
-        }
-        if (opcode == ToolGlobals.OPCODE_unchanged || opcode == ToolGlobals.OPCODE_exc) {
-            return;
-        }
-        boolean connective = opcode == ToolGlobals.OPCODE_implies || opcode == ToolGlobals.OPCODE_lnot
-                || opcode == ToolGlobals.OPCODE_lor || opcode == ToolGlobals.OPCODE_dl
-                || opcode == ToolGlobals.OPCODE_land || opcode == ToolGlobals.OPCODE_cl;
-        for (ExprOrOpArgNode arg : appl.getArgs()) {
-            if (arg instanceof NumeralNode || arg instanceof StringNode || !(arg instanceof OpApplNode)) {
-                continue;
-            }
+        List<Expr> parts = node.parts();
+        boolean connective = node.is(Builtin.IMPLIES) || node.is(Builtin.NOT) || node.is(Builtin.OR) || node.is(Builtin.AND);
+        for (Expr arg : node instanceof Expr.Bind ? parts.subList(0, parts.size() - 1) : parts) {
             if (connective) {
                 collectOperands(arg, context, from, given, operands, depth);
-                continue;
-            }
-            if (opcode != ToolGlobals.OPCODE_fa && opcode != ToolGlobals.OPCODE_rs) {
-                if (!isMissingField((OpApplNode) arg, context, from, given)) {
+            } else if (!(arg instanceof Expr.Literal || arg instanceof Expr.Lambda)) {
+                if (node instanceof Expr.Index ? arg instanceof Expr.Call name && name.arguments().isEmpty() && name.symbol() instanceof Bound
+                        : !isMissingField(arg, context, from, given)) {
                     operands.putIfAbsent(source.text(arg), shown(value(arg, context, from, given)));
                 }
-            } else if (((OpApplNode) arg).getArgs().length == 0
-                    && ((OpApplNode) arg).getOperator() instanceof FormalParamNode) {
-                operands.putIfAbsent(source.text(arg), shown(value(arg, context, from, given)));
+                collectOperands(arg, context, from, given, operands, node instanceof Expr.Bind ? Integer.MAX_VALUE : depth + 1);
             }
-            collectOperands(arg, context, from, given, operands, depth + 1);
         }
     }
 
     /** Returns whether an expression is a field that its record does not have, which the record shown beside it makes clear. */
-    private boolean isMissingField(OpApplNode node, Context context, TLCState from, TLCState given) {
-        return BuiltInOPs.getOpCode(node.getOperator().getName()) == ToolGlobals.OPCODE_rs
-                && value(node.getArgs()[0], context, from, given) instanceof RecordValue
-                && value(node, context, from, given) == NO_VALUE;
+    private boolean isMissingField(Expr node, Context context, State from, State given) {
+        return node instanceof Expr.Index field && field.argument() instanceof Expr.Literal
+                && value(field.function(), context, from, given) instanceof MapValue && value(node, context, from, given) == NO_VALUE;
     }
 
     /** Returns the value of an expression, or a text that says why there is none. */
-    private Object value(SemanticNode node, Context context, TLCState from, TLCState given) {
+    private Object value(Expr node, Context context, State from, State given) {
         try {
             return tool.value(node, context, from, given);
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException e) {
             if (Evaluation.isEvaluationError(e)) {
                 return NO_VALUE;
             }
@@ -821,22 +730,23 @@ public final class Explainer {
     // -- states ------------------------------------------------------------------------------------------------------
 
     /** Returns where the action's own effect differs from what the trace gives, for the next state that differs least. */
-    private List<VariableDifference> differences(List<Item> conjuncts, TLCState from, TLCState given) {
+    private List<VariableDifference> differences(List<Item> conjuncts, State from, State given) {
         List<List<VariableDifference>> all = new ArrayList<>();
         try {
-            tool.nextStates(conjuncts, from, TLCState.Empty.createEmpty(), next -> {
+            tool.nextStates(conjuncts, from, specification.unknown(), next -> {
                 List<VariableDifference> differences = new ArrayList<>();
-                for (OpDeclNode variable : TLCState.Empty.getVars()) {
-                    Value logged = (Value) given.lookup(variable.getName());
-                    Value expected = (Value) next.lookup(variable.getName());
+                for (Variable variable : specification.variables().values()) {
+                    Value logged = given.find(variable);
+                    Value expected = next.find(variable);
                     if (logged != null && expected != null) {
-                        compare(variable.getName().toString(), (Value) from.lookup(variable.getName()),
-                                specification.values().settle(expected), logged, differences);
+                        compare(variable.name(), from.find(variable),
+                                expected, logged, differences);
                     }
                 }
                 all.add(differences);
+                return all.size() > MAX_BODIES;
             });
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
                 throw e;
             }
@@ -844,22 +754,20 @@ public final class Explainer {
         return all.stream().min(Comparator.comparingInt(List::size)).orElse(List.of());
     }
 
-    private static void compare(
+    private void compare(
             String name, Value before, Value expected, Value logged, List<VariableDifference> differences) {
-        if (Membership.same(expected, logged)) {
+        if (Objects.equals(expected, logged)) {
             return;
         }
-        FcnRcdValue expectedFunction = (FcnRcdValue) expected.toFcnRcd();
-        FcnRcdValue loggedFunction = (FcnRcdValue) logged.toFcnRcd();
-        if (expectedFunction != null && loggedFunction != null && !(expected instanceof RecordValue)
-                && Membership.same(expectedFunction.getDomain(), loggedFunction.getDomain())) {
-            Value[] domain = expectedFunction.getDomainAsValues();
+        if (expected instanceof FunctionValue function && logged instanceof FunctionValue given && function.domain().equals(given.domain())
+                && !specification.values().isRecord(function)) {
+            Value[] domain = Order.sorted(function.domain()).toArray(Value[]::new);
             for (int i = 0; i < domain.length; i++) {
-                Value other = TlcValues.apply(logged, domain[i]);
-                if (!Membership.same(expectedFunction.values[i], other)) {
-                    Value own = before == null ? null : TlcValues.apply(before, domain[i]);
+                Value other = TraceValues.apply(logged, domain[i]);
+                if (!Objects.equals(function.apply(domain[i]), other)) {
+                    Value own = before == null ? null : TraceValues.apply(before, domain[i]);
                     differences.add(new VariableDifference(name + "[" + shown(domain[i]) + "]", shown(own),
-                            shown(expectedFunction.values[i]), shown(other)));
+                            shown(function.apply(domain[i])), shown(other)));
                 }
             }
             return;
@@ -868,7 +776,7 @@ public final class Explainer {
     }
 
     /** @param node the node that takes the step; null if that is not known, or nobody's */
-    private Divergence.Enabled enabled(TLCState state, Value node) {
+    private Divergence.Enabled enabled(State state, Value node) {
         Set<String> here = new LinkedHashSet<>();
         long[] elsewhere = new long[1];
         Set<String> open = new LinkedHashSet<>();
@@ -878,10 +786,10 @@ public final class Explainer {
             Disjunct disjunct = plan.disjunct();
             Binding binding = Binding.of(specification, plan, null, Map.of(), List::of);
             try {
-                binding.walk(state, TLCState.Empty.createEmpty(), new Binding.Visitor() {
+                binding.walk(state, specification.unknown(), new Binding.Visitor() {
                     @Override
                     public void body(List<Item> items, Context context) {
-                        if (!satisfiable(items, state, TLCState.Empty.createEmpty())) {
+                        if (!satisfiable(items, state, specification.unknown())) {
                             return;
                         }
                         if (node == null || concerns(plan, context, node)) {
@@ -901,11 +809,16 @@ public final class Explainer {
                     }
 
                     @Override
+                    public Iterable<Value> inOrder(SetValue set) {
+                        return Explainer.inOrder(set);
+                    }
+
+                    @Override
                     public boolean mayTry() {
                         return ++tried[0] <= MAX_ENABLED_TRIED;
                     }
                 });
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException e) {
                 if (!Evaluation.isEvaluationError(e)) {
                     throw e;
                 }
@@ -919,9 +832,7 @@ public final class Explainer {
         String self = reader.self();
         for (String argument : self != null && plan.target(null, self) != null ? List.of(self) : plan.arguments(null)) {
             if (plan.target(null, argument) instanceof Plan.Identifier identifier
-                    && context.lookup(identifier.id()) instanceof Value value
-                    && value.getKind() == node.getKind()
-                    && value.equals(node)) {
+                    && node.equals(context.lookup(identifier.id()))) {
                 return true;
             }
         }
@@ -942,8 +853,8 @@ public final class Explainer {
         Map<String, String> bindings = new LinkedHashMap<>();
         for (String argument : plan.arguments(null)) {
             if (plan.target(null, argument) instanceof Plan.Identifier identifier
-                    && context.lookup(identifier.id()) instanceof Value value) {
-                bindings.put(argument, TlcValues.show(value));
+                    && context.lookup(identifier.id()) != null) {
+                bindings.put(argument, ValueText.brief(context.lookup(identifier.id())));
             }
         }
         return bindings;
@@ -951,11 +862,15 @@ public final class Explainer {
 
     private static Map<String, String> shown(Map<String, Value> args) {
         Map<String, String> shown = new LinkedHashMap<>();
-        args.forEach((k, v) -> shown.put(k, TlcValues.show(v)));
+        args.forEach((k, v) -> shown.put(k, Partial.show(v)));
         return shown;
     }
 
     private static String shown(Object value) {
-        return value instanceof Value v ? TlcValues.show(v) : String.valueOf(value);
+        return value instanceof Value v ? Partial.show(v) : String.valueOf(value);
+    }
+
+    private static List<Value> inOrder(SetValue set) {
+        return set.bound() > MAX_BODIES ? null : Order.sorted(set);
     }
 }

@@ -1,5 +1,7 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.values.StateSet;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,8 +9,6 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import tlc2.tool.TLCState;
-import tlc2.value.impl.Value;
 
 /**
  * The calls of a history. Each client's events come by twos, one with which a call begins and one with which it ends, and in
@@ -26,10 +26,10 @@ public final class Calls {
     /** Finds the states behind steps. */
     public interface Steps {
         /** Returns states behind an event, perhaps not all. */
-        List<TLCState> behind(DecodedEvent event, List<TLCState> from);
+        List<State> behind(DecodedEvent event, List<State> from);
 
         /** Returns states behind one hidden step of an owner, perhaps not all. */
-        List<TLCState> behindHidden(Value owner, List<TLCState> from);
+        List<State> behindHidden(Value owner, List<State> from);
     }
 
     /** Calls that begin alike. */
@@ -37,7 +37,7 @@ public final class Calls {
         private final DecodedEvent event;
         private final List<Kind> kinds = new ArrayList<>();
         /** The states in which the call has taken effect, by the state before the call. */
-        private final Map<Integer, List<TLCState>> effects = new HashMap<>();
+        private final Map<Integer, List<State>> effects = new HashMap<>();
 
         Beginning(DecodedEvent event) {
             this.event = event;
@@ -62,7 +62,7 @@ public final class Calls {
     private final Steps steps;
     private final Value client;
     private final StateSet states = new StateSet();
-    private final Map<TLCState, Integer> numbers = new IdentityHashMap<>();
+    private final Map<State, Integer> numbers = new IdentityHashMap<>();
     private final List<Kind> kinds = new ArrayList<>();
     private final List<Integer> begins = new ArrayList<>();
     private final List<Integer> ends = new ArrayList<>();
@@ -75,7 +75,7 @@ public final class Calls {
      * @param steps   for trying steps
      * @param first   a state in which nobody calls; it gets the number 0
      */
-    public Calls(EventReader reader, Steps steps, TLCState first, List<DecodedEvent> events) {
+    public Calls(EventReader reader, Steps steps, State first, List<DecodedEvent> events) {
         this.steps = steps;
         client = reader.whose(events.get(0));
         number(first);
@@ -114,7 +114,7 @@ public final class Calls {
         known.values().forEach(kind -> after(kind, 0));
     }
 
-    private int number(TLCState state) {
+    private int number(State state) {
         return numbers.computeIfAbsent(states.keep(state), k -> numbers.size());
     }
 
@@ -179,7 +179,7 @@ public final class Calls {
             return kind.beginning.kinds.stream().mapToInt(other -> after(other, state)).filter(s -> s != NONE).findFirst()
                     .orElse(NONE);
         }
-        List<TLCState> behind = steps.behind(kind.end, kind.beginning.effects.computeIfAbsent(state, k ->
+        List<State> behind = steps.behind(kind.end, kind.beginning.effects.computeIfAbsent(state, k ->
                 steps.behindHidden(client, steps.behind(kind.beginning.event, List.of(states.list().get(state))))));
         return behind.isEmpty() ? NONE : number(behind.get(0));
     }

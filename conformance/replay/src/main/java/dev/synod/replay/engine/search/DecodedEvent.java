@@ -1,10 +1,10 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
-import tlc2.value.impl.Value;
 
 /**
  * An event with its values decoded and the disjuncts that may explain it.

@@ -1,10 +1,22 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LargeSet;
+import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.specification.Symmetry;
-import dev.synod.replay.engine.values.Membership;
-import dev.synod.replay.engine.values.TlcValues;
+import dev.synod.replay.engine.values.Partial;
+import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.engine.values.Updating;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.Fields;
@@ -19,20 +31,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import tla2sany.semantic.OpDeclNode;
-import tlc2.tool.TLCState;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.IntValue;
-import tlc2.value.impl.LargeSetValue;
-import tlc2.value.impl.ModelValue;
-import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.StringValue;
-import tlc2.value.impl.Value;
-import tlc2.value.impl.ValueEnumeration;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Reads the events of one trace: which disjuncts of the next-state relation each may be, with which arguments, and what it says of
@@ -43,14 +48,15 @@ public final class EventReader {
     private static final Fields<Value> NOTHING = new Fields<>(new String[0], new Value[0]);
 
     private final LoadedSpecification specification;
-    private final TlcValues values;
+    private final TraceValues values;
     private final Function<dev.synod.trace.Value, Value> decoding;
+    private final Checks checks;
     private final String trace;
     private final TraceHeader header;
-    private final List<OpDeclNode> observed = new ArrayList<>();
-    private final List<OpDeclNode> shared = new ArrayList<>();
+    private final List<Variable> observed = new ArrayList<>();
+    private final List<Variable> shared = new ArrayList<>();
     /** The variables of which the trace says nothing. */
-    private final List<OpDeclNode> unlisted;
+    private final List<Variable> unlisted;
     /** The disjuncts that an event may be, by its action, with the arguments that it had then. */
     private final Map<String, Fitting> fitting = new HashMap<>();
     /** Nodes as the specification writes them, by their names. */
@@ -71,9 +77,14 @@ public final class EventReader {
 
     /** @param trace what errors call it */
     public EventReader(LoadedSpecification specification, String trace, TraceHeader header) {
+        this(specification, trace, header, new Checks(specification));
+    }
+
+    private EventReader(LoadedSpecification specification, String trace, TraceHeader header, Checks checks) {
         this.specification = specification;
         this.values = specification.values();
-        this.decoding = values::decode;
+        this.decoding = values::pattern;
+        this.checks = checks;
         this.trace = trace;
         this.header = header;
         header.observed().forEach(v -> observed.add(specification.variables().get(v)));
@@ -87,7 +98,7 @@ public final class EventReader {
 
     /** Creates a reader that has seen the same events as another and continues independently. */
     public EventReader(EventReader other) {
-        this(other.specification, other.trace, other.header);
+        this(other.specification, other.trace, other.header, other.checks);
         nodes.putAll(other.nodes);
         acting.putAll(other.acting);
         other.open.forEach((action, arguments) -> open.put(action, new TreeSet<>(arguments)));
@@ -105,7 +116,7 @@ public final class EventReader {
      * @param state a state that explains the trace so far: nodes are called as in the functions that it holds
      * @throws TraceFormatException if the event names what the specification does not know
      */
-    public DecodedEvent read(TraceEvent event, long line, TLCState state) {
+    public DecodedEvent read(TraceEvent event, long line, State state) {
         if (!awaited.isEmpty()) {
             awaited.removeIf(variable -> event.state().getOrDefault(variable, dev.synod.trace.Value.UNLOGGED)
                     != dev.synod.trace.Value.UNLOGGED);
@@ -113,12 +124,35 @@ public final class EventReader {
         Fields<Value> args = event.args() == null ? NOTHING : Fields.of(event.args(), decoding);
         Value named = header.self() == null ? null : args.get(header.self());
         Value node = node(event, named, line, state);
-        if (named != null && !Membership.same(named, node)) {
+        if (named != null && !Objects.equals(named, node)) {
             throw new TraceFormatException(trace, line, 0,
-                    header.self() + " = " + TlcValues.show(named) + " in an event at node " + node,
+                    header.self() + " = " + ValueText.brief(named) + " in an event at node " + node,
                     header.self() + " = " + node, "The header says that " + header.self() + " is the acting node");
         }
-        return new DecodedEvent(event, node, args, plans(event, args, line), new ArrayList<>());
+        List<Plan> plans = event.details().stutter() ? List.of(specification.stuttering()) : plans(event, args, line);
+        if (!event.details().checks().isEmpty()) {
+            plans = withChecked(event, args.keySet(), plans);
+            plans.forEach(plan -> checks.prepare(event, plan));
+        }
+        return new DecodedEvent(event, node, args, plans, new ArrayList<>());
+    }
+
+    /** Returns the disjuncts, divided further if the event's checks name identifiers that are bound inside of the action. */
+    private List<Plan> withChecked(TraceEvent event, Set<String> args, List<Plan> plans) {
+        String action = event.action();
+        Set<String> inside = new HashSet<>(action == null || plans.isEmpty() ? List.of() : checks.candidates(event));
+        inside.removeIf(name -> plans.get(0).target(action, name) != null || specification.binding(action, Set.of(name)).isEmpty());
+        if (inside.isEmpty()) {
+            return plans;
+        }
+        inside.addAll(args);
+        List<Plan> divided = specification.binding(action, inside);
+        return divided.isEmpty() ? plans : divided;
+    }
+
+    /** Returns what evaluates the events' checks. */
+    public Checks checks() {
+        return checks;
     }
 
     /** Returns likely values of an unlogged argument: those that occur in the event. */
@@ -126,6 +160,8 @@ public final class EventReader {
         List<Value> hints = decoded.hints();
         if (hints.isEmpty()) {
             decoded.args().values().forEach(v -> addParts(v, hints));
+            decoded.event().details().bindings().values().forEach(v -> addParts(values.decode(v), hints));
+            decoded.event().details().checks().forEach(check -> addParts(values.pattern(check.value()), hints));
             for (dev.synod.trace.Value v : decoded.event().state().values()) {
                 if (v instanceof dev.synod.trace.Value.Updates updates) {
                     updates.updates().stream().filter(u -> u.argument() != null)
@@ -138,7 +174,7 @@ public final class EventReader {
                         addParts(values.decode(e.value()), hints);
                     });
                 } else {
-                    addParts(values.decode(v), hints);
+                    addParts(values.pattern(v), hints);
                 }
             }
         }
@@ -149,16 +185,15 @@ public final class EventReader {
         if (parts.size() >= MAX_HINTS) {
             return;
         }
+        if (value instanceof Partial partial) {
+            partial.entries().values().forEach(v -> addParts(v, parts));
+            return;
+        }
         parts.add(value);
-        if (value instanceof SetEnumValue set) {
-            ValueEnumeration all = set.elements();
-            for (Value v = all.nextElement(); v != null; v = all.nextElement()) {
-                addParts(v, parts);
-            }
-        } else if (value.toFcnRcd() instanceof FcnRcdValue function) {
-            for (Value v : function.values) {
-                addParts(v, parts);
-            }
+        if (value instanceof SetValue set) {
+            set.forEach(v -> addParts(v, parts));
+        } else if (value instanceof FunctionValue function) {
+            Arrays.stream(function.values()).forEach(v -> addParts(v, parts));
         }
     }
 
@@ -255,33 +290,33 @@ public final class EventReader {
      * Returns the event's node as the specification writes it: nodes are strings in a trace, and in the specification perhaps
      * numbers, or the null constant's kind of value.
      */
-    private Value node(TraceEvent event, Value named, long line, TLCState state) {
+    private Value node(TraceEvent event, Value named, long line, State state) {
         String text = event.node();
         Value known = nodes.get(text);
         if (known != null) {
             return known;
         }
         List<String> domains = new ArrayList<>();
-        for (OpDeclNode variable : observed) {
-            Value function = (Value) state.lookup(variable.getName());
-            if (!(function.toFcnRcd() instanceof FcnRcdValue fcn)) {
+        for (Variable variable : observed) {
+            Value function = state.find(variable);
+            if (!(function instanceof FunctionValue fcn)) {
                 throw notAFunction(variable, function, line);
             }
-            for (Value key : fcn.getDomainAsValues()) {
+            for (Value key : Order.sorted(fcn.keys())) {
                 if (isCalled(key, text)) {
                     nodes.put(text, key);
                     return key;
                 }
             }
-            domains.add(TlcValues.show(fcn.getDomain()));
+            domains.add(ValueText.brief(fcn.domain()));
         }
         // A coordinator or a client has no value of its own in what the others observe; it just changes nothing there.
-        List<String> logged = observed.stream().map(variable -> variable.getName().toString())
+        List<String> logged = observed.stream().map(variable -> variable.name())
                 .filter(event.state()::containsKey).toList();
         if (!logged.isEmpty() || !observed.isEmpty() && !mayBeAnywhere(event)) {
             if (!event.hasNode()) {
                 String whose = String.join(" and ", logged.isEmpty()
-                        ? observed.stream().map(variable -> variable.getName().toString()).toList() : logged);
+                        ? observed.stream().map(variable -> variable.name()).toList() : logged);
                 throw new TraceFormatException(trace, line, 0, "an event without a node", "the node that takes the step, since "
                         + whose + " is logged node by node", "Say where a line has it (\"node\" in the mapping), or log " + whose
                         + " whole");
@@ -307,46 +342,73 @@ public final class EventReader {
     }
 
     private static boolean isCalled(Value key, String text) {
-        if (key instanceof StringValue s) {
-            return s.val.toString().equals(text);
-        }
-        return (key instanceof IntValue || key instanceof ModelValue) && key.toString().equals(text);
+        return key instanceof Atom atom ? atom.text().equals(text) : key instanceof IntValue && key.toString().equals(text);
     }
 
-    private TraceFormatException notAFunction(OpDeclNode variable, Value value, long line) {
+    private TraceFormatException notAFunction(Variable variable, Value value, long line) {
         return new TraceFormatException(trace, line, 0,
-                variable.getName() + " as observed, whose value is no function: " + TlcValues.show(value),
-                "a variable that is a function of the node", "List " + variable.getName() + " under \"shared\"");
+                variable.name() + " as observed, whose value is no function: " + ValueText.brief(value),
+                "a variable that is a function of the node", "List " + variable.name() + " under \"shared\"");
     }
 
     /**
      * Returns the next state as far as the event gives it.
      *
-     * @return a state in which the variables that the header lists are bound and no others, their values settled
+     * @return a state with the variables whose whole next value the event gives, and no others
      */
-    public TLCState given(TLCState from, TraceEvent event, Value node, long line) {
-        TLCState given = listed(from);
-        Map<String, dev.synod.trace.Value> logged = event.state();
-        if (logged.isEmpty()) {
-            return given;
+    public State given(State from, TraceEvent event, Value node, long line) {
+        Value[] given = logged(from, event, node, line);
+        for (int i = 0; i < given.length; i++) {
+            given[i] = given[i] instanceof Partial ? null : given[i];
         }
-        for (OpDeclNode variable : observed) {
-            dev.synod.trace.Value change = logged.get(variable.getName().toString());
+        return new State(given);
+    }
+
+    /** Returns for each variable what the event says of its next value: all of it, a {@link Partial} one, or null. */
+    public Value[] logged(State from, TraceEvent event, Value node, long line) {
+        Value[] given = listed(from);
+        Map<String, dev.synod.trace.Value> logged = event.state();
+        boolean othersOpen = header.leavesOthersOpen(event);
+        for (Variable variable : observed) {
+            dev.synod.trace.Value change = logged.get(variable.name());
+            Value before = from.get(variable);
             if (change == dev.synod.trace.Value.UNLOGGED) {
-                given.unbind(variable.getName());
+                given[variable.index()] = null;
             } else if (change != null) {
-                given.bind(variable.getName(), changedAt(variable, (Value) from.lookup(variable.getName()), node, change, line));
+                given[variable.index()] = changedAt(variable, before, node, change, othersOpen, line);
+            } else if (othersOpen) {
+                Value own = TraceValues.apply(before, node);
+                given[variable.index()] = own == null ? null : new Partial(Map.of(node, own));
             }
         }
-        for (OpDeclNode variable : shared) {
-            dev.synod.trace.Value change = logged.get(variable.getName().toString());
-            if (change == dev.synod.trace.Value.UNLOGGED) {
-                given.unbind(variable.getName());
-            } else if (change != null) {
-                given.bind(variable.getName(), changed(variable, (Value) from.lookup(variable.getName()), change, line));
+        for (Variable variable : shared) {
+            dev.synod.trace.Value change = logged.get(variable.name());
+            if (change != null) {
+                given[variable.index()] = change == dev.synod.trace.Value.UNLOGGED ? null : changed(variable, from.get(variable), change, line);
             }
         }
         return given;
+    }
+
+    /** Returns what an event says of a step besides the whole values of a state that {@link #given} has returned. */
+    public Successors.Demands demands(DecodedEvent decoded, State from, State given, long line) {
+        TraceEvent event = decoded.event();
+        if (event.details().checks().isEmpty() && (given.isComplete() || !header.leavesOthersOpen(event) && event.state().isEmpty())) {
+            return Successors.Demands.NONE;
+        }
+        List<Predicate<Value>> filters = Arrays.stream(logged(from, event, decoded.node(), line))
+                .<Predicate<Value>>map(known -> known instanceof Partial ? value -> Partial.matches(known, value) : null).toList();
+        return new Successors.Demands() {
+            @Override
+            public List<Predicate<Value>> filters() {
+                return filters;
+            }
+
+            @Override
+            public boolean accept(Plan plan, Context context, State before, State after) {
+                return checks.failure(decoded, plan, context, before, after) == null;
+            }
+        };
     }
 
     /** Returns the states from which the event's changes make sense; all where the trace says only whole values. */
@@ -362,59 +424,65 @@ public final class EventReader {
     }
 
     /** Returns a state without the variables that the header does not list. */
-    private TLCState listed(TLCState from) {
-        TLCState listed = from.copy();
-        for (OpDeclNode variable : unlisted) {
-            listed.unbind(variable.getName());
+    private Value[] listed(State from) {
+        Value[] listed = from.toArray();
+        for (Variable variable : unlisted) {
+            listed[variable.index()] = null;
         }
         return listed;
     }
 
-    private Value changed(OpDeclNode variable, Value before, dev.synod.trace.Value change, long line) {
+    private Value changed(Variable variable, Value before, dev.synod.trace.Value change, long line) {
         if (change instanceof dev.synod.trace.Value.Updates updates) {
-            return Updating.apply(values, variable.getName().toString(), before, updates);
+            return Updating.apply(values, variable.name(), before, updates);
         } else if (change instanceof dev.synod.trace.Value.Except except) {
             Value after = values.except(before, except);
             if (after == null) {
                 throw noFunctionToChange(variable, before, line);
             }
-            return values.settle(after);
+            return after;
         }
-        return values.settle(values.decode(change));
+        return values.pattern(change).settled();
     }
 
-    private Value changedAt(OpDeclNode variable, Value before, Value node, dev.synod.trace.Value change, long line) {
+    private Value changedAt(Variable variable, Value before, Value node, dev.synod.trace.Value change, boolean othersOpen, long line) {
         Value value;
         if (change instanceof dev.synod.trace.Value.Except except) {
-            Value own = TlcValues.apply(before, node);
+            Value own = TraceValues.apply(before, node);
             value = own == null ? null : values.except(own, except);
             if (own != null && value == null) {
                 throw noFunctionToChange(variable, own, line);
             }
         } else if (change instanceof dev.synod.trace.Value.Updates updates) {
-            Value own = TlcValues.apply(before, node);
-            value = own == null ? null : Updating.apply(values, variable.getName().toString(), own, updates);
+            Value own = TraceValues.apply(before, node);
+            value = own == null ? null : Updating.apply(values, variable.name(), own, updates);
         } else {
-            value = values.decode(change);
-            Value own = TlcValues.apply(before, node);
-            if (own instanceof LargeSetValue && value instanceof SetEnumValue && own.equals(value)) {
+            value = values.pattern(change);
+            Value own = TraceValues.apply(before, node);
+            if (own instanceof LargeSet && own.equals(value)) {
                 // A node that comes back logs all that it has; what is as it was need not be compared again.
                 value = own;
             }
         }
-        Value after = value == null ? null : TlcValues.except(before, node, values.settle(value));
+        if (value != null && (othersOpen || value instanceof Partial) && TraceValues.apply(before, node) != null) {
+            Map<Value, Value> entries = new HashMap<>();
+            (othersOpen ? ArraySet.EMPTY : ((FunctionValue) before).keys()).forEach(key -> entries.put(key, TraceValues.apply(before, key)));
+            entries.put(node, value);
+            return new Partial(entries);
+        }
+        Value after = value == null ? null : TraceValues.except(before, node, value);
         if (after == null) {
-            throw before.toFcnRcd() == null ? notAFunction(variable, before, line)
-                    : new TraceFormatException(trace, line, 0, "a value of " + variable.getName() + " at " + node,
+            throw !(before instanceof FunctionValue) ? notAFunction(variable, before, line)
+                    : new TraceFormatException(trace, line, 0, "a value of " + variable.name() + " at " + node,
                             "a node in its domain", "Correct the node, or list the variable under \"shared\"");
         }
         return after;
     }
 
-    private TraceFormatException noFunctionToChange(OpDeclNode variable, Value before, long line) {
+    private TraceFormatException noFunctionToChange(Variable variable, Value before, long line) {
         return new TraceFormatException(trace, line, 0,
-                "a change of entries (#except) of " + variable.getName() + ", whose value is no function: "
-                        + TlcValues.show(before), "a whole value", "Log the variable's whole value");
+                "a change of entries (#except) of " + variable.name() + ", whose value is no function: "
+                        + ValueText.brief(before), "a whole value", "Log the variable's whole value");
     }
 
     /** Returns the event's node in the form that was found before, or else as a string. */
@@ -427,8 +495,8 @@ public final class EventReader {
      * Returns the part of the next state that is known of a hidden step: logged variables keep their values, unless they are only
      * sampled.
      */
-    public TLCState unchanged(TLCState from) {
-        return header.sampled() ? TLCState.Empty.createEmpty() : listed(from);
+    public State unchanged(State from) {
+        return header.sampled() || header.options().othersOpen() ? specification.unknown() : new State(listed(from));
     }
 
     /** Returns blocks of strings that an event does not distinguish. */
@@ -457,7 +525,7 @@ public final class EventReader {
                 });
                 except.gone().forEach(key -> named.add(values.decode(key)));
             } else {
-                named.add(values.decode(value));
+                named.add(values.pattern(value));
             }
         }
         if (!observed.isEmpty() || header.self() != null) {
@@ -497,5 +565,16 @@ public final class EventReader {
         return specification.variables().keySet().stream()
                 .filter(v -> !header.observed().contains(v) && !header.shared().contains(v))
                 .toList();
+    }
+
+    /** Returns whether an event says something that the analyses of the specification's text and of its symmetry do not account for. */
+    public static boolean isDetailed(TraceEvent event) {
+        return !event.details().checks().isEmpty() || event.details().optional() || event.details().stutter();
+    }
+
+    /** Returns whether an event has a partial value. */
+    public static boolean isPartial(TraceEvent event) {
+        return Stream.concat(event.state().values().stream(), event.args() == null ? Stream.empty() : event.args().values().stream())
+                .anyMatch(dev.synod.trace.Value.Partial.class::isInstance);
     }
 }

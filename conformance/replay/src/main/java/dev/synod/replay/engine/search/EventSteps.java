@@ -1,15 +1,14 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
 import dev.synod.replay.engine.analysis.Independence;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.values.InterchangeableValues;
 import dev.synod.replay.engine.values.StateSet;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceFormatException;
-import dev.synod.trace.Value;
 import java.util.ArrayList;
 import java.util.List;
-import tlc2.tool.TLCState;
 
 /**
  * Takes the steps that an event logs.
@@ -19,10 +18,9 @@ import tlc2.tool.TLCState;
  * @param symmetry     watches over states that count as one
  * @param histories    keeps what is known of the ways to each state; null where nothing is judged or counted
  * @param independence tells which events may come before others; null where that is not asked
- * @param allLogged    whether the trace logs every variable
  */
 record EventSteps(Successors successors, EventReader reader, SymmetryWatch symmetry, PropertyTracker histories,
-        Independence independence, boolean allLogged) {
+        Independence independence) {
 
     /**
      * What came of an event.
@@ -58,7 +56,6 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
         private final int most;
         private final long line;
         private final PropertyTracker.Occasion occasion;
-        private final boolean allValuesLogged;
         private final StateSet after = new StateSet();
         private final List<String> actions = new ArrayList<>(1);
         private String missed;
@@ -74,18 +71,17 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
             this.most = most;
             this.line = line;
             occasion = histories == null ? null : new PropertyTracker.Occasion(event.event(), line, false);
-            allValuesLogged = allLogged && !event.event().state().containsValue(Value.UNLOGGED);
             mayComeFirst = independence != null && from.plain() && event.plans().stream().allMatch(independence::mayMove);
         }
 
-        void step(TLCState state) {
+        void step(State state) {
             SearchNotes notes = new SearchNotes();
             if (successors.isOutside(state, notes)) {
                 missed = missed == null ? notes.missed() : missed;
                 fits = true;
                 return;
             }
-            TLCState given;
+            State given;
             try {
                 given = reader.given(state, event.event(), event.node(), line);
                 fits = true;
@@ -95,29 +91,37 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
                 return;
             }
             InterchangeableValues interchangeable = SymmetryWatch.interchangeable(from, state);
+            Successors.Demands demands = reader.demands(event, state, given, line);
             boolean explained = false;
             for (Plan plan : event.plans()) {
-                if (step(plan, state, given, interchangeable, notes)) {
+                if (step(plan, state, given, interchangeable, demands, notes)) {
                     explained = true;
-                    if (!actions.contains(plan.disjunct().name())) {
+                    if (!actions.contains(plan.disjunct().name()) && !event.event().details().stutter()) {
                         actions.add(plan.disjunct().name());
                     }
                 }
             }
+            if (event.event().details().optional()) {
+                State kept = after.keep(state);
+                if (histories != null) {
+                    histories.step(state, kept, occasion, new int[0]);
+                }
+            }
             mayComeFirst &= notes.missed() == null && !notes.dependsOnElements();
             // Where the trace logs every variable there is but one next state: once found, nothing has been missed.
-            if (!(allValuesLogged && explained) && missed == null) {
+            if (!(given.isComplete() && explained && !event.event().details().optional()) && missed == null) {
                 missed = notes.missed();
             }
         }
 
         /** Takes the steps that one disjunct allows, and returns whether there are any. */
-        private boolean step(Plan plan, TLCState state, TLCState given, InterchangeableValues interchangeable, SearchNotes notes) {
+        private boolean step(Plan plan, State state, State given, InterchangeableValues interchangeable, Successors.Demands demands,
+                SearchNotes notes) {
             boolean[] any = new boolean[1];
             successors.find(new Successors.Question(plan, event.event().action(), reader.arguments(event, plan),
-                    () -> reader.hints(event), state, given, interchangeable), notes, (next, taken, context) -> {
+                    () -> reader.hints(event), state, given, interchangeable, demands), notes, (next, taken, context) -> {
                         any[0] = true;
-                        TLCState kept = after.keep(SymmetryWatch.canonical(from, next));
+                        State kept = after.keep(SymmetryWatch.canonical(from, next));
                         if (histories != null) {
                             histories.step(state, kept, occasion, taken);
                         }

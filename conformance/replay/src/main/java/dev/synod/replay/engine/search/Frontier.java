@@ -1,20 +1,18 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.analysis.Footprints;
-import dev.synod.replay.engine.values.Membership;
-import dev.synod.replay.engine.values.TlcValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import tla2sany.semantic.OpDeclNode;
-import tlc2.tool.TLCState;
-import tlc2.value.impl.Enumerable;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.IntValue;
-import tlc2.value.impl.Value;
-import tlc2.value.impl.ValueEnumeration;
 
 /**
  * A set of states that leaves out each state of which another holds all stocks and agrees in the rest. Where it is left out from
@@ -24,18 +22,18 @@ import tlc2.value.impl.ValueEnumeration;
 public final class Frontier {
     /** A state, with the contents of its stocks. */
     static final class Entry {
-        private final TLCState state;
+        private final State state;
         private final Content[] stocks;
         private boolean target;
         private boolean dead;
 
-        Entry(TLCState state, Content[] stocks, boolean target) {
+        Entry(State state, Content[] stocks, boolean target) {
             this.state = state;
             this.stocks = stocks;
             this.target = target;
         }
 
-        TLCState state() {
+        State state() {
             return state;
         }
 
@@ -74,24 +72,12 @@ public final class Frontier {
         private final Map<List<Object>, Integer> numbers = new HashMap<>();
 
         private int of(int prefix, Value value) {
-            return numbers.computeIfAbsent(List.of(prefix, new Key(TlcValues.hash(value), value)), k -> numbers.size());
-        }
-    }
-
-    private record Key(long hash, Value value) {
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Key key && hash == key.hash && Membership.same(value, key.value);
-        }
-
-        @Override
-        public int hashCode() {
-            return Long.hashCode(hash);
+            return numbers.computeIfAbsent(List.of(prefix, value), k -> numbers.size());
         }
     }
 
     private final Footprints footprints;
-    private final List<OpDeclNode> others;
+    private final List<Variable> others;
     private final Numbers numbers;
     private final Map<Long, List<Entry>> byHash = new HashMap<>();
     private final List<Entry> entries = new ArrayList<>();
@@ -109,7 +95,7 @@ public final class Frontier {
      * @param target whether the event is to be tried from it
      * @return null if another state stands for it
      */
-    Entry add(TLCState state, boolean target) {
+    Entry add(State state, boolean target) {
         Content[] stocks = contents(state);
         List<Entry> alike = byHash.computeIfAbsent(hash(state), h -> new ArrayList<>(1));
         for (Entry other : alike) {
@@ -142,7 +128,7 @@ public final class Frontier {
      * @param from one of the states, which is not left out
      * @param to   the state behind the step, whose values are settled
      */
-    void leaveOut(Entry from, TLCState to) {
+    void leaveOut(Entry from, State to) {
         List<Entry> alike = byHash.getOrDefault(hash(to), List.of());
         if (alike.isEmpty() || alike.size() == 1 && alike.get(0) == from) {
             return;
@@ -168,29 +154,29 @@ public final class Frontier {
     }
 
     /** Returns the states that are left, in the order in which they were added. */
-    public List<TLCState> states() {
+    public List<State> states() {
         return entries().stream().map(Entry::state).toList();
     }
 
     /** Returns the remaining states from which the event is to be tried. */
-    public List<TLCState> targets() {
+    public List<State> targets() {
         return entries.stream().filter(e -> !e.dead && e.target).map(Entry::state).toList();
     }
 
-    private boolean agree(TLCState a, TLCState b) {
-        for (OpDeclNode variable : others) {
-            Object value = a.lookup(variable.getName());
-            if (value != b.lookup(variable.getName()) && !value.equals(b.lookup(variable.getName()))) {
+    private boolean agree(State a, State b) {
+        for (Variable variable : others) {
+            Object value = a.find(variable);
+            if (value != b.find(variable) && !value.equals(b.find(variable))) {
                 return false;
             }
         }
         return true;
     }
 
-    private long hash(TLCState state) {
+    private long hash(State state) {
         long hash = 0;
-        for (OpDeclNode variable : others) {
-            hash = hash * 31 + TlcValues.hash((Value) state.lookup(variable.getName()));
+        for (Variable variable : others) {
+            hash = hash * 31 + state.get(variable).hash();
         }
         return hash;
     }
@@ -204,7 +190,7 @@ public final class Frontier {
         return true;
     }
 
-    private Content[] contents(TLCState state) {
+    private Content[] contents(State state) {
         Content[] stocks = new Content[footprints.stocks().size()];
         for (int i = 0; i < stocks.length; i++) {
             stocks[i] = content(footprints.stocks().get(i), state);
@@ -212,25 +198,24 @@ public final class Frontier {
         return stocks;
     }
 
-    private Content content(Footprints.Stock stock, TLCState state) {
-        Value value = (Value) state.lookup(stock.variable().getName());
+    private Content content(Footprints.Stock stock, State state) {
+        Value value = state.find(stock.variable());
         List<int[]> found = new ArrayList<>();
         if (!stock.ofKeys()) {
             return collect(stock.kind(), -1, value, found) ? content(-1, found)
                     : new Content(numbers.of(-2, value), new int[0], new int[0]);
         }
-        FcnRcdValue function = (FcnRcdValue) value.toFcnRcd();
-        if (function == null) {
+        if (!(value instanceof FunctionValue function)) {
             return new Content(numbers.of(-2, value), new int[0], new int[0]);
         }
-        Value[] keys = function.getDomainAsValues();
-        for (int i = 0; i < keys.length; i++) {
-            if (!collect(stock.kind(), numbers.of(-1, keys[i]), function.values[i], found)) {
+        ArraySet keys = function.keys();
+        for (int i = 0; i < keys.size(); i++) {
+            if (!collect(stock.kind(), numbers.of(-1, keys.get(i)), function.values()[i], found)) {
                 // No stock after all; it agrees with itself only.
                 return new Content(numbers.of(-2, value), new int[0], new int[0]);
             }
         }
-        return content(numbers.of(-3, function.getDomain()), found);
+        return content(numbers.of(-3, keys), found);
     }
 
     private static Content content(int shape, List<int[]> found) {
@@ -241,24 +226,13 @@ public final class Frontier {
     }
 
     private boolean collect(Footprints.Kind kind, int prefix, Value value, List<int[]> found) {
-        if (kind == Footprints.Kind.BAG) {
-            FcnRcdValue bag = (FcnRcdValue) value.toFcnRcd();
-            if (bag == null || !Arrays.stream(bag.values).allMatch(IntValue.class::isInstance)) {
-                return false;
-            }
-            Value[] elements = bag.getDomainAsValues();
-            for (int i = 0; i < elements.length; i++) {
-                found.add(new int[] {numbers.of(prefix, elements[i]), ((IntValue) bag.values[i]).val});
-            }
+        if (kind == Footprints.Kind.BAG && value instanceof FunctionValue bag && Arrays.stream(bag.values()).allMatch(IntValue.class::isInstance)) {
+            bag.keys().forEach(e -> found.add(new int[] {numbers.of(prefix, e), Math.toIntExact(((IntValue) bag.apply(e)).value())}));
+            return true;
+        } else if (kind == Footprints.Kind.SET && value instanceof SetValue set && set.isEnumerable()) {
+            set.forEach(e -> found.add(new int[] {numbers.of(prefix, e), 1}));
             return true;
         }
-        if (!(value instanceof Enumerable set) || !value.isFinite()) {
-            return false;
-        }
-        ValueEnumeration all = set.elements();
-        for (Value v = all.nextElement(); v != null; v = all.nextElement()) {
-            found.add(new int[] {numbers.of(prefix, v), 1});
-        }
-        return true;
+        return false;
     }
 }

@@ -1,28 +1,27 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.search.Successors.Question;
 import dev.synod.replay.engine.specification.Binding;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation.Exists;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.values.Evaluation;
-import dev.synod.replay.engine.values.Membership;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.Symbol.Bound;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.SemanticNode;
-import tlc2.tool.TLCState;
-import tlc2.tool.impl.ReplayTool.Item;
-import tlc2.util.Context;
-import tlc2.value.impl.BoolValue;
-import tlc2.value.impl.IntValue;
-import tlc2.value.impl.ModelValue;
-import tlc2.value.impl.StringValue;
-import tlc2.value.impl.Value;
+import java.util.Objects;
 
 /** Finds the states to which hidden steps lead before an event, without those that cannot matter: see {@link Footprints}. */
 public final class HiddenReduction {
@@ -65,18 +64,18 @@ public final class HiddenReduction {
      * @param states    the most states
      * @param notes     takes why states may be missing
      */
-    public Frontier before(DecodedEvent event, List<TLCState> from, Map<String, Value> arguments, int steps, int states,
+    public Frontier before(DecodedEvent event, List<State> from, Map<String, Value> arguments, int steps, int states,
             SearchNotes notes) {
         Frontier frontier = new Frontier(footprints, numbers);
         List<Frontier.Entry> layer = new ArrayList<>();
-        for (TLCState state : from) {
+        for (State state : from) {
             Frontier.Entry entry = frontier.add(state, true);
             if (entry != null) {
                 layer.add(entry);
             }
         }
         Owner owner = owner(event, arguments, notes);
-        TLCState given = TLCState.Empty.createEmpty();
+        State given = specification.unknown();
         try {
             for (int depth = 0; !layer.isEmpty(); depth++) {
                 List<Frontier.Entry> next = new ArrayList<>();
@@ -116,12 +115,12 @@ public final class HiddenReduction {
      *
      * @param all whether all that are left are to be followed, since the trace may still be refuted
      */
-    public List<TLCState> withoutSuperfluous(List<TLCState> states, Map<String, Value> arguments, boolean all) {
+    public List<State> withoutSuperfluous(List<State> states, Map<String, Value> arguments, boolean all) {
         Frontier frontier = new Frontier(footprints, numbers);
         states.subList(0, all ? states.size() : Math.min(LOOKED_AT, states.size())).forEach(state -> frontier.add(state, true));
         // A step that cannot be evaluated leaves nothing out here, and is tried again before the next event.
         SearchNotes notes = new SearchNotes();
-        TLCState given = TLCState.Empty.createEmpty();
+        State given = specification.unknown();
         successors.beginCounting();
         for (Frontier.Entry entry : frontier.size() > 1 ? frontier.entries() : List.<Frontier.Entry>of()) {
             for (Plan plan : entry.isDead() ? List.<Plan>of() : hidden) {
@@ -129,7 +128,7 @@ public final class HiddenReduction {
                         (next, taken, context) -> frontier.leaveOut(entry, next));
             }
         }
-        List<TLCState> left = frontier.states();
+        List<State> left = frontier.states();
         return all || left.size() <= FOLLOWED ? left : left.subList(0, FOLLOWED);
     }
 
@@ -140,8 +139,8 @@ public final class HiddenReduction {
         for (Plan plan : event.plans()) {
             if (footprints.owner(plan) != null) {
                 Value value = reader.arguments(event, plan).get(reader.self());
-                open |= value == null || owner != null && value != owner
-                        || !(value instanceof StringValue || value instanceof IntValue || value instanceof ModelValue);
+                open |= value == null || owner != null && !owner.equals(value)
+                        || !(value instanceof Atom || value instanceof IntValue);
                 owner = value;
             }
         }
@@ -172,22 +171,18 @@ public final class HiddenReduction {
 
         /** Returns whether a hidden step may have to come right before the event. */
         boolean mayComeLast(Plan plan, Context context) {
-            FormalParamNode id = footprints.owner(plan);
+            Bound id = footprints.owner(plan);
             if (event.stream().anyMatch(e -> footprints.conflict(plan, e))) {
                 return true;
             } else if (id == null || value == null && !open) {
                 return false;
             }
             Object own = context.lookup(id);
-            if (value != null && own != null && own.getClass() != value.getClass()) {
-                // TLC errs in what is equal and what is not.
-                notes.miss("the values of " + reader.self() + " are of several kinds");
-            }
-            return open || !(own instanceof Value other) || Membership.same(other, value);
+            return open || !(own instanceof Value other) || Objects.equals(other, value);
         }
 
         /** Returns whether no hidden step that may come last is possible from a state, or from any that hidden steps reach. */
-        boolean isDone(TLCState state) {
+        boolean isDone(State state) {
             if (open) {
                 return false;
             } else if (value == null) {
@@ -202,16 +197,16 @@ public final class HiddenReduction {
         }
 
         /** Returns whether the owner's entries in a state exclude a hidden step of this owner. */
-        private boolean isRefuted(Plan plan, TLCState state) {
+        private boolean isRefuted(Plan plan, State state) {
             Binding binding = footprints.isWayOwn(plan)
                     ? Binding.of(specification, plan, null, arguments, List::of) : null;
             if (binding == null) {
                 return false;
             }
-            List<SemanticNode> conjuncts = footprints.ownConjuncts(plan);
+            List<Expr> conjuncts = footprints.ownConjuncts(plan);
             boolean[] possible = new boolean[1];
             try {
-                binding.walk(state, TLCState.Empty.createEmpty(), new Binding.Visitor() {
+                binding.walk(state, specification.unknown(), new Binding.Visitor() {
                     @Override
                     public void body(List<Item> items, Context context) {
                         possible[0] |= conjuncts.stream().noneMatch(c -> isFalse(c, context, state));
@@ -227,7 +222,7 @@ public final class HiddenReduction {
                         return successors.mayTry();
                     }
                 });
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException e) {
                 if (!Evaluation.isEvaluationError(e)) {
                     throw e;
                 }
@@ -236,11 +231,11 @@ public final class HiddenReduction {
             return !possible[0];
         }
 
-        private boolean isFalse(SemanticNode conjunct, Context context, TLCState state) {
+        private boolean isFalse(Expr conjunct, Context context, State state) {
             try {
-                return specification.tool().value(conjunct, context, state, TLCState.Empty) instanceof BoolValue value
-                        && !value.val;
-            } catch (RuntimeException | StackOverflowError e) {
+                return specification.evaluator().value(conjunct, context, state, specification.unknown()) instanceof BoolValue value
+                        && !value.value();
+            } catch (RuntimeException e) {
                 if (!Evaluation.isEvaluationError(e)) {
                     throw e;
                 }

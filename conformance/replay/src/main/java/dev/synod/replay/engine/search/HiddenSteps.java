@@ -1,5 +1,7 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.specification.Dependencies;
 import dev.synod.replay.engine.specification.LoadedSpecification;
@@ -10,8 +12,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import tlc2.tool.TLCState;
-import tlc2.value.impl.Value;
 
 /**
  * Takes the steps that no event logs, in every direction.
@@ -31,7 +31,7 @@ record HiddenSteps(LoadedSpecification specification, List<Plan> plans, ReplayLi
      *
      * @param edge those behind the longest ways that were tried in every direction; none if there are no more
      */
-    record Reached(ReducedStates states, List<TLCState> edge) {}
+    record Reached(ReducedStates states, List<State> edge) {}
 
     /**
      * States from each of which one hidden step is taken.
@@ -43,7 +43,7 @@ record HiddenSteps(LoadedSpecification specification, List<Plan> plans, ReplayLi
      * @param steps     takes the steps; null where nobody wants to know them
      * @param reducible whether to end with {@link SearchEnd.Reducible} where there are many states
      */
-    record Layer(ReducedStates group, List<TLCState> states, StateSet all, List<TLCState> next, List<PropertyTracker.Hidden> steps,
+    record Layer(ReducedStates group, List<State> states, StateSet all, List<State> next, List<PropertyTracker.Hidden> steps,
             boolean reducible) {}
 
     /**
@@ -58,8 +58,8 @@ record HiddenSteps(LoadedSpecification specification, List<Plan> plans, ReplayLi
             SearchNotes notes) {
         StateSet all = new StateSet();
         from.states().forEach(all::keep);
-        List<TLCState> frontier = from.states();
-        List<TLCState> edge = List.of();
+        List<State> frontier = from.states();
+        List<State> edge = List.of();
         symmetry.begin(from);
         for (int depth = 0; !frontier.isEmpty(); depth++) {
             if (depth == limits.hiddenSteps()) {
@@ -68,7 +68,7 @@ record HiddenSteps(LoadedSpecification specification, List<Plan> plans, ReplayLi
                 edge = frontier;
                 break;
             }
-            List<TLCState> next = new ArrayList<>();
+            List<State> next = new ArrayList<>();
             take(new Layer(from, frontier, all, next, steps, reducible && from.plain()), plans, arguments, notes);
             frontier = next;
         }
@@ -79,17 +79,18 @@ record HiddenSteps(LoadedSpecification specification, List<Plan> plans, ReplayLi
     /** Takes one step of each of these disjuncts from each state of a layer. */
     void take(Layer layer, List<Plan> some, Map<String, Value> arguments, SearchNotes notes) {
         StateSet all = layer.all();
-        for (TLCState state : layer.states()) {
+        for (State state : layer.states()) {
             if (successors.isOutside(state, notes)) {
                 continue;
             }
-            TLCState given = reader.unchanged(state);
+            State given = reader.unchanged(state);
             InterchangeableValues interchangeable = SymmetryWatch.interchangeable(layer.group(), state);
             for (Plan plan : some) {
                 successors.find(Successors.Question.hidden(plan, arguments, state, given, interchangeable), notes, (next, taken, context) -> {
-                    TLCState canonical = SymmetryWatch.canonical(layer.group(), next);
-                    TLCState kept = all.keep(canonical);
-                    if (kept == canonical) {
+                    State canonical = SymmetryWatch.canonical(layer.group(), next);
+                    int known = all.size();
+                    State kept = all.keep(canonical);
+                    if (all.size() > known) {
                         layer.next().add(kept);
                     }
                     if (layer.steps() != null) {
@@ -113,7 +114,7 @@ record HiddenSteps(LoadedSpecification specification, List<Plan> plans, ReplayLi
      * @param event the disjuncts that the event may be
      */
     List<Plan> towards(List<Plan> event) {
-        Dependencies dependencies = new Dependencies(specification.tool(), List.copyOf(specification.variables().values()));
+        Dependencies dependencies = specification.dependencies();
         BitSet spokenOf = new BitSet();
         event.forEach(plan -> spokenOf.or(speaksOf(plan, dependencies)));
         List<Plan> found = new ArrayList<>();

@@ -1,13 +1,18 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.SourceText;
-import dev.synod.replay.engine.values.Membership;
-import dev.synod.replay.engine.values.TlcValues;
+import dev.synod.replay.engine.values.Partial;
+import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Divergence;
 import dev.synod.replay.result.VariableDifference;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.resolved.Expr;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import java.util.ArrayList;
@@ -15,10 +20,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tla2sany.semantic.OpDeclNode;
-import tla2sany.semantic.SemanticNode;
-import tlc2.tool.TLCState;
-import tlc2.value.impl.Value;
 
 /** Compares what a header says of the initial state with the specification's initial predicate. */
 public final class InitialStates {
@@ -33,12 +34,23 @@ public final class InitialStates {
     }
 
     /**
-     * Returns those of the states that have the values which the header gives.
+     * Returns the initial states that have the values which the header gives.
      *
-     * @throws SpecException if a value is none that TLC has
+     * @throws SpecException if a value is none that the specification can have
      */
-    public List<TLCState> among(List<TLCState> states) {
+    public List<State> states() {
         List<Given> given = given();
+        Value[] whole = specification.unknown().toArray();
+        given.stream().filter(g -> g.key() == null && !(g.value() instanceof Partial)).forEach(g -> whole[g.variable().index()] = g.value());
+        State known = new State(whole);
+        if (header.options().midRun()) {
+            if (!known.isComplete()) {
+                throw new SpecException("no whole value for " + String.join(", ", specification.unassigned(known))
+                        + ". A log that starts mid-run gives every variable under \"initial\"");
+            }
+            return List.of(known);
+        }
+        List<State> states = known.equals(specification.unknown()) ? specification.initial() : specification.initial(known);
         return given.isEmpty() ? states : states.stream().filter(s -> given.stream().allMatch(g -> g.agrees(s))).toList();
     }
 
@@ -47,27 +59,27 @@ public final class InitialStates {
      *
      * @param key the argument at which it has the value; null for the whole variable
      */
-    private record Given(OpDeclNode variable, Value key, Value value) {
+    private record Given(Variable variable, Value key, Value value) {
         /** Returns the value in a state; null where the variable has none there. */
-        Value in(TLCState state) {
-            Value whole = (Value) state.lookup(variable.getName());
-            return key == null ? whole : TlcValues.apply(whole, key);
+        Value in(State state) {
+            Value whole = state.find(variable);
+            return key == null ? whole : TraceValues.apply(whole, key);
         }
 
-        boolean agrees(TLCState state) {
+        boolean agrees(State state) {
             Value own = in(state);
-            return own != null && Membership.same(own, value);
+            return own != null && Partial.matches(value, own);
         }
 
         String expression() {
-            return variable.getName() + (key == null ? "" : "[" + TlcValues.show(key) + "]");
+            return variable.name() + (key == null ? "" : "[" + ValueText.brief(key) + "]");
         }
     }
 
     private List<Given> given() {
         List<Given> given = new ArrayList<>();
         header.initial().forEach((name, value) -> {
-            OpDeclNode variable = specification.variables().get(name);
+            Variable variable = specification.variables().get(name);
             if (value instanceof dev.synod.trace.Value.Except entries) {
                 entries.changed().forEach(e -> given.add(new Given(variable, decode(e.key()), decode(e.value()))));
             } else {
@@ -78,20 +90,20 @@ public final class InitialStates {
     }
 
     private Value decode(dev.synod.trace.Value value) {
-        return specification.values().settle(specification.values().decode(value));
+        return specification.values().pattern(value).settled();
     }
 
     /** Explains that no initial state has these values: the closest one, and how it differs. */
     public Divergence divergence() {
         List<Given> given = given();
-        List<TLCState> states = specification.initial();
-        TLCState closest = states.subList(0, Math.min(MAX_COMPARED, states.size())).stream()
+        List<State> states = specification.initial();
+        State closest = states.subList(0, Math.min(MAX_COMPARED, states.size())).stream()
                 .min(Comparator.comparingInt(s -> differences(given, s).size())).orElseThrow();
         TraceEvent event = new TraceEvent(0, TraceEvent.NOBODY, null, "Init", null, header.initial());
-        SemanticNode predicate = specification.tool().getInitStateSpec().elementAt(0).pred;
-        SourceText source = new SourceText(specification.folders());
+        Expr predicate = specification.initialPredicate();
+        SourceText source = specification.source();
         Map<String, String> before = new LinkedHashMap<>();
-        specification.variables().forEach((name, v) -> before.put(name, TlcValues.show((Value) closest.lookup(v.getName()))));
+        specification.variables().forEach((name, v) -> before.put(name, ValueText.brief(closest.find(v))));
         Attempt attempt = new Attempt("Init", Map.of(), source.text(predicate), source.location(predicate),
                 "none of the " + states.size() + " initial states has these values", List.of(),
                 differences(given, closest), 0);
@@ -99,11 +111,11 @@ public final class InitialStates {
                 new Divergence.Enabled(List.of(), 0, List.of(), false));
     }
 
-    private static List<VariableDifference> differences(List<Given> given, TLCState state) {
+    private static List<VariableDifference> differences(List<Given> given, State state) {
         return given.stream()
                 .filter(g -> !g.agrees(state))
                 .map(g -> new VariableDifference(g.expression(), "initially",
-                        g.in(state) == null ? "no value" : TlcValues.show(g.in(state)), TlcValues.show(g.value())))
+                        g.in(state) == null ? "no value" : ValueText.brief(g.in(state)), Partial.show(g.value())))
                 .toList();
     }
 }

@@ -1,27 +1,27 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation.Exists;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.values.Evaluation;
-import dev.synod.replay.engine.values.Membership;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import tla2sany.semantic.SemanticNode;
-import tlc2.tool.TLCState;
-import tlc2.util.Context;
-import tlc2.value.impl.IntValue;
-import tlc2.value.impl.ModelValue;
-import tlc2.value.impl.Value;
 
 /** Decides whether the name of an event's node stands for a string, a number or a model value of the specification. */
 @NullMarked
 final class NodeValues {
-    private static final Pattern NUMBER = Pattern.compile("0|-?[1-9]\\d{0,9}");
+    private static final Pattern NUMBER = Pattern.compile("0|-?[1-9]\\d*");
 
     private NodeValues() {}
 
@@ -35,13 +35,13 @@ final class NodeValues {
      * @param self  the argument that is the acting node
      */
     static Value of(LoadedSpecification specification, String name, List<Plan> plans, @Nullable String action, String self,
-            TLCState state) {
+            State state) {
         Value string = specification.values().string(name);
         List<Value> readings = new ArrayList<>(List.of(string));
-        if (NUMBER.matcher(name).matches() && Long.parseLong(name) == (int) Long.parseLong(name)) {
-            readings.add(IntValue.gen(Integer.parseInt(name)));
+        if (NUMBER.matcher(name).matches() ) {
+            readings.add(IntValue.of(new BigInteger(name)));
         }
-        Arrays.stream(ModelValue.mvs).filter(model -> model.val.toString().equals(name)).forEach(readings::add);
+        Optional.ofNullable(specification.values().model(name)).ifPresent(readings::add);
         if (readings.size() == 1) {
             return string;
         }
@@ -53,14 +53,14 @@ final class NodeValues {
         return specification.mayHaveString(name) ? string : readings.get(1);
     }
 
-    private static boolean takes(LoadedSpecification specification, Plan plan, Plan.@Nullable Target target, Value value, TLCState state) {
+    private static boolean takes(LoadedSpecification specification, Plan plan, Plan.@Nullable Target target, Value value, State state) {
         try {
             if (target instanceof Plan.Comparison comparison) {
-                return Membership.same(value(specification, comparison.expression(), state), value);
+                return Objects.equals(value(specification, comparison.expression(), state), value);
             }
             return target instanceof Plan.Identifier identifier && plan.disjunct().path().stream().anyMatch(node ->
-                    node instanceof Exists exists && !exists.tuple() && Arrays.asList(exists.ids()).contains(identifier.id())
-                            && Membership.member(value(specification, exists.bound(), state), value));
+                    node instanceof Exists exists && !exists.tuple() && exists.ids().contains(identifier.id())
+                            && SetValue.cast(value(specification, exists.bound(), state)).contains(value));
         } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
                 throw e;
@@ -69,7 +69,7 @@ final class NodeValues {
         }
     }
 
-    private static Value value(LoadedSpecification specification, SemanticNode expression, TLCState state) {
-        return specification.tool().value(expression, Context.Empty, state, TLCState.Empty);
+    private static Value value(LoadedSpecification specification, Expr expression, State state) {
+        return specification.evaluator().value(expression, specification.top(), state, specification.unknown());
     }
 }

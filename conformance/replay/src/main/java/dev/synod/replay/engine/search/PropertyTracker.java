@@ -1,5 +1,7 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.TemporalFormula;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Property;
 import dev.synod.replay.engine.specification.LoadedSpecification;
@@ -14,7 +16,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import tlc2.tool.TLCState;
 
 /**
  * Keeps for each candidate what is known of the ways to it: which properties they have kept, and which places of the next-state
@@ -32,15 +33,20 @@ public final class PropertyTracker {
     private final LoadedSpecification specification;
     private final List<Property> properties;
     private final CoveragePoints places;
-    private Map<TLCState, History> current = new IdentityHashMap<>();
-    private Map<TLCState, History> next = new IdentityHashMap<>();
+    private Map<State, History> current = new IdentityHashMap<>();
+    private Map<State, History> next = new IdentityHashMap<>();
 
     /** @param places counts what is taken, or null */
     public PropertyTracker(LoadedSpecification specification, List<Property> properties, CoveragePoints places) {
         this.specification = specification;
         this.properties = properties;
         this.places = places;
-        specification.initial().forEach(state -> current.put(state, initial(state)));
+        }
+
+    /** Begins with the initial states. */
+    void begin(List<State> states) {
+        current.clear();
+        states.forEach(state -> current.put(state, initial(state)));
     }
 
     /** Returns a copy that continues independently. */
@@ -57,8 +63,8 @@ public final class PropertyTracker {
      * @param states those that the other order leads to
      * @param all    the states of this order, which takes up the others
      */
-    public void join(PropertyTracker other, List<TLCState> states, StateSet all) {
-        for (TLCState state : states) {
+    public void join(PropertyTracker other, List<State> states, StateSet all) {
+        for (State state : states) {
             History known = other.current.get(state);
             History own = current.putIfAbsent(all.keep(state), known.copy());
             if (own != null) {
@@ -74,7 +80,7 @@ public final class PropertyTracker {
      * @param event  the event, or null for an initial state
      * @param hidden whether the trace does not log the step, which came before the event
      */
-    public record Witness(Property.Part part, TLCState from, TLCState to, TraceEvent event, long line, boolean hidden) {}
+    public record Witness(Property.Part part, State from, State to, TraceEvent event, long line, boolean hidden) {}
 
     /** The event of the trace at which steps are judged. */
     public record Occasion(TraceEvent event, long line, boolean hidden) {}
@@ -120,7 +126,7 @@ public final class PropertyTracker {
         private static final Outcome GOOD = new Outcome(KEPT, null, null);
     }
 
-    private History initial(TLCState state) {
+    private History initial(State state) {
         History history = new History(properties.size());
         Occasion occasion = new Occasion(null, 1, false);
         for (int i = 0; i < properties.size(); i++) {
@@ -133,19 +139,19 @@ public final class PropertyTracker {
         return history;
     }
 
-    private Outcome judge(Property property, TLCState from, TLCState to, Occasion occasion) {
+    private Outcome judge(Property property, State from, State to, Occasion occasion) {
         String open = property.broken() == null ? null : open(property, occasion, property.broken());
         for (Property.Part part : property.parts()) {
-            if (part.when() == (from == null ? Property.When.STEP : Property.When.INITIAL)
+            if (part.when() == (from == null ? TemporalFormula.When.STEP : TemporalFormula.When.INITIAL)
                     || from != null && part.isUntouched(from, to)) {
                 continue;
             }
             try {
-                if (!part.holds(specification.tool(), from, to)) {
+                if (!part.part().holds(specification.evaluator(), from, to, specification.unknown())) {
                     return new Outcome(VIOLATED,
                             new Witness(part, from, to, occasion.event(), occasion.line(), occasion.hidden()), null);
                 }
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException e) {
                 if (!Evaluation.isEvaluationError(e)) {
                     throw e;
                 }
@@ -156,13 +162,13 @@ public final class PropertyTracker {
     }
 
     private String open(Property property, Occasion occasion, String why) {
-        return "TLC cannot evaluate " + property.name()
+        return "Synod cannot evaluate " + property.name()
                 + (occasion.event() == null ? " in the initial state: " : " at event " + occasion.event().n() + ": ") + why
                 + lacking(property);
     }
 
     /** Notes a step that explains an event. The same state may be reached by several. */
-    public void step(TLCState from, TLCState to, Occasion occasion, int[] taken) {
+    public void step(State from, State to, Occasion occasion, int[] taken) {
         History before = current.get(from);
         History after = next.computeIfAbsent(to, state -> new History(properties.size()));
         unite(before, after, outcomes(before, from, to, occasion));
@@ -178,17 +184,17 @@ public final class PropertyTracker {
     }
 
     /** A step that the trace does not log. */
-    public record Hidden(TLCState from, TLCState to, int[] taken) {}
+    public record Hidden(State from, State to, int[] taken) {}
 
     /** Notes hidden steps that may come before an event, in any order and number. */
     public void hidden(List<Hidden> steps, Occasion occasion) {
-        Map<TLCState, List<Hidden>> leaving = new IdentityHashMap<>();
+        Map<State, List<Hidden>> leaving = new IdentityHashMap<>();
         steps.forEach(s -> leaving.computeIfAbsent(s.from(), f -> new ArrayList<>()).add(s));
         Map<Hidden, Outcome[]> judged = new IdentityHashMap<>();
-        Deque<TLCState> changed = new ArrayDeque<>();
+        Deque<State> changed = new ArrayDeque<>();
         steps.stream().map(Hidden::from).filter(current::containsKey).forEach(changed::add);
         while (!changed.isEmpty()) {
-            TLCState from = changed.remove();
+            State from = changed.remove();
             for (Hidden step : leaving.getOrDefault(from, List.of())) {
                 History before = current.get(from);
                 History after = current.computeIfAbsent(step.to(), s -> new History(properties.size()));
@@ -206,7 +212,7 @@ public final class PropertyTracker {
     }
 
     /** @param before spares judging what every way has violated already; may be null */
-    private Outcome[] outcomes(History before, TLCState from, TLCState to, Occasion occasion) {
+    private Outcome[] outcomes(History before, State from, State to, Occasion occasion) {
         Outcome[] outcomes = new Outcome[properties.size()];
         for (int i = 0; i < outcomes.length; i++) {
             outcomes[i] = before != null && before.ways[i] == VIOLATED ? Outcome.GOOD
@@ -270,9 +276,9 @@ public final class PropertyTracker {
     }
 
     /** Returns how often each place was taken, on the explanation that took it most often. */
-    public long[] taken(List<TLCState> last) {
+    public long[] taken(List<State> last) {
         long[] most = new long[places.count()];
-        for (TLCState state : last) {
+        for (State state : last) {
             long[] taken = current.get(state).taken;
             Arrays.setAll(most, i -> Math.max(most[i], taken[i]));
         }
@@ -293,13 +299,13 @@ public final class PropertyTracker {
      *
      * @param lost why these may not be all that explain it, or null
      */
-    public List<Judged> judged(List<TLCState> last, String lost) {
+    public List<Judged> judged(List<State> last, String lost) {
         List<Judged> all = new ArrayList<>();
         for (int i = 0; i < properties.size(); i++) {
             int ways = 0;
             Witness witness = null;
             String open = null;
-            for (TLCState state : last) {
+            for (State state : last) {
                 History history = current.get(state);
                 ways |= history.ways[i];
                 if (history.witnesses[i] != null && (witness == null || earlier(history.witnesses[i], witness))) {

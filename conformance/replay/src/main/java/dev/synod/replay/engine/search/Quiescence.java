@@ -1,20 +1,17 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
 import dev.synod.replay.engine.specification.Binding;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation.Exists;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.values.Evaluation;
-import dev.synod.replay.engine.values.Membership;
+import dev.synod.spec.resolved.NextRelation.Exists;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import tla2sany.semantic.OpDeclNode;
-import tlc2.tool.TLCState;
-import tlc2.tool.impl.ReplayTool.Item;
-import tlc2.util.Context;
-import tlc2.value.impl.Value;
 
 /**
  * Finds out whether a state allows a step that changes something, of an action that must not stay undone for ever. That is what
@@ -58,7 +55,7 @@ public final class Quiescence {
         }
     }
 
-    public Outcome of(TLCState state) {
+    public Outcome of(State state) {
         String[] open = new String[1];
         for (Plan plan : specification.plans()) {
             if (optional.contains(plan)) {
@@ -67,22 +64,18 @@ public final class Quiescence {
             Context[] where = new Context[1];
             int[] tried = new int[1];
             try {
-                if (specification.unsteady(plan) != null) {
-                    open[0] = plan.disjunct().name() + " cannot be evaluated: " + specification.unsteady(plan)
-                            + " has no value that is the same each time";
-                    continue;
-                }
-                Binding.of(specification, plan, null, Map.of(), List::of).walk(state, TLCState.Empty.createEmpty(),
+                Binding.of(specification, plan, null, Map.of(), List::of).walk(state, specification.unknown(),
                         new Binding.Visitor() {
                             @Override
                             public void body(List<Item> items, Context context) {
                                 where[0] = context;
-                                specification.tool().nextStates(items, state, TLCState.Empty.createEmpty(), next -> {
-                                    if (!next.allAssigned()) {
+                                specification.evaluator().nextStates(items, state, specification.unknown(), next -> {
+                                    if (!next.isComplete()) {
                                         open[0] = plan.disjunct().name() + " leaves open the next value of a variable";
-                                    } else if (!same(state, specification.settled(next, state))) {
-                                        throw new Found();
-                                    }
+                                    } else if (!state.equals(next)) {
+                                throw new Found();
+                            }
+                            return false;
                                 });
                             }
 
@@ -99,22 +92,14 @@ public final class Quiescence {
                         });
             } catch (Found e) {
                 return new Outcome(plan, where[0], null);
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException e) {
                 if (!Evaluation.isEvaluationError(e)) {
                     throw e;
                 }
-                open[0] = "TLC cannot evaluate " + plan.disjunct().name() + ": " + Evaluation.message(e);
+                open[0] = "Synod cannot evaluate " + plan.disjunct().name() + ": " + Evaluation.message(e);
             }
         }
         return new Outcome(null, null, open[0]);
     }
 
-    private static boolean same(TLCState a, TLCState b) {
-        for (OpDeclNode variable : TLCState.Empty.getVars()) {
-            if (!Membership.same((Value) a.lookup(variable.getName()), (Value) b.lookup(variable.getName()))) {
-                return false;
-            }
-        }
-        return true;
-    }
 }

@@ -1,32 +1,24 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.Symmetry;
 import dev.synod.replay.engine.values.InterchangeableValues;
-import dev.synod.replay.engine.values.Membership;
 import dev.synod.replay.engine.values.Renaming;
 import dev.synod.replay.engine.values.StateSet;
-import dev.synod.replay.engine.values.TlcValues;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
-import tla2sany.semantic.OpDeclNode;
-import tlc2.tool.TLCState;
-import tlc2.value.impl.Enumerable;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.IntValue;
-import tlc2.value.impl.IntervalValue;
-import tlc2.value.impl.LargeSetValue;
-import tlc2.value.impl.RecordValue;
-import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.StringValue;
-import tlc2.value.impl.TupleValue;
-import tlc2.value.impl.Value;
-import tlc2.value.impl.ValueEnumeration;
-import util.UniqueString;
 
 /**
  * A set of states that is closed under a group of permutations of strings, kept as one state of each orbit or a few.
@@ -47,10 +39,10 @@ import util.UniqueString;
  *
  * @param states the states, no two of them equal
  */
-public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]> blocks) {
+public record ReducedStates(List<State> states, Symmetry symmetry, List<int[]> blocks) {
 
     /** Returns a set in which every state stands for itself. */
-    public static ReducedStates of(List<TLCState> states) {
+    public static ReducedStates of(List<State> states) {
         return new ReducedStates(states, null, List.of());
     }
 
@@ -60,12 +52,12 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
     }
 
     /** Returns a set with the same group and other states, each of which is canonical. */
-    public ReducedStates with(List<TLCState> others) {
+    public ReducedStates with(List<State> others) {
         return new ReducedStates(others, symmetry, blocks);
     }
 
     /** Returns the state of the same orbit that is listed, with rare exceptions. */
-    public TLCState canonical(TLCState state) {
+    public State canonical(State state) {
         if (blocks.isEmpty()) {
             return state;
         }
@@ -136,7 +128,7 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
         finer.removeIf(b -> b.length < 2);
         ReducedStates moved = new ReducedStates(List.of(), symmetry, finer);
         StateSet images = new StateSet();
-        for (TLCState state : states) {
+        for (State state : states) {
             for (int other : left) {
                 images.add(moved.canonical(symmetry.renaming().of(state, symmetry.renaming().exchange(element, other))));
                 if (images.size() > most) {
@@ -155,16 +147,10 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
      */
     public ReducedStates coarser(Symmetry symmetry, List<int[]> within) {
         StateSet all = new StateSet();
-        Set<String> strings = new HashSet<>();
-        for (TLCState state : states) {
-            all.add(state);
-            for (OpDeclNode variable : TLCState.Empty.getVars()) {
-                Renaming.strings((Value) state.lookup(variable.getName()), strings);
-            }
-        }
+        states.forEach(all::add);
         List<int[]> larger = new ArrayList<>();
         boolean grown = false;
-        for (int[] block : symmetry.apart(within, strings)) {
+        for (int[] block : within) {
             List<List<int[]>> groups = new ArrayList<>();
             for (int[] part : parts(block, blocks)) {
                 List<int[]> own = null;
@@ -230,8 +216,8 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
         for (int a : one) {
             for (int b : other) {
                 int[] exchange = symmetry.renaming().exchange(a, b);
-                for (TLCState state : states) {
-                    TLCState image = symmetry.renaming().of(state, exchange);
+                for (State state : states) {
+                    State image = symmetry.renaming().of(state, exchange);
                     if (image != state && !all.contains(canonical(image))) {
                         return false;
                     }
@@ -268,7 +254,7 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
      * Returns the number of permutations of the group that leave a state unchanged; where that is not clear, the order of the
      * group.
      */
-    private BigInteger stabiliser(TLCState state) {
+    private BigInteger stabiliser(State state) {
         long[] colours = new Colouring(state).refined();
         BigInteger order = BigInteger.ONE;
         for (int[] block : blocks) {
@@ -290,7 +276,7 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
     }
 
     /** Returns the strings whose exchange leaves a listed state unchanged. */
-    public InterchangeableValues interchangeable(TLCState state) {
+    public InterchangeableValues interchangeable(State state) {
         long[] colours = new Colouring(state).refined();
         List<int[]> groups = new ArrayList<>();
         for (int[] block : blocks) {
@@ -314,11 +300,10 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
         return new InterchangeableValues(symmetry.renaming(), groups);
     }
 
-    private boolean fixes(TLCState state, int a, int b) {
+    private boolean fixes(State state, int a, int b) {
         int[] exchange = symmetry.renaming().exchange(a, b);
-        for (OpDeclNode variable : TLCState.Empty.getVars()) {
-            Value value = (Value) state.lookup(variable.getName());
-            if (!Membership.same(value, symmetry.renaming().of(value, exchange))) {
+        for (Value value : state.toArray()) {
+            if (!Objects.equals(value, symmetry.renaming().of(value, exchange))) {
                 return false;
             }
         }
@@ -326,11 +311,11 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
     }
 
     /** Returns whether some state of the set has another value of a variable only because elements are exchanged. */
-    public boolean moves(OpDeclNode variable) {
-        Value value = (Value) states.get(0).lookup(variable.getName());
+    public boolean moves(Variable variable) {
+        Value value = states.get(0).find(variable);
         for (int[] block : blocks) {
             for (int i = 1; i < block.length; i++) {
-                if (!Membership.same(value,
+                if (!Objects.equals(value,
                         symmetry.renaming().of(value, symmetry.renaming().exchange(block[0], block[i])))) {
                     return true;
                 }
@@ -349,12 +334,12 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
         private static final long VALUE = 0x165667B19E3779F9L;
         private static final long CHOSEN = 0x27D4EB2F165667C5L;
 
-        private final TLCState state;
+        private final State state;
         private final int active;
         private long[] colours;
         private long[] found;
 
-        Colouring(TLCState state) {
+        Colouring(State state) {
             this.state = state;
             colours = new long[symmetry.elements().size()];
             for (int e = 0; e < colours.length; e++) {
@@ -419,8 +404,9 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
             int classes = classes();
             while (true) {
                 found = new long[colours.length];
-                for (int i = 0; i < TLCState.Empty.getVars().length; i++) {
-                    place((Value) state.lookup(TLCState.Empty.getVars()[i].getName()), mix(i, VALUE));
+                Value[] values = state.toArray();
+                for (int i = 0; i < values.length; i++) {
+                    place(values[i], mix(i, VALUE));
                 }
                 long[] finer = colours.clone();
                 for (int[] block : blocks) {
@@ -452,92 +438,42 @@ public record ReducedStates(List<TLCState> states, Symmetry symmetry, List<int[]
 
         /** Adds a place, given by its hash, to the colour of each element in a value. */
         private void place(Value value, long at) {
-            if (value instanceof StringValue string) {
-                int e = symmetry.renaming().place(string.val);
+            if (Renaming.isPlain(value)) {
+                return;
+            } else if (value instanceof Atom) {
+                int e = symmetry.renaming().place(value);
                 if (e >= 0) {
                     found[e] += mix(at, SET);
                 }
-            } else if (value instanceof RecordValue record) {
-                for (int i = 0; i < record.names.length; i++) {
-                    int e = symmetry.renaming().place(record.names[i]);
-                    if (e >= 0) {
-                        found[e] += mix(mix(at, hash(record.values[i])), SET);
-                    }
-                    place(record.values[i], mix(at ^ VALUE, name(record.names[i])));
+            } else if (value instanceof FunctionValue function && function.domain().isEnumerable()) {
+                ArraySet keys = function.keys();
+                Value[] images = function.values();
+                for (int i = 0; i < images.length; i++) {
+                    place(keys.get(i), mix(at, hash(images[i])));
+                    place(images[i], mix(at ^ VALUE, hash(keys.get(i))));
                 }
-            } else if (value instanceof TupleValue tuple) {
-                for (int i = 0; i < tuple.elems.length; i++) {
-                    place(tuple.elems[i], mix(at ^ VALUE, number(i + 1)));
-                }
-            } else if (value instanceof FcnRcdValue fcn) {
-                for (int i = 0; i < fcn.values.length; i++) {
-                    if (fcn.intv == null) {
-                        place(fcn.domain[i], mix(at, hash(fcn.values[i])));
-                        place(fcn.values[i], mix(at ^ VALUE, hash(fcn.domain[i])));
-                    } else {
-                        place(fcn.values[i], mix(at ^ VALUE, number(fcn.intv.low + i)));
-                    }
-                }
-            } else if (value instanceof SetEnumValue || value instanceof LargeSetValue) {
-                long inside = 0;
-                ValueEnumeration all = ((Enumerable) value).elements();
-                for (Value v = all.nextElement(); v != null; v = all.nextElement()) {
-                    if (inside == 0) {
-                        inside = mix(at, SET) + 1;
-                    }
-                    if (!Renaming.isPlain(v)) {
-                        place(v, v instanceof StringValue ? inside : mix(inside, hash(v)));
-                    }
-                }
-            } else if (!Renaming.isPlain(value)) {
-                throw new Renaming.UnknownKind(value);
+            } else if (value instanceof SetValue set && set.isEnumerable()) {
+                long inside = mix(at, SET) + 1;
+                set.forEach(v -> place(v, v instanceof Atom ? inside : mix(inside, hash(v))));
+            } else {
+                throw new Renaming.UnknownKind();
             }
         }
 
         /** Returns a hash of the value in which an element counts by its colour. */
         private long hash(Value value) {
-            if (value instanceof StringValue string) {
-                return name(string.val);
-            } else if (value instanceof IntValue number) {
-                return number(number.val);
-            } else if (value instanceof RecordValue record) {
-                long sum = 0;
-                for (int i = 0; i < record.names.length; i++) {
-                    sum += mix(name(record.names[i]), hash(record.values[i]));
-                }
-                return mix(sum, VALUE);
-            } else if (value instanceof TupleValue tuple) {
-                long sum = 0;
-                for (int i = 0; i < tuple.elems.length; i++) {
-                    sum += mix(number(i + 1), hash(tuple.elems[i]));
-                }
-                return mix(sum, VALUE);
-            } else if (value instanceof FcnRcdValue fcn) {
-                long sum = 0;
-                for (int i = 0; i < fcn.values.length; i++) {
-                    sum += mix(fcn.intv == null ? hash(fcn.domain[i]) : number(fcn.intv.low + i), hash(fcn.values[i]));
-                }
-                return mix(sum, VALUE);
-            } else if (value instanceof SetEnumValue || value instanceof LargeSetValue) {
-                long sum = 0;
-                ValueEnumeration all = ((Enumerable) value).elements();
-                for (Value v = all.nextElement(); v != null; v = all.nextElement()) {
-                    sum += mix(hash(v), SET);
-                }
-                return mix(sum, SET);
-            } else if (value instanceof IntervalValue interval) {
-                return mix(interval.low, mix(interval.high, SET));
+            long[] sum = new long[1];
+            if (value instanceof Atom) {
+                int e = symmetry.renaming().place(value);
+                return e >= 0 ? colours[e] : value.hash();
+            } else if (value instanceof FunctionValue function && function.domain().isEnumerable()) {
+                function.keys().forEach(key -> sum[0] += mix(hash(key), hash(function.apply(key))));
+                return mix(sum[0], VALUE);
+            } else if (value instanceof SetValue set && set.isEnumerable()) {
+                set.forEach(v -> sum[0] += mix(hash(v), SET));
+                return mix(sum[0], SET);
             }
-            return TlcValues.whole(value).hashCode();
-        }
-
-        private long name(UniqueString string) {
-            int e = symmetry.renaming().place(string);
-            return e >= 0 ? colours[e] : mix(string.getTok(), KEY);
-        }
-
-        private static long number(int n) {
-            return mix(n, VALUE);
+            return value instanceof FunctionValue ? VALUE : mix(value.hash(), KEY);
         }
 
         private static long mix(long a, long b) {

@@ -1,8 +1,7 @@
 package dev.synod.replay.engine.search;
 
-import dev.synod.replay.engine.specification.Symmetry;
 
-/** Thrown to end a search from inside of TLC's evaluator, which lets it pass; no error. */
+/** Thrown to end a search from inside of the evaluator, which lets it pass; no error. */
 public abstract class SearchEnd extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -45,12 +44,4 @@ public abstract class SearchEnd extends RuntimeException {
         }
     }
 
-    /** Thrown where the compiled form of an action and TLC's evaluator disagree on a step. */
-    public static final class Disagreement extends SearchEnd {
-        private static final long serialVersionUID = 1L;
-
-        Disagreement(String message) {
-            super(message);
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package dev.synod.replay.engine.search;
 
+
 /** Notes on a search for next states: whether it may have missed some, and whether it depends on the order of the events. */
 public final class SearchNotes {
     private String missed;

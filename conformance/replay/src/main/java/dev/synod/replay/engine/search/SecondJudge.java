@@ -1,5 +1,6 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
 import dev.synod.replay.StepJudge;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.Plan;
@@ -10,10 +11,9 @@ import dev.synod.replay.result.SourceLocation;
 import dev.synod.trace.Value;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import tlc2.tool.TLCState;
 
 /**
- * Asks a second judge about each step that TLC's evaluator accepts, and about the events that it refuses.
+ * Asks a second judge about each step that the engine accepts, and about the events that it refuses.
  *
  * @param specification the specification to which the steps belong
  * @param judge         the other judge; null for nobody
@@ -30,7 +30,7 @@ public record SecondJudge(LoadedSpecification specification, StepJudge judge) {
      *
      * @return null if there is nothing against it
      */
-    String objection(Plan plan, TLCState from, TLCState to) {
+    String objection(Plan plan, State from, State to) {
         if (judge == null) {
             return null;
         }
@@ -41,18 +41,21 @@ public record SecondJudge(LoadedSpecification specification, StepJudge judge) {
         }
         String reason = judge.reason();
         return "two judges disagree on a step: " + plan.disjunct().name() + " leads to " + after
-                + " by TLC's evaluator, and not by the other" + (reason.isEmpty() ? "" : ", for which this is FALSE: " + reason);
+                + " by the engine, and not by the other" + (reason.isEmpty() ? "" : ", for which this is FALSE: " + reason);
     }
 
     /**
-     * Returns whether the second judge accepts a step that TLC's evaluator refuses.
+     * Returns whether the second judge accepts a step that the engine refuses.
      *
      * @param arguments the arguments that are known
      * @param given     a state in which the variables are bound whose next value is known
      */
-    public boolean allows(Plan plan, Map<String, tlc2.value.impl.Value> arguments, TLCState from, TLCState given) {
+    public boolean allows(Plan plan, Map<String, dev.synod.engine.value.Value> arguments, State from, State given) {
         Encoding encoding = new Encoding(specification.values());
         Map<String, Value> values = new LinkedHashMap<>();
+        if (plan == specification.stuttering() || arguments.values().stream().anyMatch(dev.synod.replay.engine.values.Partial.class::isInstance)) {
+            return false;
+        }
         arguments.forEach((name, value) -> values.put(name, encoding.of(value)));
         return judge != null
                 && judge.judgeRefused(plan.disjunct().name(), values, values(from), values(given)) == StepJudge.Answer.ALLOWED;
@@ -63,18 +66,18 @@ public record SecondJudge(LoadedSpecification specification, StepJudge judge) {
         Attempt attempt = divergence.closest();
         SourceLocation at = attempt.location();
         String value = at == null ? "" : judge.valueAt(at.module() + ":" + at.line() + ":" + at.column());
-        return "two judges disagree on a step: by TLC's evaluator " + divergence.event().describe() + " is none, for which this is FALSE: "
+        return "two judges disagree on a step: by the engine " + divergence.event().describe() + " is none, for which this is FALSE: "
                 + attempt.conjunct() + (at == null ? "" : " (" + at.module() + ":" + at.line() + ":" + at.column() + ")") + ", as "
                 + attempt.reason() + "; by the other it is one" + (value.isEmpty() ? "" : ", and that is " + value);
     }
 
     /** Returns the values of the variables that have one. */
-    private Map<String, Value> values(TLCState state) {
+    private Map<String, Value> values(State state) {
         Encoding encoding = new Encoding(specification.values());
         Map<String, Value> values = new LinkedHashMap<>();
         specification.variables().forEach((name, variable) -> {
-            if (state.lookup(variable.getName()) instanceof tlc2.value.impl.Value value) {
-                values.put(name, encoding.of(value));
+            if (state.find(variable) != null) {
+                values.put(name, encoding.of(state.get(variable)));
             }
         });
         return values;

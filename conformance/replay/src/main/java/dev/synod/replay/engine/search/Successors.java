@@ -1,98 +1,86 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.ReplayLimits;
-import dev.synod.replay.StepEvaluation;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Independence;
-import dev.synod.replay.engine.compiled.CompiledSteps;
 import dev.synod.replay.engine.specification.Binding;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation.Exists;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.engine.values.InterchangeableValues;
-import dev.synod.replay.engine.values.Membership;
-import dev.synod.replay.engine.values.StateSet;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.NextRelation.Exists;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import tla2sany.semantic.OpDeclNode;
-import tlc2.tool.TLCState;
-import tlc2.tool.impl.ReplayTool;
-import tlc2.tool.impl.ReplayTool.Item;
-import tlc2.util.Context;
-import tlc2.value.impl.Value;
+import org.jspecify.annotations.NullMarked;
 
-/**
- * Finds the next states by single disjuncts of the next-state relation that agree with what a trace says of them, within a
- * number of choices.
- */
+/** Finds the next states by single disjuncts of the next-state relation that agree with what a trace says of them, within a number of choices. */
+@NullMarked
 public final class Successors {
     private static final int[] NOTHING = {};
+
+    /** What a trace says of a step besides whole values. */
+    public interface Demands {
+        /** Demands nothing. */
+        Demands NONE = new Demands() { };
+
+        /** Returns for each variable a test of its next value, or null. */
+        default List<Predicate<Value>> filters() {
+            return List.of();
+        }
+
+        /** Returns whether a step is acceptable. */
+        default boolean accept(Plan plan, Context context, State from, State to) {
+            return true;
+        }
+    }
 
     /**
      * A question: which steps one disjunct allows from one state.
      *
-     * @param plan   the disjunct
-     * @param action the name by which the event calls it, or null
-     * @param args   the arguments that are known, by name
-     * @param hints  values to be tried first for the others
-     * @param from   the state before the step
-     * @param given  a state in which the variables are bound whose next value is known
-     * @param interchangeable where it is not null, of next states that differ only in the names of these one suffices
+     * @param given           the next state as far as it is known
+     * @param interchangeable the values that need not be told apart; null if all must be
      */
-    public record Question(Plan plan, String action, Map<String, Value> args, Supplier<List<Value>> hints, TLCState from, TLCState given,
-            InterchangeableValues interchangeable) {
-
+    public record Question(Plan plan, String action, Map<String, Value> args, Supplier<List<Value>> hints, State from, State given,
+            InterchangeableValues interchangeable, Demands demands) {
         /** Returns the question for a disjunct that no event names. */
-        public static Question hidden(Plan plan, Map<String, Value> args, TLCState from, TLCState given, InterchangeableValues interchangeable) {
-            return new Question(plan, null, args, List::of, from, given, interchangeable);
+        public static Question hidden(Plan plan, Map<String, Value> args, State from, State given, InterchangeableValues interchangeable) {
+            return new Question(plan, null, args, List::of, from, given, interchangeable, Demands.NONE);
         }
     }
 
     /** Receives the next states. */
     public interface Listener {
-        /**
-         * Receives one next state, whose values are settled.
-         *
-         * @param next    the next state
-         * @param places  the places of the next-state relation that the step takes, if these are counted
-         * @param context the values of the disjunct's identifiers
-         */
-        void found(TLCState next, int[] places, Context context);
+        /** Receives one next state, with the coverage points of the step and the values of the identifiers. */
+        void found(State next, int[] places, Context context);
     }
 
     private final LoadedSpecification specification;
+    private final Evaluator evaluator;
     private final long most;
     private final SecondJudge second;
     private final CoveragePoints places;
     private final Independence independence;
-    private final CompiledSteps compiled;
-    private final StepEvaluation evaluation;
-    /** Whether only TLC's evaluator judges at present. */
-    private boolean tlcOnly;
-    /** Whether TLC's evaluator is asked only for a comparison. */
-    private boolean comparing;
     private long choices;
 
-    /**
-     * @param limits       how many choices may be made
-     * @param second       who else judges each step
-     * @param places       the places of the next-state relation to be counted, or null
-     * @param independence tells which quantifiers ask a variable for an element, or null where nobody wants to know
-     * @param compiled     the actions compiled
-     */
     public Successors(LoadedSpecification specification, ReplayLimits limits, SecondJudge second, CoveragePoints places,
-            Independence independence, CompiledSteps compiled) {
+            Independence independence) {
         this.specification = specification;
+        this.evaluator = specification.evaluator();
         this.most = limits.choices();
         this.second = second;
         this.places = places;
         this.independence = independence;
-        this.compiled = compiled;
-        this.evaluation = compiled.evaluation();
     }
 
     /** Resets the count of choices. */
@@ -105,223 +93,139 @@ public final class Successors {
         return ++choices <= most;
     }
 
-    /**
-     * Finds the next states.
-     *
-     * @param notes takes why some may be missing
-     */
+    /** Finds the next states, and notes if some may be missing. */
     public void find(Question question, SearchNotes notes, Listener listener) {
-        Plan plan = question.plan();
-        CompiledSteps.Action action = mayBeCompiled() && independence == null ? compiled.of(plan) : null;
-        List<TLCState> found = action == null ? null
-                : action.next(question.action(), question.args(), question.from(), question.given());
-        if (found != null) {
-            Context context = action.context();
-            if (action.isToBeCompared()) {
-                compare(plan, found, (own, theirs) -> find(question, own, theirs));
-            }
-            found(new Body(question, List.of(), context, notes, listener), found);
-            return;
-        }
-        Binding binding = Binding.of(specification, plan, question.action(), question.args(), question.hints());
-        if (binding == null) {
-            return;
-        }
-        if (specification.unsteady(plan) != null) {
-            notes.miss("TLC cannot evaluate " + plan.disjunct().name() + ": " + specification.unsteady(plan)
-                    + " has no value that is the same each time");
-            return;
-        }
+        Binding binding = Binding.of(specification, question.plan(), question.action(), question.args(), question.hints());
+        Search search = new Search(question, notes, listener);
+        specification.countQuestion();
         try {
-            binding.walk(question.from(), question.given(), new Binding.Visitor() {
-                @Override
-                public void body(List<Item> items, Context context) {
-                    evaluate(new Body(question, items, context, notes, listener));
-                }
+            if (binding != null) {
+                binding.walk(question.from(), question.given(), search);
+            }
+        } catch (EvalException | LimitException e) {
+            search.failed(e);
+        }
+    }
 
-                @Override
-                public void notMember(Exists exists, Value value, Value set, Context inside) {
-                    enumerated(exists);
-                }
+    private final class Search implements Binding.Visitor {
+        private final Question question;
+        private final Plan plan;
+        private final SearchNotes notes;
+        private final Listener listener;
+        private boolean done;
 
-                @Override
-                public void enumerated(Exists exists) {
-                    if (independence != null && independence.asks(plan, exists)) {
-                        notes.dependOnElements();
-                    }
-                }
+        Search(Question question, SearchNotes notes, Listener listener) {
+            this.question = question;
+            this.plan = question.plan();
+            this.notes = notes;
+            this.listener = listener;
+        }
 
-                @Override
-                public void open(Exists exists, String why) {
-                    notes.miss(plan.disjunct().name() + " was not tried with all values of " + exists.names() + ": " + why);
-                }
+        void failed(RuntimeException e) {
+            notes.miss("Synod cannot evaluate " + plan.disjunct().name() + ": " + Evaluation.message(e));
+        }
 
-                @Override
-                public boolean mayTry() {
-                    return Successors.this.mayTry();
+        @Override
+        public void body(List<Item> items, Context context) {
+            try {
+                evaluate(items, context, question.given());
+            } catch (EvalException.UndeterminedChoice e) {
+                failed(e);
+            } catch (EvalException e) {
+                // A logged value may be of a kind that the action cannot use, so it is compared only afterwards.
+                try {
+                    evaluate(items, context, specification.unknown());
+                } catch (EvalException again) {
+                    failed(again);
                 }
+            }
+        }
 
-                @Override
-                public Predicate<Value> worthTrying(Collection<Value> chosen) {
-                    return question.interchangeable() == null ? value -> true : question.interchangeable().worthTrying(chosen);
+        private void evaluate(List<Item> items, Context context, State given) {
+            evaluator.nextStates(items, question.from(), given, question.demands().filters(), null, found -> {
+                if (!Successors.this.mayTry()) {
+                    notes.miss("not all next states of " + plan.disjunct().name() + " were tried: there are too many "
+                            + ReplayLimits.limit("choices", most));
+                    return true;
                 }
+                State next = given == question.given() ? found : merged(found);
+                if (next != null && !next.isComplete()) {
+                    notes.miss(plan.disjunct().name() + " leaves open the next value of " + specification.unassigned(next)
+                            + ", which the trace does not log");
+                } else if (next != null && accept(items, context, next)) {
+                    // There is no other next state, unless it matters how this one is reached.
+                    done = places == null && question.given().isComplete() && question.action() != null;
+                }
+                return done;
             });
-        } catch (RuntimeException | StackOverflowError e) {
-            noteIfEvaluation(plan, e, notes);
         }
-    }
 
-    /** The body of a disjunct with its identifiers bound, and the listener for its next states. */
-    private record Body(Question question, List<Item> items, Context context, SearchNotes notes, Listener listener) {
-        Plan plan() {
-            return question.plan();
-        }
-    }
-
-    private void evaluate(Body body) {
-        TLCState from = body.question().from();
-        CompiledSteps.Action action = mayBeCompiled() ? compiled.of(body.plan()) : null;
-        List<TLCState> found = action == null ? null : action.next(body.context(), from, body.question().given());
-        if (found != null) {
-            if (action.isToBeCompared()) {
-                compare(body.plan(), found, (own, theirs) -> evaluate(
-                        new Body(body.question(), body.items(), body.context(), own, theirs)));
-            }
-            found(body, found);
-            return;
-        }
-        if (!comparing) {
-            compiled.leave();
-        }
-        try {
-            specification.tool().nextStates(body.items(), from, body.question().given(), next -> found(body, next, false));
-        } catch (Exhausted e) {
-            body.notes().miss(e.getMessage());
-        } catch (ReplayTool.UndeterminedChoice e) {
-            noteIfEvaluation(body.plan(), e, body.notes());
-        } catch (RuntimeException | StackOverflowError e) {
-            if (e instanceof SearchEnd || !Evaluation.isEvaluationError(e)) {
-                throw e;
-            }
-            evaluateFreely(body);
-        }
-    }
-
-    /** Returns whether some steps are judged by the compiled form alone. */
-    public boolean isCompiled() {
-        return evaluation == StepEvaluation.COMPILED;
-    }
-
-    /** Sets whether only TLC's evaluator judges steps, or also the compiled form where it can. */
-    public void leaveToTlc(boolean only) {
-        tlcOnly = only;
-    }
-
-    /** Returns whether the compiled form may be used: not where the evaluation itself is observed. */
-    private boolean mayBeCompiled() {
-        return !tlcOnly && evaluation != StepEvaluation.TLC && places == null && !specification.tool().isWatching();
-    }
-
-    /** A search by TLC's evaluator. */
-    private interface Search {
-        void by(SearchNotes notes, Listener listener);
-    }
-
-    /** Compares the compiled form's next states with those of TLC's evaluator, where that can evaluate the action. */
-    private void compare(Plan plan, List<TLCState> found, Search search) {
-        long tried = choices;
-        SearchNotes notes = new SearchNotes();
-        StateSet theirs = new StateSet();
-        tlcOnly = true;
-        comparing = true;
-        try {
-            search.by(notes, (next, taken, context) -> theirs.keep(next));
-        } finally {
-            tlcOnly = false;
-            comparing = false;
-            choices = tried;
-        }
-        StateSet ours = new StateSet();
-        found.stream().filter(TLCState::allAssigned).forEach(ours::keep);
-        if (notes.missed() == null && (ours.size() != theirs.size() || !theirs.list().stream().allMatch(ours::contains))) {
-            throw new SearchEnd.Disagreement("two evaluators disagree on the action " + plan.disjunct().name()
-                    + ": compiled it leads to " + ours.size() + " states, by TLC's evaluator to " + theirs.size()
-                    + (ours.size() == theirs.size() ? " others" : "") + ". With -Dsynod.steps=tlc TLC's judges alone");
-        }
-    }
-
-    /** Passes on the next states that the compiled form found. */
-    private void found(Body body, List<TLCState> states) {
-        try {
-            for (TLCState next : states) {
-                found(body, next, true);
-            }
-        } catch (Exhausted e) {
-            body.notes().miss(e.getMessage());
-        }
-    }
-
-    private void found(Body body, TLCState next, boolean settled) {
-        count(body.plan());
-        if (next.allAssigned()) {
-            accept(body, settled ? next : specification.settled(next, body.question().from()));
-        } else {
-            body.notes().miss(body.plan().disjunct().name() + " leaves open the next value of " + next.getUnassigned()
-                    .stream().map(v -> v.getName().toString()).sorted().toList() + ", which the trace does not log");
-        }
-    }
-
-    /** Evaluates a body without the logged values, and compares these afterwards. */
-    private void evaluateFreely(Body body) {
-        TLCState from = body.question().from();
-        try {
-            specification.tool().nextStates(body.items(), from, TLCState.Empty.createEmpty(), next -> {
-                count(body.plan());
-                boolean open = false;
-                for (OpDeclNode variable : TLCState.Empty.getVars()) {
-                    Value logged = (Value) body.question().given().lookup(variable.getName());
-                    Value own = (Value) next.lookup(variable.getName());
-                    if (own == null && logged != null) {
-                        next.bind(variable.getName(), logged);
-                    } else if (own == null) {
-                        open = true;
-                    } else if (logged != null && !Membership.same(specification.values().settle(own), logged)) {
-                        return;
-                    }
+        /** Returns a state with the logged values where it has none; null if it has others. */
+        private State merged(State found) {
+            Value[] values = found.toArray();
+            Value[] logged = question.given().toArray();
+            for (int i = 0; i < values.length; i++) {
+                if (logged[i] != null && values[i] != null && !logged[i].equals(values[i])) {
+                    return null;
                 }
-                if (open) {
-                    body.notes().miss(body.plan().disjunct().name()
-                            + " leaves open the next value of variables that the trace does not log");
-                } else {
-                    accept(body, specification.settled(next, from));
-                }
-            });
-        } catch (Exhausted e) {
-            body.notes().miss(e.getMessage());
-        } catch (RuntimeException | StackOverflowError e) {
-            noteIfEvaluation(body.plan(), e, body.notes());
+                values[i] = logged[i] == null ? values[i] : logged[i];
+            }
+            return new State(values);
         }
-    }
 
-    /** Reports a step to the listener, unless the second judge objects or the configuration forbids it. */
-    private void accept(Body body, TLCState next) {
-        TLCState from = body.question().from();
-        if (comparing) {
-            body.listener().found(next, NOTHING, body.context());
-            return;
+        /** Reports a step to the listener, unless the event, the second judge or the configuration objects. */
+        private boolean accept(List<Item> items, Context context, State next) {
+            State from = question.from();
+            if (!question.demands().accept(plan, context, from, next)) {
+                return false;
+            }
+            String objection = plan == specification.stuttering() ? null : second.objection(plan, from, next);
+            if (objection != null) {
+                notes.miss(objection);
+                return false;
+            } else if (!isTaken(from, next, notes)) {
+                return false;
+            }
+            listener.found(next, places == null || plan == specification.stuttering() ? NOTHING : places.taken(plan, items, from, next), context);
+            return true;
         }
-        String objection = second.objection(body.plan(), from, next);
-        if (objection != null) {
-            body.notes().miss(objection);
-        } else if (isTaken(from, next, body.notes())) {
-            body.listener().found(next, places == null ? NOTHING : places.taken(body.plan(), body.items(), from, next),
-                    body.context());
+
+        @Override
+        public boolean isSatisfied() {
+            return done;
+        }
+
+        @Override
+        public void notMember(Exists exists, Value value, Context context) {
+            enumerated(exists);
+        }
+
+        @Override
+        public void enumerated(Exists exists) {
+            if (independence != null && independence.asks(plan, exists)) {
+                notes.dependOnElements();
+            }
+        }
+
+        @Override
+        public void open(Exists exists, String why) {
+            notes.miss(plan.disjunct().name() + " was not tried with all values of " + exists.names() + ": " + why);
+        }
+
+        @Override
+        public boolean mayTry() {
+            return Successors.this.mayTry();
+        }
+
+        @Override
+        public Predicate<Value> worthTrying(Collection<Value> chosen) {
+            return question.interchangeable() == null ? value -> true : question.interchangeable().worthTrying(chosen);
         }
     }
 
     /** Returns whether the configuration leaves a state without successors, and notes it. */
-    public boolean isOutside(TLCState state, SearchNotes notes) {
-        if (!specification.isConstrained() || specification.tool().isInModel(state)) {
+    public boolean isOutside(State state, SearchNotes notes) {
+        if (!specification.isConstrained() || allHold(specification.constraints(), state, specification.unknown())) {
             return false;
         }
         notes.miss("states outside of CONSTRAINT " + String.join(", ", specification.configuration().constraints()) + " of "
@@ -331,8 +235,8 @@ public final class Successors {
     }
 
     /** Returns whether the configuration lets a step be taken, and notes it if it does not. */
-    private boolean isTaken(TLCState from, TLCState to, SearchNotes notes) {
-        if (!specification.isConstrained() || specification.tool().isInActions(from, to)) {
+    private boolean isTaken(State from, State to, SearchNotes notes) {
+        if (!specification.isConstrained() || allHold(specification.actionConstraints(), from, to)) {
             return true;
         }
         notes.miss("steps that ACTION_CONSTRAINT " + String.join(", ", specification.configuration().actionConstraints())
@@ -341,31 +245,7 @@ public final class Successors {
         return false;
     }
 
-    private void count(Plan plan) {
-        if (!mayTry()) {
-            throw new Exhausted("not all next states of " + plan.disjunct().name() + " were tried: there are too many "
-                    + ReplayLimits.limit("choices", most));
-        }
-    }
-
-    private static void noteIfEvaluation(Plan plan, Throwable e, SearchNotes notes) {
-        if (e instanceof SearchEnd end) {
-            throw end;
-        } else if (Evaluation.isEvaluationError(e)) {
-            notes.miss("TLC cannot evaluate " + plan.disjunct().name() + ": " + Evaluation.message(e));
-        } else if (e instanceof RuntimeException defect) {
-            throw defect;
-        } else {
-            throw (Error) e;
-        }
-    }
-
-    /** Thrown where no further choice may be made. */
-    private static final class Exhausted extends SearchEnd {
-        private static final long serialVersionUID = 1L;
-
-        Exhausted(String message) {
-            super(message);
-        }
+    private boolean allHold(List<Expr> formulas, State from, State to) {
+        return formulas.stream().allMatch(formula -> evaluator.holds(formula, specification.top(), from, to));
     }
 }

@@ -1,10 +1,10 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.InterchangeableValues;
 import dev.synod.replay.engine.values.Renaming;
 import dev.synod.trace.TraceEvent;
-import tlc2.tool.TLCState;
 
 /**
  * Makes sure that states which differ only in names are told apart by nothing while they are followed as one.
@@ -31,7 +31,7 @@ record SymmetryWatch(LoadedSpecification specification, EventReader reader) {
     /** Begins to note whether the evaluation distinguishes names that the states do not. */
     void begin(ReducedStates states) {
         if (!states.plain()) {
-            specification.tool().watch(specification.symmetry().watched(), specification.symmetry().renaming()::speaksOfElements);
+            specification.evaluator().watch().watchSymmetry(specification.symmetry().renaming()::speaksOfElements);
         }
     }
 
@@ -41,14 +41,14 @@ record SymmetryWatch(LoadedSpecification specification, EventReader reader) {
      * @throws SearchEnd.NoSymmetry if it has
      */
     void check(ReducedStates states) {
-        if (!states.plain() && specification.tool().distinguished()) {
+        if (!states.plain() && specification.evaluator().watch().distinguished()) {
             throw new SearchEnd.NoSymmetry();
         }
     }
 
     /** Ends the watch, however the search ended. */
     void end() {
-        specification.tool().watch(null, null);
+        specification.evaluator().watch().watchSymmetry(null);
     }
 
     /**
@@ -57,7 +57,7 @@ record SymmetryWatch(LoadedSpecification specification, EventReader reader) {
      * @param group tells which states count as one
      * @throws SearchEnd.NoSymmetry if a value is of a kind that cannot be renamed
      */
-    static TLCState canonical(ReducedStates group, TLCState state) {
+    static State canonical(ReducedStates group, State state) {
         try {
             return group.canonical(state);
         } catch (Renaming.UnknownKind e) {
@@ -66,7 +66,7 @@ record SymmetryWatch(LoadedSpecification specification, EventReader reader) {
     }
 
     /** Returns the values of a state that need not be distinguished; null where all must be. */
-    static InterchangeableValues interchangeable(ReducedStates group, TLCState state) {
+    static InterchangeableValues interchangeable(ReducedStates group, State state) {
         return group.plain() ? null : group.interchangeable(state);
     }
 }

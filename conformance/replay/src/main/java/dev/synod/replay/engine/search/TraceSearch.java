@@ -1,15 +1,16 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.analysis.Independence;
 import dev.synod.replay.engine.analysis.Property;
-import dev.synod.replay.engine.compiled.CompiledSteps;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.values.Evaluation;
-import dev.synod.replay.engine.values.Membership;
 import dev.synod.replay.engine.values.StateSet;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
@@ -24,11 +25,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tla2sany.semantic.OpDeclNode;
-import tlc2.tool.TLCState;
-import tlc2.value.impl.Value;
 
 /**
  * Searches for the states that explain a trace, event by event.
@@ -54,10 +53,9 @@ public final class TraceSearch {
      * @param second        who else judges each step
      * @param independence  tells which events may come before others; null where that is not asked, or none may
      * @param footprints    what hidden actions need not be tried; null where nothing may be left out
-     * @param compiled      the actions compiled
      */
     public record Assignment(LoadedSpecification specification, ReplayLimits limits, List<Property> properties,
-            CoveragePoints places, SecondJudge second, Independence independence, Footprints footprints, CompiledSteps compiled) {}
+            CoveragePoints places, SecondJudge second, Independence independence, Footprints footprints) {}
 
     /** What the search found out about an event. */
     public sealed interface Outcome {}
@@ -73,9 +71,8 @@ public final class TraceSearch {
      *
      * @param event       the event; it has no plans if its action is no disjunct of the next-state relation
      * @param from        the states before it
-     * @param provisional whether compiled actions had a part in this, which refute nothing by themselves
      */
-    public record Refused(DecodedEvent event, ReducedStates from, boolean provisional) implements Outcome {}
+    public record Refused(DecodedEvent event, ReducedStates from) implements Outcome {}
 
     /**
      * The answer to whether nothing more can happen.
@@ -118,6 +115,8 @@ public final class TraceSearch {
     private final HiddenReduction reduction;
     /** Whether something was left out: the candidates are enough to explain the rest of the trace, and not all. */
     private boolean reduced;
+    /** Whether an event was seen that the analyses behind the reductions do not account for. */
+    private boolean detailed;
 
     /** @param trace what errors call it */
     public TraceSearch(Assignment assignment, String trace, TraceHeader header) {
@@ -125,7 +124,7 @@ public final class TraceSearch {
                 header.hidden().stream().flatMap(action -> assignment.specification().named(action).stream()).distinct().toList(),
                 Map.of(), assignment.places() == null && assignment.properties().isEmpty() ? null
                         : new PropertyTracker(assignment.specification(), assignment.properties(), assignment.places()));
-        candidates = ReducedStates.of(List.copyOf(specification.initial()));
+        candidates = ReducedStates.of(List.of());
         // What is known of the ways to a state need not be alike for states that differ only in names.
         symmetric = limits.symmetryFrom() < Integer.MAX_VALUE && histories == null && !specification.isConstrained();
     }
@@ -139,6 +138,7 @@ public final class TraceSearch {
         symmetric = other.symmetric;
         lost = other.lost;
         reduced = other.reduced;
+        detailed = other.detailed;
     }
 
     private TraceSearch(Assignment assignment, TraceHeader header, EventReader reader, List<Plan> hidden,
@@ -151,13 +151,12 @@ public final class TraceSearch {
         this.histories = histories;
         specification = assignment.specification();
         limits = assignment.limits();
-        successors = new Successors(specification, limits, assignment.second(), assignment.places(), assignment.independence(),
-                assignment.compiled());
+        successors = new Successors(specification, limits, assignment.second(), assignment.places(), assignment.independence());
         symmetry = new SymmetryWatch(specification, reader);
         Set<String> logged = new HashSet<>(header.observed());
         logged.addAll(header.shared());
         allLogged = logged.containsAll(specification.variables().keySet());
-        eventSteps = new EventSteps(successors, reader, symmetry, histories, assignment.independence(), allLogged);
+        eventSteps = new EventSteps(successors, reader, symmetry, histories, assignment.independence());
         hiddenSteps = new HiddenSteps(specification, hidden, limits, reader, successors, symmetry);
         reduction = assignment.footprints() == null ? null
                 : new HiddenReduction(specification, assignment.footprints(), reader, successors, limits, hidden);
@@ -201,12 +200,16 @@ public final class TraceSearch {
 
     /** Returns the states that explain the events so far. */
     public ReducedStates states() {
+        if (candidates.states().isEmpty()) {
+            // Nobody has compared the header's initial values.
+            start(specification.initial());
+        }
         return candidates;
     }
 
     /** Returns how many states explain the events so far; where some were left out, at least two. */
     public BigInteger count() {
-        return candidates.count().max(reduced ? BigInteger.TWO : BigInteger.ZERO);
+        return states().count().max(reduced ? BigInteger.TWO : BigInteger.ZERO);
     }
 
     /** Returns how many events each action explained. */
@@ -260,12 +263,19 @@ public final class TraceSearch {
      * @return whether there are any; if not, nothing is changed
      */
     public boolean begin(InitialStates initial) {
-        List<TLCState> possible = initial.among(candidates.states());
+        List<State> possible = initial.states();
         if (possible.isEmpty()) {
             return false;
         }
-        candidates = ReducedStates.of(possible);
+        start(possible);
         return true;
+    }
+
+    private void start(List<State> states) {
+        candidates = ReducedStates.of(states);
+        if (histories != null) {
+            histories.begin(states);
+        }
     }
 
     /**
@@ -275,7 +285,7 @@ public final class TraceSearch {
      */
     public Outcome take(TraceEvent event, long line) {
         mayComeFirst = false;
-        ReducedStates before = candidates;
+        ReducedStates before = states();
         String lostBefore = lost;
         try {
             return advance(event, line);
@@ -290,17 +300,17 @@ public final class TraceSearch {
         }
     }
 
-    /** Takes the next event as {@link #take} does, but lets TLC's evaluator judge every step, and compiled actions none. */
-    public Outcome takeByTlcAlone(TraceEvent event, long line) {
-        successors.leaveToTlc(true);
-        try {
-            return take(event, line);
-        } finally {
-            successors.leaveToTlc(false);
-        }
-    }
-
     private Outcome advance(TraceEvent event, long line) {
+        if (EventReader.isDetailed(event)) {
+            if (!hiddenArguments.isEmpty() && !event.details().checks().isEmpty()) {
+                throw new SpecException("a logged expression, which may tie together the parts that --by looks at apart");
+            }
+            detailed = true;
+            lost = reduced && lost == null ? "hidden steps were left out that a logged expression may depend on" : lost;
+        }
+        if (symmetric && (detailed || (!hidden.isEmpty() || !allLogged || header.leavesOthersOpen(event)) && EventReader.isPartial(event))) {
+            throw new SearchEnd.NoSymmetry();
+        }
         if (!candidates.plain()) {
             ReducedStates fewer = candidates.respecting(reader.alike(event), limits.candidates());
             if (fewer == null) {
@@ -310,12 +320,14 @@ public final class TraceSearch {
         }
         DecodedEvent decoded = reader.read(event, line, candidates.states().get(0));
         if (decoded.plans().isEmpty()) {
-            if (specification.isUndivided(event.action())) {
+            if (event.details().optional()) {
+                return EXPLAINED;
+            } else if (specification.isUndivided(event.action())) {
                 return new Undecided(new Verdict.Unknown("event " + event.n() + " is called " + event.action()
                         + ", which is applied inside of another action in a way that the replay cannot take apart", List.of()));
             }
             mayComeFirst = assignment.independence() != null;
-            return new Refused(decoded, candidates, false);
+            return new Refused(decoded, candidates);
         }
         HiddenSteps.Reached before = hidden.isEmpty() ? new HiddenSteps.Reached(candidates, List.of())
                 : behindHiddenSteps(decoded, line);
@@ -348,7 +360,7 @@ public final class TraceSearch {
                 return new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " ("
                         + event.describe() + "), but " + lost, reader.unobserved()));
             }
-            return new Refused(decoded, known, successors.isCompiled());
+            return new Refused(decoded, known);
         }
         candidates = !reduced ? after
                 : ReducedStates.of(reduction.withoutSuperfluous(after.states(), hiddenArguments, lost == null));
@@ -366,13 +378,13 @@ public final class TraceSearch {
      */
     public boolean adopt(TraceEvent event, long line) {
         if (!allLogged || lost != null || !candidates.plain()
-                || event.state().containsValue(dev.synod.trace.Value.UNLOGGED)) {
+                || !reader.given(candidates.states().get(0), event, reader.node(event), line).isComplete()) {
             return false;
         }
         StateSet adopted = new StateSet();
-        for (TLCState state : candidates.states()) {
-            TLCState given = reader.given(state, event, reader.node(event), line);
-            TLCState kept = adopted.keep(given);
+        for (State state : candidates.states()) {
+            State given = reader.given(state, event, reader.node(event), line);
+            State kept = adopted.keep(given);
             if (histories != null) {
                 histories.step(state, kept, new PropertyTracker.Occasion(event, line, false), NOTHING);
             }
@@ -395,14 +407,14 @@ public final class TraceSearch {
         return ReplayLimits.limit("candidates", limits.candidates());
     }
 
-    private static List<String> differing(ReducedStates states) {
+    private List<String> differing(ReducedStates states) {
         List<String> names = new ArrayList<>();
-        TLCState first = states.states().get(0);
-        for (OpDeclNode variable : TLCState.Empty.getVars()) {
-            Value value = (Value) first.lookup(variable.getName());
+        State first = states.states().get(0);
+        for (Variable variable : specification.variables().values()) {
+            Value value = first.find(variable);
             if (states.moves(variable) || states.states().stream()
-                    .anyMatch(s -> !Membership.same(value, (Value) s.lookup(variable.getName())))) {
-                names.add(variable.getName().toString());
+                    .anyMatch(s -> !Objects.equals(value, s.find(variable)))) {
+                names.add(variable.name());
             }
         }
         return names;
@@ -460,7 +472,7 @@ public final class TraceSearch {
         List<PropertyTracker.Hidden> steps = histories == null ? null : new ArrayList<>();
         SearchNotes notes = new SearchNotes();
         try {
-            return behindHiddenSteps(candidates, steps, reduction != null, notes);
+            return behindHiddenSteps(candidates, steps, reduction != null && !detailed, notes);
         } catch (SearchEnd.Reducible e) {
             reduced = true;
             // Of states that differ in names one stands for the others: for its own stocks, not for theirs.
@@ -494,7 +506,7 @@ public final class TraceSearch {
             SearchNotes notes) {
         HiddenSteps.Reached reached = hiddenSteps.from(from, hiddenArguments, steps, reducible, notes);
         // Where every variable is logged, a hidden action changes nothing.
-        if ((!allLogged || header.sampled()) && lost == null) {
+        if ((!allLogged || header.sampled() || header.options().othersOpen()) && lost == null) {
             lost = notes.missed();
         }
         return reached;
@@ -510,7 +522,7 @@ public final class TraceSearch {
         List<Plan> towards = hiddenSteps.towards(decoded.plans());
         StateSet all = new StateSet();
         around.states().forEach(all::keep);
-        List<TLCState> frontier = before.edge();
+        List<State> frontier = before.edge();
         ReducedStates after = around.with(List.of());
         for (int depth = limits.hiddenSteps(); !frontier.isEmpty() && after.states().isEmpty(); depth++) {
             if (depth >= limits.hiddenReach()) {
@@ -518,7 +530,7 @@ public final class TraceSearch {
                         + ReplayLimits.limit("hidden-reach", limits.hiddenReach());
                 break;
             }
-            List<TLCState> next = new ArrayList<>();
+            List<State> next = new ArrayList<>();
             boolean full = false;
             List<PropertyTracker.Hidden> steps = histories == null ? null : new ArrayList<>();
             SearchNotes notes = new SearchNotes();
@@ -587,14 +599,14 @@ public final class TraceSearch {
             return false;
         }
         try {
-            TLCState first = candidates.states().get(0);
+            State first = candidates.states().get(0);
             List<DecodedEvent> decoded = events.stream().map(event -> reader.read(event, event.n(), first)).toList();
             Calls calls = new Calls(reader, fork().new CallSteps(), first, decoded);
             List<Integer> order = Linearization.of(calls);
             return order != null && guess(decoded, calls, order);
         } catch (SpecException | TraceFormatException | SearchEnd e) {
             return false;
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
                 throw e;
             }
@@ -611,7 +623,7 @@ public final class TraceSearch {
             effects.computeIfAbsent(latest, k -> new ArrayDeque<>()).addFirst(order.get(i));
         }
         Calls.Steps steps = new CallSteps();
-        List<TLCState> states = candidates.states();
+        List<State> states = candidates.states();
         for (int i = 0; i < events.size(); i++) {
             for (int call : effects.getOrDefault(i, new ArrayDeque<>())) {
                 states = steps.behindHidden(reader.whose(events.get(calls.begin(call))), states);
@@ -627,22 +639,49 @@ public final class TraceSearch {
 
     private final class CallSteps implements Calls.Steps {
         @Override
-        public List<TLCState> behind(DecodedEvent event, List<TLCState> from) {
+        public List<State> behind(DecodedEvent event, List<State> from) {
             specification.progress().incrementAndGet();
             return step(event, ReducedStates.of(from), event.event().n()).states();
         }
 
         @Override
-        public List<TLCState> behindHidden(Value owner, List<TLCState> from) {
+        public List<State> behindHidden(Value owner, List<State> from) {
             Map<String, Value> arguments = new HashMap<>(hiddenArguments);
             arguments.put(header.self(), owner);
             successors.beginCounting();
-            List<TLCState> found = new ArrayList<>();
+            List<State> found = new ArrayList<>();
             hiddenSteps.take(new HiddenSteps.Layer(ReducedStates.of(from), from, new StateSet(), found, null, false), hidden, arguments,
                     new SearchNotes());
             return found;
         }
     }
+
+    /**
+     * Looks for one behaviour that explains all events, from the initial states.
+     *
+     * @param lines the line of each event
+     */
+    public Searched witness(List<TraceEvent> events, long[] lines) {
+        SearchNotes notes = new SearchNotes();
+        WitnessSteps steps = new WitnessSteps(specification, reader, successors, hidden, events, lines, notes);
+        WitnessSearch search = new WitnessSearch(steps, events.size(), limits, !hidden.isEmpty(), notes);
+        WitnessSearch.Node last = search.find(candidates.states());
+        int at = search.furthest();
+        if (last == null) {
+            candidates = ReducedStates.of(search.furthestStates());
+            TraceEvent event = events.get(at);
+            return new Searched(at, notes.missed() == null ? new Refused(steps.decoded(at, candidates.states().get(0)), candidates)
+                    : new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " (" + event.describe()
+                            + "), but " + notes.missed(), toBlame())));
+        }
+        steps.follow(last, histories, action -> explained.computeIfAbsent(action, a -> new long[1])[0]++);
+        candidates = ReducedStates.of(List.of(last.state()));
+        lost = "only one behaviour that explains the trace was followed";
+        return new Searched(at, EXPLAINED);
+    }
+
+    /** The end of a search for one behaviour, with the number of events that some behaviour explains. */
+    public record Searched(int events, Outcome outcome) {}
 
     // -- the end -----------------------------------------------------------------------------------------------------
 
@@ -653,10 +692,10 @@ public final class TraceSearch {
             return new Rest(null, "more than " + limits.candidates() + " states explain the trace");
         }
         Quiescence quiescence = new Quiescence(specification, header.optional(), limits.choices());
-        List<TLCState> left = new ArrayList<>();
+        List<State> left = new ArrayList<>();
         Quiescence.Outcome onward = null;
         String open = null;
-        for (TLCState state : plain.states()) {
+        for (State state : plain.states()) {
             Quiescence.Outcome outcome = hidden.isEmpty() ? quiescence.of(state) : behindHiddenSteps(quiescence, state);
             if (outcome.plan() == null) {
                 left.add(state);
@@ -677,7 +716,7 @@ public final class TraceSearch {
     }
 
     /** Returns whether hidden steps lead from a state to one in which nothing can happen any more. */
-    private Quiescence.Outcome behindHiddenSteps(Quiescence quiescence, TLCState state) {
+    private Quiescence.Outcome behindHiddenSteps(Quiescence quiescence, State state) {
         ReducedStates all;
         String before = lost;
         try {
@@ -686,7 +725,7 @@ public final class TraceSearch {
             return new Quiescence.Outcome(null, null, "hidden actions lead to too many states");
         }
         Quiescence.Outcome best = null;
-        for (TLCState reached : all.states()) {
+        for (State reached : all.states()) {
             Quiescence.Outcome outcome = quiescence.of(reached);
             if (outcome.quiet()) {
                 return outcome;

@@ -1,165 +1,113 @@
 package dev.synod.replay.engine.specification;
 
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
 import dev.synod.replay.SpecModel;
 import dev.synod.replay.engine.values.Evaluation;
-import dev.synod.replay.engine.values.Membership;
-import dev.synod.replay.engine.values.TlcValues;
-import dev.synod.replay.engine.values.ValueText;
+import dev.synod.replay.engine.values.StateSet;
+import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
-import dev.synod.trace.TraceHeader;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.NextRelation;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolutionException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import tla2sany.semantic.ExprNode;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.OpDeclNode;
-import tla2sany.semantic.OpDefNode;
-import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.StringNode;
-import tlc2.tool.Action;
-import tlc2.tool.StateVec;
-import tlc2.tool.TLCState;
-import tlc2.tool.impl.ReplayTool;
-import tlc2.util.Context;
-import tlc2.util.Vect;
-import tlc2.value.impl.Value;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A specification in TLC's evaluator, with the constants of a trace: its variables, its divided next-state relation, and its
- * initial states. It only tells what there is; whatever follows a trace, explores or proves something of the text stands on it.
+ * A specification in the engine, with the constants of a trace: its variables, its divided next-state relation, and its initial states.
+ * Whatever follows a trace, explores or analyses the text stands on it.
  */
+@NullMarked
 public final class LoadedSpecification {
     /** Operators of the modules TLC and Randomization whose value may differ each time. */
     private static final Set<String> UNSTEADY = Set.of("RandomElement", "JavaTime", "TLCGet", "TLCSet", "RandomSubset",
             "RandomSetOfSubsets", "RandomSubsetSet", "Any");
+    private static final int MOST_INITIAL = 2_000_000;
 
-    private final Path module;
-    private final List<Path> folders = new ArrayList<>();
-    private final ReplayTool tool;
-    private final TlcValues values;
-    private final Map<String, OpDeclNode> variables = new LinkedHashMap<>();
-    private final List<Plan> plans = new ArrayList<>();
+    private final SpecSource source;
+    private final SpecLoader loader;
+    private final Engine engine;
+    private final Evaluator evaluator;
+    private final TraceValues values;
+    private final Dependencies dependencies;
+    private final SourceText text;
+    private final Behaviours behaviours;
+    private final Map<String, Variable> variables = new LinkedHashMap<>();
+    private final List<Plan> plans;
+    private final Plan stuttering;
     private final Map<String, List<Plan>> byName = new LinkedHashMap<>();
-    /** Actions that are applied inside of the disjuncts, below a conjunction or a condition. */
-    private final Map<String, List<Plan>> byInnerName = new LinkedHashMap<>();
-    private final Set<String> undivided = new HashSet<>();
-    /** An operator whose value may differ each time, for each disjunct that uses one. */
-    private final Map<Plan, String> unsteady = new IdentityHashMap<>();
-    private final List<TLCState> initial;
-    private final SpecModel model;
-    private final SpecBounds bounds;
-    private final SemanticNode next;
-    private final TraceHeader header;
-    private Symmetry symmetry;
-    private final AtomicLong progress = new AtomicLong();
+    /** The disjuncts that were divided further, by the action and the identifiers that they were divided for. */
+    private final Map<List<Object>, List<Plan>> divided = new ConcurrentHashMap<>();
     private final Map<String, Boolean> producible = new HashMap<>();
-    private final List<String> notes;
-    /** Constants and variables that only the module of the properties declares. */
-    private final Set<String> lacking;
-    private final String nextName;
-    /** The root of the next-state relation. */
-    private final SemanticNode root;
-    private final Map<List<Object>, List<Plan>> binding = new HashMap<>();
-    private final SpecLoader.Behaviour behaviour;
-    private final SpecConfiguration configuration;
+    private final AtomicLong progress = new AtomicLong();
+    private final List<Expr> constraints;
+    private final List<Expr> actionConstraints;
+    private @Nullable List<State> initial;
+    private @Nullable Symmetry symmetry;
+    private long questions;
 
     /**
      * Loads a specification.
      *
-     * @param largeSets  sets from this size on are kept with structural sharing
-     * @param properties a module whose definitions are to be there too, or null
+     * @param properties a module whose definitions are to be there too; null for none
      * @throws SpecException if it does not parse or does not fit the constants, or if a bound names what the module does not define
      */
-    public LoadedSpecification(SpecSource source, int largeSets, Path properties) {
-        ValueText.keepMessagesShort();
-        this.values = new TlcValues(largeSets);
-        this.module = source.module();
-        this.folders.add(module.toAbsolutePath().getParent());
-        this.folders.addAll(source.library().folders());
-        this.bounds = source.bounds();
-        this.configuration = source.configuration();
-        this.header = source.header();
-        if (properties != null) {
-            folders.add(properties.toAbsolutePath().getParent());
+    public LoadedSpecification(SpecSource source, @Nullable Path properties) {
+        this.source = source;
+        loader = new SpecLoader(source, properties);
+        engine = loader.engine();
+        evaluator = new Evaluator(engine);
+        values = loader.values();
+        dependencies = new Dependencies(engine);
+        text = new SourceText(engine.spec(), loader.places());
+        engine.variables().forEach(variable -> variables.put(variable.name(), variable));
+        try {
+            behaviours = loader.behaviours(evaluator);
+            plans = NextRelation.divide(behaviours.next(), behaviours.nextName(), null, Set.of()).stream().map(Plan::new).toList();
+        } catch (EvalException | LimitException | ResolutionException e) {
+            throw new SpecException(module() + ": the specification cannot be divided into actions: " + Evaluation.message(e));
         }
-        SpecLoader.Loaded loaded = new SpecLoader(source, properties).load();
-        this.behaviour = loaded.behaviour();
-        this.model = loaded.model();
-        this.tool = loaded.tool();
-        tool.judgeMembership(Membership::member);
-        // SANY gives them in no order that a reader would know.
-        Arrays.stream(TLCState.Empty.getVars())
-                .sorted(Comparator.<OpDeclNode>comparingInt(v -> v.getLocation().beginLine())
-                        .thenComparingInt(v -> v.getLocation().beginColumn()))
-                .forEach(v -> variables.put(v.getName().toString(), v));
-        Action next = tool.getNextStateSpec();
-        if (next == null) {
-            throw new SpecException(module + ": the specification has no next-state relation");
-        }
-        this.next = next.pred;
-        SemanticNode root = next.pred;
-        List<String> notes = new ArrayList<>(configuration.notes());
-        String rootName = behaviour.formula() == null ? behaviour.next() : "Next";
-        if (behaviour.formula() != null) {
-            notes.addAll(new Formula(tool, module, List.copyOf(variables.values()))
-                    .check(definition(behaviour.formula())));
-        }
-        if (behaviour.formula() != null
-                && root instanceof OpApplNode appl
-                && appl.getArgs().length == 0
-                && tool.meaning(appl.getOperator(), Context.Empty) instanceof OpDefNode operator) {
-            root = operator.getBody();
-            rootName = operator.getName().toString();
-        }
-        nextName = rootName;
-        this.root = root;
-        NextRelation relation = new NextRelation(tool, root, next.con, rootName, false);
-        relation.disjuncts().forEach(d -> plans.add(new Plan(d)));
-        plans.forEach(p -> index(p, byName));
-        NextRelation inside = new NextRelation(tool, root, next.con, rootName, true);
-        inside.disjuncts().forEach(d -> index(new Plan(d), byInnerName));
-        byInnerName.keySet().removeAll(byName.keySet());
-        undivided.addAll(relation.undivided());
-        undivided.addAll(inside.undivided());
-        lookForUnsteady(allPlans());
-        if (header.nullConstant() != null) {
-            values.nullIs(constant(header.nullConstant()));
-        }
-        this.initial = initialStates();
-        tool.finishLoading();
-        this.lacking = loaded.lacking();
-        notes.addAll(loaded.passedOver());
-        this.notes = List.copyOf(notes);
+        plans.forEach(plan -> plan.disjunct().names().forEach(name -> byName.computeIfAbsent(name, key -> new ArrayList<>()).add(plan)));
+        Expr all = new Expr.Op(Builtin.TUPLE, engine.spec().variables().stream().map(Exprs::name).toList(), Position.NONE);
+        stuttering = new Plan(new NextRelation.Disjunct(-1, "stuttering", Set.of(), List.of(),
+                new Expr.Op(Builtin.UNCHANGED, List.of(all), behaviours.next().position()), List.of()));
+        constraints = loader.constraints();
+        actionConstraints = loader.actionConstraints();
     }
 
-    /**
-     * Returns the names that a formula uses and a trace does not have, since only the module of the properties declares them.
-     *
-     * @return names in alphabetical order; often none
-     */
-    public Set<String> lacking(SemanticNode formula) {
-        Set<String> names = new TreeSet<>(new Dependencies(tool, List.copyOf(variables.values())).operators(formula));
-        names.retainAll(lacking);
-        return names;
+    /** Returns the names that a formula uses and a trace does not have, since only the module of the properties declares them. */
+    public Set<String> lacking(Expr formula) {
+        return dependencies.operators(formula).stream().filter(name -> name.startsWith(SpecLoader.NO_VALUE))
+                .map(name -> name.substring(SpecLoader.NO_VALUE.length())).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the counter of the events that were tried, by which another thread sees that a search goes on. */
@@ -168,222 +116,193 @@ public final class LoadedSpecification {
     }
 
     /** Returns whether the constants or the definitions of the module contain a string, or operators that may produce any. */
-    public boolean mayHaveString(String text) {
-        return producible.computeIfAbsent(text, wanted -> {
-            Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-            List<SemanticNode> roots = new ArrayList<>(List.of(next));
-            Vect<Action> init = tool.getInitStateSpec();
-            IntStream.range(0, init.size()).forEach(i -> roots.add(init.elementAt(i).pred));
-            return header.constants().toString().contains('"' + wanted + '"') || roots.stream().anyMatch(r -> hasString(r, wanted, seen));
+    public boolean mayHaveString(String string) {
+        return producible.computeIfAbsent(string, wanted -> {
+            boolean[] found = {source.header().constants().toString().contains('"' + wanted + '"')};
+            Set<Definition> entered = new HashSet<>();
+            Stream.concat(Stream.of(behaviours.next()), behaviours.initial().stream().map(Item::expr))
+                    .forEach(root -> Exprs.reach(root, entered, part -> found[0] |= part.is(Builtin.STRING)
+                            || part instanceof Expr.Literal literal && literal.value().equals(wanted)
+                            || part instanceof Expr.Call call && call.symbol().name().equals("ToString")));
+            return found[0];
         });
-    }
-
-    private boolean hasString(SemanticNode node, String text, Set<SemanticNode> seen) {
-        if (node == null || !seen.add(node)) {
-            return false;
-        } else if (node instanceof StringNode string) {
-            return string.getRep().toString().equals(text);
-        } else if (node instanceof OpApplNode appl && (Set.of("STRING", "ToString").contains(appl.getOperator().getName().toString())
-                || appl.getOperator() instanceof OpDefNode defined && hasString(defined.getBody(), text, seen)
-                || appl.getOperator().getToolObject(tool.getId()) instanceof OpDefNode other && hasString(other.getBody(), text, seen))) {
-            return true;
-        }
-        return node.getChildren() != null && Arrays.stream(node.getChildren()).anyMatch(child -> hasString(child, text, seen));
     }
 
     /** Returns notes on the specification that belong to no verdict, a sentence each. */
     public List<String> notes() {
-        return notes;
+        return Stream.of(source.configuration().notes(), behaviours.notes(), loader.passedOver()).flatMap(List::stream).toList();
     }
 
     /** Returns the strings that the specification does not distinguish; computed at the first call. */
     public Symmetry symmetry() {
         if (symmetry == null) {
-            symmetry = new Symmetry(tool, next, header.constants().values().stream().map(values::decode).toList());
+            symmetry = new Symmetry(engine, behaviours.next(), source.header().constants().values().stream().map(values::decode).toList());
         }
         return symmetry;
     }
 
-    private void lookForUnsteady(List<Plan> of) {
-        Dependencies dependencies = new Dependencies(tool, List.copyOf(variables.values()));
-        if (unsteady(dependencies.operators(next)) != null) {
-            of.forEach(plan -> {
-                String operator = unsteady(plan.expressions().stream()
-                        .flatMap(e -> dependencies.operators(e).stream()).toList());
-                if (operator != null) {
-                    unsteady.put(plan, operator);
-                }
-            });
-        }
-    }
-
-    private static String unsteady(Collection<String> operators) {
-        return operators.stream().filter(UNSTEADY::contains).findFirst().orElse(null);
-    }
-
     /** Returns an operator in a disjunct whose value may differ each time; null if there is none. */
-    public String unsteady(Plan plan) {
-        return unsteady.get(plan);
+    public @Nullable String unsteady(Plan plan) {
+        return plan.expressions().stream().flatMap(expr -> dependencies.operators(expr).stream()).filter(UNSTEADY::contains).findFirst()
+                .orElse(null);
     }
 
-    private static void index(Plan plan, Map<String, List<Plan>> byName) {
-        plan.disjunct().names().forEach(n -> byName.computeIfAbsent(n, name -> new ArrayList<>()).add(plan));
-    }
-
-    private Value constant(String name) {
-        for (OpDeclNode constant : tool.getSpecProcessor().getRootModule().getConstantDecls()) {
-            if (constant.getName().toString().equals(name)) {
-                Object value = tool.meaning(constant, Context.Empty);
-                if (value instanceof Value v) {
-                    return v;
-                }
-                if (value instanceof OpDefNode operator) {
-                    return tool.value(operator.getBody(), Context.Empty, TLCState.Empty, TLCState.Empty);
-                }
+    /** Returns the initial states; computed at the first call. */
+    public synchronized List<State> initial() {
+        if (initial == null) {
+            initial = initial(engine.unknown());
+            if (initial.isEmpty()) {
+                initial = null;
+                throw new SpecException(module() + ": no state satisfies the initial predicate with the header's constants. Check the constants");
             }
         }
-        // A definition, such as that of a value that is no other, in whose place the configuration puts a value.
-        OpDefNode definition = definition(name);
-        Object meaning = definition == null ? null : tool.meaning(definition, Context.Empty);
-        if (meaning instanceof Value v) {
-            return v;
-        } else if (meaning instanceof OpDefNode operator) {
-            return tool.value(operator.getBody(), Context.Empty, TLCState.Empty, TLCState.Empty);
-        }
-        throw new SpecException("the constant " + name + " of " + module + " has no value");
+        return initial;
     }
 
-    private List<TLCState> initialStates() {
+    /** Returns the initial states that agree with a partial state, also where the others cannot be enumerated. */
+    public List<State> initial(State given) {
+        StateSet found = new StateSet();
         try {
-            StateVec found = tool.getInitStates();
-            List<TLCState> states = new ArrayList<>();
-            for (int i = 0; i < found.size(); i++) {
-                TLCState state = found.elementAt(i);
-                if (!tool.isGoodState(state)) {
-                    throw new SpecException(module + ": the initial predicate leaves open the value of "
-                            + state.getUnassigned().stream().map(v -> v.getName().toString()).sorted()
-                                    .collect(Collectors.joining(", ")) + ". Give every variable a value in it");
+            evaluator.initialStates(behaviours.initial(), given, state -> {
+                if (!state.isComplete()) {
+                    throw new SpecException(module() + ": the initial predicate leaves open the value of " + String.join(", ", unassigned(state))
+                            + ". Give every variable a value in it");
+                } else if (found.add(state) && found.size() > MOST_INITIAL) {
+                    throw new LimitException("it has more than " + MOST_INITIAL + " states. Give initial values in the header");
                 }
-                states.add(settled(state, null));
-            }
-            if (states.isEmpty()) {
-                throw new SpecException(module + ": no state satisfies the initial predicate with the header's "
-                        + "constants. Check the constants");
-            }
-            return states;
-        } catch (SpecException e) {
-            throw e;
-        } catch (RuntimeException | StackOverflowError e) {
-            if (!Evaluation.isEvaluationError(e)) {
-                throw e;
-            }
-            throw new SpecException(module + ": TLC cannot evaluate the initial predicate with the header's constants: "
+                return false;
+            });
+        } catch (EvalException | LimitException e) {
+            throw new SpecException(module() + ": Synod cannot evaluate the initial predicate with the header's constants: "
                     + Evaluation.message(e));
         }
+        return found.list();
     }
 
-    /** Returns the state with every value settled; those that are the previous state's own are settled already. */
-    public TLCState settled(TLCState state, TLCState previous) {
-        for (OpDeclNode variable : TLCState.Empty.getVars()) {
-            Value value = (Value) state.lookup(variable.getName());
-            if (previous == null || value != previous.lookup(variable.getName())) {
-                state.bind(variable.getName(), values.settle(value));
-            }
-        }
-        return state;
+    /** Returns the first conjunct of the initial predicate, or its body if it is a name. */
+    public Expr initialPredicate() {
+        Expr first = behaviours.initial().get(0).expr();
+        Definition named = engine.definition(first);
+        return named == null ? first : named.body();
+    }
+
+    /** Returns the names of the variables that have no value in a state, in alphabetical order. */
+    public List<String> unassigned(State state) {
+        return engine.variables().stream().filter(variable -> state.find(variable) == null).map(Variable::name).sorted().toList();
     }
 
     /** Returns the disjuncts, with those into which they are divided further for the actions inside of them. */
     public List<Plan> allPlans() {
-        return Stream.concat(plans.stream(), byInnerName.values().stream().flatMap(List::stream)).distinct().toList();
+        return Stream.concat(plans.stream(), NextRelation.actions(behaviours.next()).stream().map(action -> named(action.name()))
+                .filter(Objects::nonNull).flatMap(List::stream)).distinct().toList();
     }
 
-    /** Returns the module that was loaded, which extends the specification's. */
+    /** Returns the specification with its constants and bounds as a model for TLC. */
     public SpecModel model() {
-        return model;
+        return loader.model();
     }
 
-    /** Returns the name of the module that was loaded, without that which extends it. */
+    /** Returns the name of the specification's module. */
     public String moduleName() {
-        String file = module.getFileName().toString();
-        return file.substring(0, file.length() - ".tla".length());
+        return SpecLoader.moduleName(module());
     }
 
-    /**
-     * Returns the name of the next-state relation.
-     *
-     * @throws SpecException if the next-state relation has no name
-     */
+    /** Returns the name of the next-state relation, or throws a {@link SpecException} if it has none. */
     public String nextName() {
-        if (definition(nextName) == null) {
+        if (definition(behaviours.nextName()) == null) {
             throw unnamed("next-state relation");
         }
-        return nextName;
+        return behaviours.nextName();
     }
 
-    /**
-     * Returns the name of the initial predicate.
-     *
-     * @throws SpecException if the initial predicate has no name
-     */
+    /** Returns the name of the initial predicate, or throws a {@link SpecException} if it has none. */
     public String initName() {
-        if (behaviour.formula() == null) {
-            return behaviour.init();
-        }
-        Vect<Action> parts = tool.getInitStateSpec();
-        SemanticNode only = parts.size() == 1 ? parts.elementAt(0).pred : null;
-        return Arrays.stream(tool.getSpecProcessor().getRootModule().getOpDefs())
-                .filter(d -> d.getArity() == 0 && (d.getBody() == only
-                        || only instanceof OpApplNode appl && appl.getOperator() == d))
-                .map(d -> d.getName().toString())
-                .findFirst()
-                .orElseThrow(() -> unnamed("initial predicate"));
+        return engine.spec().names().entrySet().stream().filter(entry -> behaviours.initial().size() == 1 && entry.getValue().arity() == 0
+                && entry.getValue() instanceof Definition definition && definition.body() == initialPredicate())
+                .map(Map.Entry::getKey).findFirst().orElseGet(() -> {
+                    if (loader.initName() == null) {
+                        throw unnamed("initial predicate");
+                    }
+                    return loader.initName();
+                });
     }
 
     private SpecException unnamed(String what) {
-        return new SpecException(module + ": the " + what + " has no name, so that no model can be made that extends it. "
+        return new SpecException(module() + ": the " + what + " has no name, so that no model can be made that extends it. "
                 + "Define it as an operator");
     }
 
     /** Returns whether the configuration bounds the states or steps that are followed. */
     public boolean isConstrained() {
-        return !configuration.constraints().isEmpty() || !configuration.actionConstraints().isEmpty();
+        return !configuration().constraints().isEmpty() || !configuration().actionConstraints().isEmpty();
+    }
+
+    /** Returns the constraints on states, that of the bounds last. */
+    public List<Expr> constraints() {
+        return constraints;
+    }
+
+    /** Returns the constraints on steps. */
+    public List<Expr> actionConstraints() {
+        return actionConstraints;
     }
 
     /** Returns the configuration: which definitions are the specification, and what bounds it. */
     public SpecConfiguration configuration() {
-        return configuration;
-    }
-
-    /** Returns the model's constraint; there is one. */
-    public ExprNode constraint() {
-        return tool.getModelConstraints()[0];
+        return source.configuration();
     }
 
     /** Returns the bounds that the model sets. */
     public SpecBounds bounds() {
-        return bounds;
+        return source.bounds();
     }
 
     /** Returns the names of the actions, in the order of the next-state relation. */
     public List<String> actions() {
-        return plans.stream().map(p -> p.disjunct().name()).distinct().toList();
+        return plans.stream().map(plan -> plan.disjunct().name()).distinct().toList();
     }
 
     public Path module() {
-        return module;
+        return source.module();
     }
 
-    public ReplayTool tool() {
-        return tool;
+    public Engine engine() {
+        return engine;
     }
 
-    public TlcValues values() {
+    /** Returns the evaluator of the thread that follows a trace. */
+    public Evaluator evaluator() {
+        return evaluator;
+    }
+
+    /** Returns an engine for the specification with further definitions. It has the same variables and constants. */
+    public Engine extended(String definitions) {
+        return loader.extended(definitions);
+    }
+
+    public Context top() {
+        return engine.top();
+    }
+
+    /** Returns the state in which no variable has a value. */
+    public State unknown() {
+        return engine.unknown();
+    }
+
+    public TraceValues values() {
         return values;
     }
 
+    public Dependencies dependencies() {
+        return dependencies;
+    }
+
+    public SourceText source() {
+        return text;
+    }
+
     /** Returns the variables, in the order of their declaration. */
-    public Map<String, OpDeclNode> variables() {
+    public Map<String, Variable> variables() {
         return variables;
     }
 
@@ -392,69 +311,59 @@ public final class LoadedSpecification {
         return plans;
     }
 
-    /**
-     * Returns the disjuncts that an event of this name may be, or null if there are none. The action of an instance may be named
-     * without the instance, {@code Send} for {@code Network!Send}, where the module defines no operator of that name.
-     */
-    public List<Plan> named(String action) {
-        List<Plan> found = byName.get(action);
-        if (found == null) {
-            found = byInnerName.get(action);
-        }
-        if (found == null && definition(action) == null) {
-            Set<Plan> instances = new LinkedHashSet<>();
-            byName.forEach((name, plans) -> {
-                if (name.endsWith("!" + action)) {
-                    instances.addAll(plans);
-                }
-            });
-            found = instances.isEmpty() ? null : List.copyOf(instances);
-        }
-        return found;
+    /** Returns the action that changes nothing, which is none of the disjuncts. */
+    public Plan stuttering() {
+        return stuttering;
     }
 
     /**
-     * Returns the disjuncts for an event that gives identifiers bound inside of the action, behind a guard: divided so far that
-     * these are bound on the way.
+     * Returns the disjuncts that an event of this name may be, or null if there are none. The action may be nested in others. That of an
+     * instance may be named without the instance, {@code Send} for {@code Network!Send}, where the module defines no operator of that name.
      */
+    public @Nullable List<Plan> named(String action) {
+        List<Plan> found = byName.get(action);
+        if (found == null) {
+            found = binding(action, Set.of());
+        }
+        return found.isEmpty() ? null : found;
+    }
+
+    /** Returns the disjuncts of an action, divided so far that the given identifiers are bound on the path. */
     public List<Plan> binding(String action, Set<String> identifiers) {
-        return binding.computeIfAbsent(List.of(action, identifiers), k -> {
-            List<Plan> found = NextRelation.binding(tool, root, nextName, identifiers).disjuncts().stream().map(Plan::new)
-                    .filter(plan -> plan.names().contains(action)
-                            && identifiers.stream().allMatch(id -> plan.target(action, id) != null)).toList();
-            lookForUnsteady(found);
-            return found;
+        return divided.computeIfAbsent(List.of(action, identifiers), key -> {
+            Predicate<NextRelation.Call> meant = call -> call.name().equals(action) || call.operator().name().equals(action)
+                    || definition(action) == null && NextRelation.isNamed(call.operator(), action);
+            Predicate<Plan> fits = plan -> (plan.disjunct().names().contains(action) || plan.disjunct().calls().stream().map(Map.Entry::getKey)
+                    .anyMatch(meant)) && identifiers.stream().allMatch(id -> plan.target(action, id) != null);
+            List<Plan> whole = identifiers.isEmpty() ? plans.stream().filter(fits).toList() : List.of();
+            return !whole.isEmpty() ? whole : NextRelation.divide(behaviours.next(), behaviours.nextName(),
+                    action.equals(behaviours.nextName()) ? null : action, identifiers).stream().map(Plan::new).filter(fits).toList();
         });
     }
 
-    /** Returns whether an action of this name is applied where the relation cannot be divided. */
+    /** Returns whether an action of this name is applied only where the relation cannot be divided, such as under a negation. */
     public boolean isUndivided(String action) {
-        return undivided.contains(action);
-    }
-
-    public List<TLCState> initial() {
-        return initial;
-    }
-
-    /** Returns the folders in which modules are looked for. */
-    public List<Path> folders() {
-        return folders;
+        return NextRelation.actions(behaviours.next()).stream().anyMatch(definition -> definition.name().equals(action));
     }
 
     /** Returns the definition of an action of this name, whether or not the next-state relation uses it; null if there is none. */
-    public OpDefNode actionDefinition(String name) {
-        OpDefNode found = definition(name);
-        return found != null && found.getLevel() == NextRelation.ACTION_LEVEL ? found : null;
+    public @Nullable Definition actionDefinition(String name) {
+        Definition found = definition(name);
+        return found != null && found.level() == Level.ACTION ? found : null;
     }
 
     /** Returns the definition with a given name in the module, or null. */
-    public OpDefNode definition(String name) {
-        for (OpDefNode operator : tool.getSpecProcessor().getRootModule().getOpDefs()) {
-            if (operator.getName().toString().equals(name)) {
-                tool.prepare(List.of(operator));
-                return operator;
-            }
-        }
-        return null;
+    public @Nullable Definition definition(String name) {
+        return engine.spec().definition(name).orElse(null);
+    }
+
+    /** Counts that a disjunct was evaluated from a state. */
+    public void countQuestion() {
+        questions++;
+    }
+
+    /** Returns that count. */
+    public long questions() {
+        return questions;
     }
 }

@@ -1,86 +1,55 @@
 package dev.synod.replay.engine.specification;
 
 import dev.synod.replay.result.SourceLocation;
-import java.io.IOException;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import tla2sany.semantic.OpApplNode;
-import tla2sany.semantic.SemanticNode;
-import tla2sany.st.Location;
+import org.jspecify.annotations.NullMarked;
 
-/** The specification's text behind a node of SANY's tree. */
+/** The text and the file behind an expression. */
+@NullMarked
 public final class SourceText {
     private static final int MAX_LENGTH = 200;
 
+    private final ResolvedSpec spec;
     private final List<Path> folders;
-    private final Map<String, Path> files = new HashMap<>();
-    private final Map<Path, List<String>> lines = new HashMap<>();
 
-    /** @param folders where modules are looked for */
-    public SourceText(List<Path> folders) {
+    /** Takes the folders in which modules are looked for. */
+    public SourceText(ResolvedSpec spec, List<Path> folders) {
+        this.spec = spec;
         this.folders = folders;
     }
 
-    public SourceLocation location(SemanticNode node) {
-        Location l = node.getLocation();
-        return new SourceLocation(l.source(), file(l.source()), l.beginLine(), l.beginColumn());
+    public SourceLocation location(Expr expr) {
+        return location(expr.position());
     }
 
-    /** Returns the node's text on one line, shortened where it is long. */
-    public String text(SemanticNode node) {
-        Location l = node.getLocation();
-        Path file = file(l.source());
-        if (file == null) {
-            return node.toString().strip();
-        }
-        List<String> all = lines.computeIfAbsent(file, SourceText::read);
-        StringBuilder text = new StringBuilder();
-        for (int i = l.beginLine(); i <= l.endLine() && i <= all.size(); i++) {
-            String line = all.get(i - 1);
-            int from = i == l.beginLine() ? l.beginColumn() - 1 : 0;
-            int to = i == l.endLine() ? l.endColumn() : line.length();
-            String part = line.substring(Math.min(from, line.length()), Math.min(to, line.length()));
-            int comment = part.indexOf("\\*");
-            text.append(comment < 0 ? part : part.substring(0, comment)).append(' ');
-        }
-        String s = text.toString().strip().replaceAll("\\s+", " ");
-        return s.length() <= MAX_LENGTH ? s : s.substring(0, MAX_LENGTH) + "...";
+    public SourceLocation location(Position at) {
+        return new SourceLocation(at.module(), folders.stream().map(folder -> folder.resolve(at.module() + ".tla"))
+                .filter(Files::isRegularFile).findFirst().orElse(null), at.line(), at.column());
     }
 
-    /** Returns an infix operator in the text's own spelling. SANY knows {@code >=} by another of its names. */
-    public String operator(OpApplNode appl) {
-        Location left = appl.getArgs()[0].getLocation();
-        Location right = appl.getArgs()[1].getLocation();
-        Path file = file(left.source());
-        if (file != null && left.source().equals(right.source()) && left.endLine() == right.beginLine()
-                && left.endColumn() < right.beginColumn()) {
-            String line = lines.computeIfAbsent(file, SourceText::read).get(left.endLine() - 1);
-            String between = line.substring(left.endColumn(), right.beginColumn() - 1);
-            // An operand in parentheses leaves one here.
-            String operator = between.replaceAll("[()]", "").strip();
-            if (!operator.isEmpty() && !operator.contains(",")) {
-                return operator;
-            }
+    /** Returns the text on one line, without comments, and shortened where it is long. */
+    public String text(Expr expr) {
+        String text = spec.text(expr.position()).replaceAll("\\\\\\*.*", "").strip().replaceAll("\\s+", " ");
+        if (text.isEmpty() || expr instanceof Expr.Call name && name.symbol().name().equals("@")) {
+            return expr instanceof Expr.Call name ? name.symbol().name() : "UNCHANGED the variables";
         }
-        return appl.getOperator().getName().toString();
+        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "...";
     }
 
-    private Path file(String module) {
-        return files.computeIfAbsent(module, m -> folders.stream()
-                .map(f -> f.resolve(m + ".tla"))
-                .filter(Files::isRegularFile)
-                .findFirst()
-                .orElse(null));
-    }
-
-    private static List<String> read(Path file) {
-        try {
-            return Files.readAllLines(file);
-        } catch (IOException e) {
-            return List.of();
-        }
+    /** Returns an infix operator in the text's own spelling. */
+    public String operator(Expr infix) {
+        Position left = infix.parts().get(0).position();
+        Position right = infix.parts().get(1).position();
+        String between = !left.module().equals(right.module()) || left.endLine() != right.line() || left.endColumn() >= right.column() ? ""
+                : spec.text(new Position(left.module(), right.line(), left.endColumn() + 1, right.line(), right.column() - 1));
+        // An operand in parentheses leaves one here.
+        String operator = between.replaceAll("[()]", "").strip();
+        return !operator.isEmpty() && !operator.contains(",") ? operator
+                : infix instanceof Expr.Op op ? op.operator().symbol() : ((Expr.Call) infix).symbol().name();
     }
 }

@@ -1,5 +1,5 @@
 /**
- * One specification in TLC's evaluator. {@code SpecLoader} loads it with the constants of a trace, {@code NextRelation} takes its
+ * One specification in the engine. {@code SpecLoader} loads it with the constants of a trace, {@code NextRelation} takes its
  * next-state relation apart, and {@code LoadedSpecification} is what all others stand on. Begin there.
  */
 @API(status = API.Status.INTERNAL)

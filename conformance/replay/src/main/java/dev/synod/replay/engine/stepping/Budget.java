@@ -3,12 +3,13 @@ package dev.synod.replay.engine.stepping;
 import dev.synod.replay.SpecModel;
 import dev.synod.replay.engine.specification.Dependencies;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation;
-import dev.synod.replay.engine.specification.NextRelation.Call;
-import dev.synod.replay.engine.specification.NextRelation.Conjunction;
-import dev.synod.replay.engine.specification.NextRelation.Disjunct;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.NextRelation;
+import dev.synod.spec.resolved.NextRelation.Call;
+import dev.synod.spec.resolved.NextRelation.Conjunction;
+import dev.synod.spec.resolved.NextRelation.Disjunct;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import tla2sany.semantic.OpDefNode;
 
 /**
  * The numbers of times that some actions may happen in a behaviour of a model.
@@ -108,7 +108,7 @@ final class Budget {
             return model;
         }
         Map<String, int[]> counts = new LinkedHashMap<>();
-        Map<String, OpDefNode> leaves = new LinkedHashMap<>();
+        Map<String, Definition> leaves = new LinkedHashMap<>();
         for (Plan plan : specification.plans()) {
             Disjunct disjunct = plan.disjunct();
             int[] counted = counted(disjunct);
@@ -116,8 +116,8 @@ final class Budget {
             if (calls.isEmpty()) {
                 throw cannot("a disjunct of the next-state relation is not the application of an operator");
             }
-            OpDefNode leaf = specification.definition(calls.get(0).name());
-            if (leaf == null || Arrays.stream(leaf.getParams()).anyMatch(p -> p.getArity() > 0)) {
+            Definition leaf = specification.definition(calls.get(0).name());
+            if (leaf == null || leaf.parameters().stream().anyMatch(p -> p.arity() > 0)) {
                 throw cannot(calls.get(0).name() + " is not an operator of the module with plain parameters");
             }
             int[] others = counts.putIfAbsent(disjunct.name(), counted);
@@ -137,7 +137,7 @@ final class Budget {
         // What never happens counts nothing, and is put out of place already.
         leaves.keySet().removeAll(specification.bounds().without());
         leaves.forEach((name, leaf) -> {
-            String parameters = Arrays.stream(leaf.getParams()).map(p -> p.getName().toString())
+            String parameters = leaf.parameters().stream().map(p -> p.name())
                     .collect(Collectors.joining(", "));
             String applied = parameters.isEmpty() ? "" : "(" + parameters + ")";
             text.append(PREFIX).append(name).append(applied).append(" ==");

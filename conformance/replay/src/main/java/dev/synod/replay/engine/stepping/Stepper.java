@@ -1,27 +1,43 @@
 package dev.synod.replay.engine.stepping;
 
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
 import dev.synod.replay.SpecModel;
 import dev.synod.replay.SpecStepper;
 import dev.synod.replay.engine.analysis.DeclaredSymmetry;
 import dev.synod.replay.engine.search.InitialStates;
+import dev.synod.replay.engine.specification.Binding;
 import dev.synod.replay.engine.specification.Dependencies;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.NextRelation;
-import dev.synod.replay.engine.specification.NextRelation.Call;
-import dev.synod.replay.engine.specification.NextRelation.Condition;
-import dev.synod.replay.engine.specification.NextRelation.Conjunction;
-import dev.synod.replay.engine.specification.NextRelation.Exists;
-import dev.synod.replay.engine.specification.NextRelation.Substitution;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.specification.SpecLoader;
 import dev.synod.replay.engine.values.Encoding;
 import dev.synod.replay.engine.values.Evaluation;
-import dev.synod.replay.engine.values.TlcValues;
+import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.engine.values.Updating;
 import dev.synod.replay.engine.values.ValueTable;
 import dev.synod.replay.numbers.NumberMap;
 import dev.synod.replay.numbers.StateMemo;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.NextRelation;
+import dev.synod.spec.resolved.NextRelation.Call;
+import dev.synod.spec.resolved.NextRelation.Condition;
+import dev.synod.spec.resolved.NextRelation.Conjunction;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.Symbol.Bound;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import java.util.ArrayList;
@@ -37,19 +53,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import tla2sany.semantic.ExprOrOpArgNode;
-import tla2sany.semantic.FormalParamNode;
-import tla2sany.semantic.OpDeclNode;
-import tla2sany.semantic.SemanticNode;
-import tla2sany.semantic.Subst;
-import tlc2.tool.TLCState;
-import tlc2.tool.impl.ReplayTool;
-import tlc2.util.Context;
-import tlc2.value.impl.BoolValue;
-import tlc2.value.impl.Enumerable;
-import tlc2.value.impl.TupleValue;
-import tlc2.value.impl.Value;
-import tlc2.value.impl.ValueEnumeration;
 
 /**
  * Computes a specification's steps between states that are arrays of numbers of values.
@@ -57,21 +60,21 @@ import tlc2.value.impl.ValueEnumeration;
  * <p>A disjunct of the next-state relation is a tree: each quantified identifier on its way branches into the elements of
  * its set, and a leaf is the disjunct's body with all identifiers bound. A set, and what a body does, depend on the
  * variables that stand in their text and on no others ({@link Dependencies}); so each is evaluated once for each choice
- * of these variables' values, and then looked up. Contexts are built anew for each evaluation, since TLC keeps in them
- * what it has evaluated in one state.
+ * of these variables' values, and then looked up.
  */
 public final class Stepper implements SpecStepper {
     private static final int[][] NO_STEPS = {};
 
     private final LoadedSpecification specification;
     private final TraceHeader header;
-    private final List<OpDeclNode> variables;
+    private final List<Variable> variables;
     private final List<Disjunct> disjuncts = new ArrayList<>();
     private final Dependencies dependencies;
     private final ValueTable table = new ValueTable();
     private final boolean[] observed;
     private final boolean[] shared;
     private final Budget budget;
+    private final Expr constraint;
     private final DeclaredSymmetry symmetry;
     /** Which states are in the model, by the variables that its constraint mentions; null where there is none. */
     private final StateMemo<Boolean> inModel;
@@ -83,24 +86,25 @@ public final class Stepper implements SpecStepper {
         this.specification = specification;
         this.header = header;
         variables = List.copyOf(specification.variables().values());
-        dependencies = new Dependencies(specification.tool(), variables);
+        dependencies = specification.dependencies();
         observed = new boolean[variables.size()];
         shared = new boolean[variables.size()];
         List<String> names = variables();
         header.observed().forEach(v -> observed[names.indexOf(v)] = true);
         header.shared().forEach(v -> shared[names.indexOf(v)] = true);
+        constraint = new Expr.Op(Builtin.AND, specification.constraints(), Position.NONE);
         budget = new Budget(specification, dependencies);
         symmetry = new DeclaredSymmetry(specification, header, table);
         specification.plans().forEach(plan -> disjuncts.add(new Disjunct(plan)));
         elements = IntStream.range(0, variables.size()).mapToObj(position -> new StateMemo<int[]>(position)).toList();
         inModel = specification.bounds().constraint() == null ? null
-                : new StateMemo<>(dependencies.of(specification.constraint()).stream().toArray());
+                : new StateMemo<>(dependencies.of(constraint).stream().toArray());
         asked = IntStream.range(0, specification.bounds().asked().size()).mapToObj(Predicate::new).toList();
     }
 
     @Override
     public List<String> variables() {
-        return variables.stream().map(v -> v.getName().toString()).toList();
+        return variables.stream().map(v -> v.name()).toList();
     }
 
     @Override
@@ -115,7 +119,7 @@ public final class Stepper implements SpecStepper {
 
     @Override
     public String shown(int number) {
-        return TlcValues.show(table.value(number));
+        return ValueText.brief(table.value(number));
     }
 
     @Override
@@ -135,12 +139,12 @@ public final class Stepper implements SpecStepper {
 
     @Override
     public List<int[]> initial(TraceHeader header) {
-        return new InitialStates(specification, header).among(specification.initial()).stream().map(this::numbers).toList();
+        return new InitialStates(specification, header).states().stream().map(this::numbers).toList();
     }
 
     @Override
     public boolean inModel(int[] numbers) {
-        return inModel == null || inModel.get(numbers, state -> guarded("the constraint", () -> specification.tool().isInModel(state(state))));
+        return inModel == null || inModel.get(numbers, state -> guarded("the constraint", () -> holds(constraint, specification.top(), state(state))));
     }
 
     @Override
@@ -151,19 +155,19 @@ public final class Stepper implements SpecStepper {
     /** A predicate that the model asks for, evaluated once for each choice of values of the variables in its text. */
     private final class Predicate {
         private final String text;
-        private final SemanticNode body;
+        private final Expr body;
         private final StateMemo<Boolean> known;
 
         Predicate(int index) {
             text = specification.bounds().asked().get(index);
-            body = specification.definition(SpecLoader.ASKED + index).getBody();
+            body = specification.definition(SpecLoader.ASKED + index).body();
             known = new StateMemo<>(dependencies.of(body).stream().toArray());
         }
 
         boolean holds(int[] numbers) {
             return known.get(numbers, state -> guarded(text, () -> {
-                if (specification.tool().value(body, Context.Empty, state(state), TLCState.Empty) instanceof BoolValue value) {
-                    return value.val;
+                if (evaluator().value(body, specification.top(), state(state), specification.unknown()) instanceof BoolValue value) {
+                    return value.value();
                 }
                 throw new SpecException(text + " is neither true nor false. Ask for a predicate of one state");
             }));
@@ -174,7 +178,7 @@ public final class Stepper implements SpecStepper {
     public Map<String, String> show(int[] state) {
         Map<String, String> shown = new LinkedHashMap<>();
         for (int i = 0; i < variables.size(); i++) {
-            shown.put(variables.get(i).getName().toString(), TlcValues.show(table.value(state[i])));
+            shown.put(variables.get(i).name(), ValueText.brief(table.value(state[i])));
         }
         for (int i = 0; i < budget.size(); i++) {
             shown.put("times " + budget.action(i), Integer.toString(state[variables.size() + i]));
@@ -182,24 +186,29 @@ public final class Stepper implements SpecStepper {
         return shown;
     }
 
-    private int[] numbers(TLCState state) {
+    private int[] numbers(State state) {
         int[] numbers = new int[width()];
         for (int i = 0; i < variables.size(); i++) {
-            numbers[i] = number((Value) state.lookup(variables.get(i).getName()));
+            numbers[i] = number(state.get(variables.get(i)));
         }
         return numbers;
     }
 
     private int number(Value value) {
-        return table.number(specification.values().settle(value));
+        return table.number(value);
     }
 
-    private TLCState state(int[] numbers) {
-        TLCState state = TLCState.Empty.createEmpty();
-        for (int i = 0; i < variables.size(); i++) {
-            state.bind(variables.get(i).getName(), table.value(numbers[i]));
+    private State state(int[] numbers) {
+        Value[] values = new Value[variables.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = table.value(numbers[i]);
         }
-        return state;
+        return new State(values);
+    }
+
+    /** Returns a new evaluator, since any thread may ask. */
+    private Evaluator evaluator() {
+        return new Evaluator(specification.engine());
     }
 
     // -- the tree of a disjunct --------------------------------------------------------------------------------------
@@ -210,9 +219,9 @@ public final class Stepper implements SpecStepper {
      * @param reads   the variables of which the set speaks, and the guards before it
      * @param varying whether the set itself changes with the state
      */
-    private record Slot(Exists exists, int index, int depth, int[] reads, boolean varying) {
-        FormalParamNode[] ids() {
-            return exists.tuple() ? exists.ids() : new FormalParamNode[] {exists.ids()[index]};
+    private record Slot(Exists exists, int depth, int[] reads, boolean varying) {
+        Bound[] ids() {
+            return exists.ids().toArray(Bound[]::new);
         }
     }
 
@@ -220,9 +229,9 @@ public final class Stepper implements SpecStepper {
         private final Plan plan;
         private final List<Slot> slots = new ArrayList<>();
         /** The first of the body's guards, up to one that mentions a variable. */
-        private final List<SemanticNode> constant = new ArrayList<>();
+        private final List<Expr> constant = new ArrayList<>();
         /** The body's other first conjuncts that are guards. They are false in most states. */
-        private final List<SemanticNode> guards = new ArrayList<>();
+        private final List<Expr> guards = new ArrayList<>();
         /** For each of the guards the variables that it mentions. */
         private final List<int[]> guardReads;
         /** The variables that the rest of the body mentions. */
@@ -245,12 +254,8 @@ public final class Stepper implements SpecStepper {
             List<NextRelation.Node> path = plan.disjunct().path();
             for (int depth = 0; depth < path.size(); depth++) {
                 if (path.get(depth) instanceof Call call) {
-                    for (ExprOrOpArgNode arg : call.args()) {
+                    for (Expr arg : call.site().arguments()) {
                         way.or(dependencies.of(arg));
-                    }
-                } else if (path.get(depth) instanceof Substitution substitution) {
-                    for (Subst s : substitution.substs()) {
-                        way.or(dependencies.of(s.getExpr()));
                     }
                 } else if (path.get(depth) instanceof Exists exists) {
                     BitSet set = dependencies.of(exists.bound());
@@ -258,25 +263,23 @@ public final class Stepper implements SpecStepper {
                     boolean varying = !set.isEmpty();
                     set.or(conditions);
                     int[] positions = set.stream().toArray();
-                    for (int i = 0; i < (exists.tuple() ? 1 : exists.ids().length); i++) {
-                        slots.add(new Slot(exists, i, depth, positions, varying));
-                    }
+                    slots.add(new Slot(exists, depth, positions, varying));
                 } else if (path.get(depth) instanceof Condition condition) {
                     if (isStep(condition.expression())) {
                         throw new SpecException(specification.module() + ": the next-state relation applies "
                                 + plan.disjunct().name() + " inside of an IF whose condition speaks of the next state ("
-                                + condition.expression().getLocation() + "), which the explorer does not take apart. "
+                                + condition.expression().position() + "), which the explorer does not take apart. "
                                 + "Write the condition as a conjunct of the action");
                     }
                     conditions.or(dependencies.of(condition.expression()));
                 } else if (path.get(depth) instanceof Conjunction conjunction) {
-                    for (ExprOrOpArgNode e : conjunction.before()) {
+                    for (Expr e : conjunction.before()) {
                         if (!isStep(e)) {
                             conditions.or(dependencies.of(e));
                         }
                     }
-                    for (List<ExprOrOpArgNode> part : List.of(conjunction.before(), conjunction.after())) {
-                        for (ExprOrOpArgNode e : part) {
+                    for (List<Expr> part : List.of(conjunction.before(), conjunction.after())) {
+                        for (Expr e : part) {
                             Dependencies.Action action = dependencies.action(e);
                             beside.or(action.speaksOf());
                             unchanged.or(action.unchanged());
@@ -284,9 +287,9 @@ public final class Stepper implements SpecStepper {
                     }
                 }
             }
-            SemanticNode whole = plan.disjunct().body();
+            Expr whole = plan.disjunct().body();
             if (way.isEmpty() && path.stream().noneMatch(n -> n instanceof Condition || n instanceof Conjunction)) {
-                for (SemanticNode guard : dependencies.guards(whole)) {
+                for (Expr guard : dependencies.guards(whole)) {
                     (guards.isEmpty() && dependencies.of(guard).isEmpty() ? constant : guards).add(guard);
                 }
             }
@@ -379,8 +382,8 @@ public final class Stepper implements SpecStepper {
         }
     }
 
-    private static boolean isStep(ExprOrOpArgNode expression) {
-        return expression.getLevel() >= NextRelation.ACTION_LEVEL;
+    private static boolean isStep(Expr expression) {
+        return !expression.level().atMost(Level.STATE);
     }
 
     /** A choice of values for the first identifiers; where all are bound, also the effect of the body. */
@@ -433,7 +436,7 @@ public final class Stepper implements SpecStepper {
                 guards = own;
             }
             for (int i = 0; i < own.size() && says == Guarded.OPEN; i++) {
-                SemanticNode guard = disjunct.guards.get(i);
+                Expr guard = disjunct.guards.get(i);
                 says = own.get(i).get(state, from -> Stepper.this.guarded(guard, this, from));
             }
             return says;
@@ -512,20 +515,20 @@ public final class Stepper implements SpecStepper {
      * Returns whether the guards and conditions up to a depth of the disjunct's way hold, as far as they depend on one state
      * only.
      */
-    private boolean open(Branch branch, int depth, TLCState state) {
+    private boolean open(Branch branch, int depth, State state) {
         List<NextRelation.Node> path = branch.disjunct.plan.disjunct().path();
         for (int i = 0; i < depth; i++) {
             if (path.get(i) instanceof Condition condition) {
-                if (holds(condition.expression(), context(branch, i, state), state) != condition.holds()) {
+                if (holds(condition.expression(), context(branch, i), state) != condition.holds()) {
                     return false;
                 }
             } else if (path.get(i) instanceof Conjunction conjunction) {
-                for (ExprOrOpArgNode guard : conjunction.before()) {
+                for (Expr guard : conjunction.before()) {
                     if (isStep(guard)) {
                         // What stands behind it may not have a value where it is false.
                         break;
                     }
-                    if (!holds(guard, context(branch, i, state), state)) {
+                    if (!holds(guard, context(branch, i), state)) {
                         return false;
                     }
                 }
@@ -537,12 +540,12 @@ public final class Stepper implements SpecStepper {
     /** What a guard says of a state: the body may be true, or it is false, or the guard has no value there. */
     private enum Guarded { OPEN, CLOSED, WITHOUT_VALUE }
 
-    private Guarded guarded(SemanticNode guard, Branch leaf, int[] numbers) {
-        TLCState state = state(numbers);
+    private Guarded guarded(Expr guard, Branch leaf, int[] numbers) {
+        State state = state(numbers);
         try {
-            return !(specification.tool().value(guard, context(leaf, leaf.disjunct.plan.disjunct().path().size(), state), state,
-                    TLCState.Empty) instanceof BoolValue value) ? Guarded.WITHOUT_VALUE : value.val ? Guarded.OPEN : Guarded.CLOSED;
-        } catch (RuntimeException | StackOverflowError e) {
+            return !(evaluator().value(guard, context(leaf, leaf.disjunct.plan.disjunct().path().size()), state,
+                    specification.unknown()) instanceof BoolValue value) ? Guarded.WITHOUT_VALUE : value.value() ? Guarded.OPEN : Guarded.CLOSED;
+        } catch (RuntimeException e) {
             if (Evaluation.isEvaluationError(e)) {
                 return Guarded.WITHOUT_VALUE;
             }
@@ -550,23 +553,23 @@ public final class Stepper implements SpecStepper {
         }
     }
 
-    private boolean holds(ExprOrOpArgNode expression, Context context, TLCState state) {
-        if (specification.tool().value(expression, context, state, TLCState.Empty) instanceof BoolValue value) {
-            return value.val;
+    private boolean holds(Expr expression, Context context, State state) {
+        if (evaluator().value(expression, context, state, specification.unknown()) instanceof BoolValue value) {
+            return value.value();
         }
-        throw new SpecException("a condition that is not a boolean: " + expression.getLocation());
+        throw new SpecException("a condition that is not a boolean: " + expression.position());
     }
 
     private Elements evaluateSet(Branch branch, int[] numbers) {
         Slot slot = branch.slot();
-        TLCState state = state(numbers);
+        State state = state(numbers);
         return guarded(branch.disjunct.name(), () -> {
             if (!open(branch, slot.depth(), state)) {
                 return Elements.NONE;
             }
-            Value set = specification.tool().value(
-                    slot.exists().bound(), context(branch, slot.depth(), state), state, TLCState.Empty);
-            if (!(set instanceof Enumerable enumerable) || !set.isFinite()) {
+            Value set = evaluator().value(
+                    slot.exists().bound(), context(branch, slot.depth()), state, specification.unknown());
+            if (!(set instanceof SetValue enumerable) || !enumerable.isEnumerable()) {
                 return new Elements(set, null, null);
             }
             OptionalInt variable = dependencies.variable(slot.exists().bound());
@@ -583,98 +586,63 @@ public final class Stepper implements SpecStepper {
         });
     }
 
-    private int[] members(Enumerable set) {
-        IntStream.Builder members = IntStream.builder();
-        ValueEnumeration elements = set.elements();
-        for (Value v = elements.nextElement(); v != null; v = elements.nextElement()) {
-            members.add(number(v));
-        }
-        return members.build().toArray();
+    private int[] members(SetValue set) {
+        return Order.sorted(set).stream().mapToInt(this::number).toArray();
     }
 
     private int[][] evaluateBody(Branch leaf, int[] numbers) {
-        TLCState from = state(numbers);
+        State from = state(numbers);
         Disjunct disjunct = leaf.disjunct;
         return guarded(disjunct.name(), () -> {
             List<int[]> found = new ArrayList<>();
             if (!open(leaf, disjunct.plan.disjunct().path().size(), from)) {
                 return new int[0][];
             }
-            specification.tool().nextStates(items(leaf, from), from, TLCState.Empty.createEmpty(), next -> {
-                        if (!next.allAssigned()) {
+            evaluator().nextStates(items(leaf), from, specification.unknown(), next -> {
+                        if (!next.isComplete()) {
                             throw new SpecException(disjunct.name() + " leaves open the next value of "
-                                    + next.getUnassigned().stream().map(v -> v.getName().toString()).sorted().toList()
+                                    + specification.unassigned(next)
                                     + ". A specification to explore must fix every variable");
                         }
                         int[] after = new int[variables.size()];
                         Arrays.fill(after, -1);
                         for (int position : disjunct.reads) {
-                            Value value = (Value) next.lookup(variables.get(position).getName());
+                            Value value = next.get(variables.get(position));
                             int number = value == table.value(numbers[position]) ? numbers[position] : number(value);
                             after[position] = number == numbers[position] ? -1 : number;
                         }
                         found.add(after);
+                return false;
                     });
             return found.toArray(int[][]::new);
         });
     }
 
     /** Returns the body, with the conjuncts that stand beside it on the way, in their order. */
-    private List<ReplayTool.Item> items(Branch leaf, TLCState state) {
+    private List<Item> items(Branch leaf) {
         List<NextRelation.Node> path = leaf.disjunct.plan.disjunct().path();
-        List<ReplayTool.Item> items = new ArrayList<>();
-        items.add(new ReplayTool.Item(leaf.disjunct.plan.disjunct().body(), context(leaf, path.size(), state)));
+        List<Item> items = new ArrayList<>();
+        items.add(new Item(leaf.disjunct.plan.disjunct().body(), context(leaf, path.size())));
         for (int i = path.size() - 1; i >= 0; i--) {
             if (path.get(i) instanceof Conjunction conjunction) {
-                Context context = context(leaf, i, state);
-                items.addAll(0, conjunction.before().stream().map(e -> new ReplayTool.Item(e, context)).toList());
-                conjunction.after().forEach(e -> items.add(new ReplayTool.Item(e, context)));
+                Context context = context(leaf, i);
+                items.addAll(0, conjunction.before().stream().map(e -> new Item(e, context)).toList());
+                conjunction.after().forEach(e -> items.add(new Item(e, context)));
             }
         }
         return items;
     }
 
     /** Returns the context at a depth of the disjunct's way, with the identifiers as the branch has bound them. */
-    private Context context(Branch branch, int depth, TLCState state) {
-        Context context = Context.Empty;
+    private Context context(Branch branch, int depth) {
+        Context context = specification.top();
         List<NextRelation.Node> path = branch.disjunct.plan.disjunct().path();
         int level = 0;
-        for (int i = 0; i <= Math.min(depth, path.size() - 1); i++) {
-            NextRelation.Node node = path.get(i);
-            if (node instanceof Exists exists) {
-                int wanted = exists.tuple() ? 1 : exists.ids().length;
-                Context before = context;
-                for (int k = 0; k < wanted && level < branch.level; k++, level++) {
-                    context = bind(context, branch.disjunct.slots.get(level), branch.chosen(level));
-                }
-                if (i == depth) {
-                    // The set of a group of identifiers does not speak of them.
-                    return before;
-                }
-            } else if (i < depth && node instanceof Call call) {
-                context = specification.tool().bodyContext(call.operator(), call.args(), context);
-            } else if (i < depth && node instanceof Substitution substitution) {
-                Context inner = context;
-                for (Subst s : substitution.substs()) {
-                    inner = inner.cons(s.getOp(), specification.tool().argument(s.getExpr(), context));
-                }
-                context = inner;
-            }
+        for (int i = 0; i < depth; i++) {
+            context = path.get(i) instanceof Exists exists ? Binding.bound(context, exists, table.value(branch.chosen(level++)))
+                    : Binding.entered(path.get(i), context);
         }
         return context;
-    }
-
-    private Context bind(Context context, Slot slot, int number) {
-        Value value = table.value(number);
-        if (!slot.exists().tuple()) {
-            return context.cons(slot.ids()[0], value);
-        }
-        TupleValue tuple = (TupleValue) value.toTuple();
-        Context bound = context;
-        for (int i = 0; i < slot.ids().length; i++) {
-            bound = bound.cons(slot.ids()[i], tuple.elems[i]);
-        }
-        return bound;
     }
 
     private interface Evaluated<T> {
@@ -684,11 +652,11 @@ public final class Stepper implements SpecStepper {
     private static <T> T guarded(String what, Evaluated<T> evaluated) {
         try {
             return evaluated.get();
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (RuntimeException e) {
             if (e instanceof SpecException || !Evaluation.isEvaluationError(e)) {
                 throw e;
             }
-            throw new SpecException("TLC cannot evaluate " + what + ": " + Evaluation.message(e));
+            throw new SpecException("Synod cannot evaluate " + what + ": " + Evaluation.message(e));
         }
     }
 
@@ -766,10 +734,8 @@ public final class Stepper implements SpecStepper {
     }
 
     private SpecException notEnumerable(Branch branch) {
-        String set = branch.slot().exists().bound().toString();
-        if (branch.slot().exists().bound() instanceof tla2sany.semantic.OpApplNode appl) {
-            set = appl.getOperator().getName().toString();
-        }
+        Expr bound = branch.slot().exists().bound();
+        String set = bound instanceof Expr.Call call ? call.symbol().name() : specification.source().text(bound);
         return new SpecException(branch.disjunct.name() + " ranges over " + set + ", a set that cannot be enumerated. "
                 + "Put a finite set in its place (--bound " + set + "=...)");
     }
@@ -778,7 +744,7 @@ public final class Stepper implements SpecStepper {
     public Optional<String> step(int[] from, int[] to) {
         return leaf(from, to).map(leaf -> {
             List<String> args = new ArrayList<>();
-            arguments(leaf).forEach((name, value) -> args.add(name + " = " + TlcValues.show(value)));
+            arguments(leaf).forEach((name, value) -> args.add(name + " = " + ValueText.brief(value)));
             return leaf.disjunct.name() + (args.isEmpty() ? "" : "(" + String.join(", ", args) + ")");
         });
     }
@@ -806,7 +772,7 @@ public final class Stepper implements SpecStepper {
     }
 
     private Map<String, Value> arguments(Branch leaf) {
-        Map<FormalParamNode, Value> bound = new java.util.IdentityHashMap<>();
+        Map<Bound, Value> bound = new java.util.IdentityHashMap<>();
         for (int i = 0; i < leaf.level; i++) {
             Slot slot = leaf.disjunct.slots.get(i);
             Value value = table.value(leaf.chosen(i));
@@ -867,13 +833,13 @@ public final class Stepper implements SpecStepper {
      * @param given the number of each value, or -1 where any will do
      * @param leaf  the only choice that they leave; null where there are more
      */
-    private record Matching(Disjunct disjunct, int[] given, Branch leaf, Map<FormalParamNode, Value> inTuples,
+    private record Matching(Disjunct disjunct, int[] given, Branch leaf, Map<Bound, Value> inTuples,
             List<Map.Entry<Plan.Comparison, Value>> comparisons) {}
 
     private Matching matching(Disjunct disjunct, String action, Map<String, Value> args) {
         int[] given = new int[disjunct.slots.size()];
         Arrays.fill(given, -1);
-        Map<FormalParamNode, Value> inTuples = new java.util.IdentityHashMap<>();
+        Map<Bound, Value> inTuples = new java.util.IdentityHashMap<>();
         List<Map.Entry<Plan.Comparison, Value>> comparisons = new ArrayList<>();
         for (Map.Entry<String, Value> arg : args.entrySet()) {
             Plan.Target target = disjunct.plan.target(action, arg.getKey());
@@ -884,7 +850,7 @@ public final class Stepper implements SpecStepper {
                 comparisons.add(Map.entry(comparison, arg.getValue()));
                 continue;
             }
-            FormalParamNode id = ((Plan.Identifier) target).id();
+            Bound id = ((Plan.Identifier) target).id();
             for (int i = 0; i < given.length; i++) {
                 Slot slot = disjunct.slots.get(i);
                 if (slot.exists().tuple() && Arrays.asList(slot.ids()).contains(id)) {
@@ -909,10 +875,10 @@ public final class Stepper implements SpecStepper {
     private Change[] changes(TraceEvent event, Value node) {
         Change[] changes = new Change[variables.size()];
         for (int i = 0; i < changes.length; i++) {
-            dev.synod.trace.Value logged = event.state().get(variables.get(i).getName().toString());
+            dev.synod.trace.Value logged = event.state().get(variables.get(i).name());
             if (logged != null) {
                 if (!observed[i] && !shared[i]) {
-                    throw new SpecException("an event that gives " + variables.get(i).getName()
+                    throw new SpecException("an event that gives " + variables.get(i).name()
                             + ", which the header does not list");
                 }
                 changes[i] = new Change(i, node, logged);
@@ -943,11 +909,11 @@ public final class Stepper implements SpecStepper {
                 if (shared[position]) {
                     after = changed(before);
                 } else {
-                    after = TlcValues.except(before, node, changed(TlcValues.apply(before, node)));
+                    after = TraceValues.except(before, node, changed(TraceValues.apply(before, node)));
                 }
             }
             if (after == null) {
-                throw new SpecException("a value of " + variables.get(position).getName() + " at " + node
+                throw new SpecException("a value of " + variables.get(position).name() + " at " + node
                         + ", which is not in its domain");
             }
             return number(after);
@@ -957,7 +923,7 @@ public final class Stepper implements SpecStepper {
             if (logged instanceof dev.synod.trace.Value.Except except) {
                 return specification.values().except(before, except);
             } else if (logged instanceof dev.synod.trace.Value.Updates updates) {
-                return Updating.apply(specification.values(), variables.get(position).getName().toString(), before, updates);
+                return Updating.apply(specification.values(), variables.get(position).name(), before, updates);
             }
             return specification.values().decode(logged);
         }
@@ -1074,7 +1040,7 @@ public final class Stepper implements SpecStepper {
 
         private boolean member(Value set, int number) {
             try {
-                return set.member(table.value(number));
+                return SetValue.cast(set).contains(table.value(number));
             } catch (RuntimeException e) {
                 if (Evaluation.isEvaluationError(e)) {
                     return false;
@@ -1084,10 +1050,10 @@ public final class Stepper implements SpecStepper {
         }
 
         private boolean fits(Matching matching, Slot slot, int number) {
-            TupleValue tuple = (TupleValue) table.value(number).toTuple();
+            TupleValue tuple = TupleValue.sequence(table.value(number));
             for (int i = 0; i < slot.ids().length; i++) {
                 Value wanted = matching.inTuples().get(slot.ids()[i]);
-                if (wanted != null && number(wanted) != number(tuple.elems[i])) {
+                if (wanted != null && number(wanted) != number(tuple.item(i))) {
                     return false;
                 }
             }
@@ -1095,11 +1061,11 @@ public final class Stepper implements SpecStepper {
         }
 
         private boolean compare(Matching matching, Branch leaf, int[] numbers) {
-            TLCState state = state(numbers);
+            State state = state(numbers);
             return guarded(matching.disjunct().name(), () -> {
                 for (Map.Entry<Plan.Comparison, Value> c : matching.comparisons()) {
-                    Value actual = specification.tool().value(c.getKey().expression(),
-                            context(leaf, c.getKey().depth(), state), state, TLCState.Empty);
+                    Value actual = evaluator().value(c.getKey().expression(),
+                            context(leaf, c.getKey().depth()), state, specification.unknown());
                     if (number(actual) != number(c.getValue())) {
                         return false;
                     }
@@ -1162,8 +1128,8 @@ public final class Stepper implements SpecStepper {
                     throw new SpecException("the bounds concern " + parameter + " of " + action
                             + ", whose set changes with the state. Bound another definition");
                 }
-                Value set = specification.tool().value(slot.exists().bound(), Context.Empty, state(initial().get(0)),
-                        TLCState.Empty);
+                Value set = evaluator().value(slot.exists().bound(), specification.top(), state(initial().get(0)),
+                        specification.unknown());
                 return Optional.of(elements(set, action + "'s " + parameter));
             }
         }
@@ -1171,16 +1137,11 @@ public final class Stepper implements SpecStepper {
     }
 
     private List<dev.synod.trace.Value> elements(Value set, String what) {
-        if (!(set instanceof Enumerable enumerable) || !set.isFinite()) {
-            throw new SpecException("a bound of " + what + " that is no finite set: " + TlcValues.show(set)
+        if (!(set instanceof SetValue enumerable) || !enumerable.isEnumerable()) {
+            throw new SpecException("a bound of " + what + " that is no finite set: " + ValueText.brief(set)
                     + ". Bound it by a finite set, such as 0..1");
         }
         Encoding encoding = new Encoding(specification.values());
-        List<dev.synod.trace.Value> values = new ArrayList<>();
-        ValueEnumeration elements = enumerable.elements();
-        for (Value v = elements.nextElement(); v != null; v = elements.nextElement()) {
-            values.add(encoding.of(v));
-        }
-        return values;
+        return Order.sorted(enumerable).stream().map(encoding::of).toList();
     }
 }

@@ -1,82 +1,63 @@
 package dev.synod.replay.engine.values;
 
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.Value.Entry;
-import dev.synod.trace.Value.Fun;
-import dev.synod.trace.Value.Model;
-import dev.synod.trace.Value.Rec;
-import dev.synod.trace.Value.SetOf;
-import dev.synod.trace.Value.Tup;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tlc2.value.impl.BoolValue;
-import tlc2.value.impl.Enumerable;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.IntValue;
-import tlc2.value.impl.ModelValue;
-import tlc2.value.impl.RecordValue;
-import tlc2.value.impl.StringValue;
-import tlc2.value.impl.TupleValue;
-import tlc2.value.impl.Value;
-import tlc2.value.impl.ValueEnumeration;
+import org.jspecify.annotations.NullMarked;
 
-/** Turns TLC's values into those of a trace. */
+/** Turns the engine's values into those of a trace. */
+@NullMarked
 public final class Encoding {
-    private final TlcValues values;
+    private final TraceValues values;
 
-    public Encoding(TlcValues values) {
+    public Encoding(TraceValues values) {
         this.values = values;
     }
 
     /**
-     * Returns the trace's value for one of TLC's, so that {@link TlcValues#decode} gives this again.
+     * Returns the trace's value for one of the engine's, so that {@link TraceValues#decode} gives this again.
      *
      * @throws SpecException if it is infinite
      */
     public dev.synod.trace.Value of(Value value) {
-        if (value == values.nullValue()) {
+        if (value instanceof Atom && value.equals(values.nullValue()) || value == values.nullValue() && !(value instanceof IntValue)) {
             return dev.synod.trace.Value.NULL;
-        } else if (value instanceof BoolValue b) {
-            return dev.synod.trace.Value.of(b.val);
-        } else if (value instanceof IntValue i) {
-            return dev.synod.trace.Value.of((long) i.val);
-        } else if (value instanceof StringValue s) {
-            return dev.synod.trace.Value.of(s.val.toString());
-        } else if (value instanceof ModelValue m) {
-            return new Model(m.val.toString());
-        } else if (value instanceof TupleValue t) {
-            return new Tup(all(t.elems));
-        } else if (value instanceof RecordValue r) {
-            Map<String, dev.synod.trace.Value> fields = new LinkedHashMap<>();
-            for (int i = 0; i < r.names.length; i++) {
-                fields.put(r.names[i].toString(), of(r.values[i]));
-            }
-            return new Rec(fields);
-        } else if (value instanceof Enumerable set && value.isFinite()) {
-            List<dev.synod.trace.Value> elements = new ArrayList<>();
-            ValueEnumeration all = set.elements();
-            for (Value v = all.nextElement(); v != null; v = all.nextElement()) {
-                elements.add(of(v));
-            }
-            return new SetOf(elements);
-        } else if (value.toFcnRcd() instanceof FcnRcdValue f) {
-            Value[] domain = f.getDomainAsValues();
-            List<Entry> entries = new ArrayList<>();
-            for (int i = 0; i < domain.length; i++) {
-                entries.add(new Entry(of(domain[i]), of(f.values[i])));
-            }
-            return new Fun(entries);
+        } else if (value instanceof BoolValue bool) {
+            return dev.synod.trace.Value.of(bool.value());
+        } else if (value instanceof IntValue number) {
+            return number.isSmall() ? dev.synod.trace.Value.of(number.value()) : new dev.synod.trace.Value.BigInt(number.toBig());
+        } else if (value instanceof Atom atom) {
+            return Atom.isString(atom) ? dev.synod.trace.Value.of(atom.text()) : new dev.synod.trace.Value.Model(atom.text());
+        } else if (value instanceof SetValue set && set.isEnumerable()) {
+            return new dev.synod.trace.Value.SetOf(Order.sorted(set).stream().map(this::of).toList());
+        } else if (value instanceof FunctionValue function && function.domain().isEnumerable()) {
+            return function(function.table());
         }
-        throw new SpecException("a value that is not finite: " + TlcValues.show(value));
+        throw new SpecException("a value that is not finite: " + ValueText.brief(value));
     }
 
-    private List<dev.synod.trace.Value> all(Value[] elements) {
-        List<dev.synod.trace.Value> encoded = new ArrayList<>(elements.length);
-        for (Value element : elements) {
-            encoded.add(of(element));
+    private dev.synod.trace.Value function(FunctionValue function) {
+        if (function instanceof TupleValue tuple) {
+            return new dev.synod.trace.Value.Tup(Arrays.stream(tuple.values()).map(this::of).toList());
         }
-        return encoded;
+        List<Value> keys = Order.sorted(function.keys());
+        if (!values.isRecord(function)) {
+            return new dev.synod.trace.Value.Fun(keys.stream().map(key -> new Entry(of(key), of(function.apply(key)))).toList());
+        }
+        Map<String, dev.synod.trace.Value> fields = new LinkedHashMap<>();
+        keys.forEach(key -> fields.put(Atom.string(key), of(function.apply(key))));
+        return new dev.synod.trace.Value.Rec(fields);
     }
 }

@@ -1,13 +1,14 @@
 package dev.synod.replay.engine.values;
 
+import dev.synod.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
-import tlc2.value.impl.Value;
 
 /**
  * Strings whose exchange maps a state and an event to themselves. Of two values for an identifier that such an exchange
@@ -50,9 +51,9 @@ public final class InterchangeableValues {
             } catch (Renaming.UnknownKind e) {
                 return true;
             }
-            List<Value> same = tried.computeIfAbsent(TlcValues.hash(image), h -> new ArrayList<>(1));
+            List<Value> same = tried.computeIfAbsent(image.hash(), h -> new ArrayList<>(1));
             for (Value other : same) {
-                if (Membership.same(image, other)) {
+                if (Objects.equals(image, other)) {
                     return false;
                 }
             }

@@ -1,19 +1,21 @@
 package dev.synod.replay.engine.values;
 
+import dev.synod.engine.value.LargeSet;
+import dev.synod.engine.value.MapValue;
+import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
 import dev.synod.replay.StateChanges;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import tlc2.value.impl.Enumerable;
-import tlc2.value.impl.FcnRcdValue;
-import tlc2.value.impl.LargeSetValue;
-import tlc2.value.impl.SetEnumValue;
-import tlc2.value.impl.TupleValue;
-import tlc2.value.impl.Value;
-import tlc2.value.impl.ValueEnumeration;
+import java.util.function.Predicate;
 
 /**
  * Reports how the values of variables differ from those reported before. What two states share is not looked at, so that the cost
@@ -25,9 +27,12 @@ public final class StateDifference {
     private static final Object OPEN = new Object();
 
     private final StateChanges to;
+    /** Tells a record, which is reported as one value, from a function on the strings of the constants. */
+    private final Predicate<MapValue> isRecord;
     private final Map<String, Object> reported = new LinkedHashMap<>();
 
-    public StateDifference(StateChanges to) {
+    public StateDifference(StateChanges to, TraceValues values) {
+        this.isRecord = values::isRecord;
         this.to = to;
     }
 
@@ -60,11 +65,10 @@ public final class StateDifference {
             return;
         }
         boolean deep = path.size() <= MAX_DEPTH;
-        if (deep && before instanceof FcnRcdValue f && after instanceof FcnRcdValue g
-                && f.values.length > 0 && g.values.length > 0) {
+        if (deep && before instanceof MapValue f && after instanceof MapValue g && parts(path, f) && parts(path, g)) {
             functions(path, f, g);
-        } else if (before instanceof LargeSetValue a && after instanceof LargeSetValue b) {
-            b.compare(a, e -> to.added(path, text(e)), e -> to.removed(path, text(e)));
+        } else if (before instanceof LargeSet a && after instanceof LargeSet b) {
+            b.compare(a, e -> to.added(path, ValueText.whole(e)), e -> to.removed(path, ValueText.whole(e)));
         } else if (isSet(before) && isSet(after)) {
             sets(path, before, after);
         } else if (deep && before instanceof TupleValue a && after instanceof TupleValue b && a.size() > 0
@@ -74,40 +78,40 @@ public final class StateDifference {
             retract(path, before);
             tell(path, after);
         } else {
-            String text = text(after);
-            if (!text.equals(text(before))) {
+            String text = ValueText.whole(after);
+            if (!text.equals(ValueText.whole(before))) {
                 to.value(path, text);
             }
         }
     }
 
-    private void functions(List<String> path, FcnRcdValue before, FcnRcdValue after) {
-        Value[] old = before.getDomainAsValues();
-        Value[] now = after.getDomainAsValues();
+    private void functions(List<String> path, MapValue before, MapValue after) {
+        Value[] old = Order.sorted(before.domain()).toArray(Value[]::new);
+        Value[] now = Order.sorted(after.domain()).toArray(Value[]::new);
         boolean same = old.length == now.length;
         for (int i = 0; same && i < old.length; i++) {
-            same = old[i] == now[i] || Membership.same(old[i], now[i]);
+            same = old[i] == now[i] || Objects.equals(old[i], now[i]);
         }
         if (same) {
             for (int i = 0; i < now.length; i++) {
-                if (before.values[i] != after.values[i]) {
-                    change(with(path, text(now[i])), before.values[i], after.values[i]);
+                if (before.apply(old[i]) != after.apply(now[i])) {
+                    change(with(path, ValueText.whole(now[i])), before.apply(old[i]), after.apply(now[i]));
                 }
             }
             return;
         }
         Map<String, Value> left = new LinkedHashMap<>();
         for (int i = 0; i < old.length; i++) {
-            left.put(text(old[i]), before.values[i]);
+            left.put(ValueText.whole(old[i]), before.apply(old[i]));
         }
         Map<String, Value> came = new LinkedHashMap<>();
         for (int i = 0; i < now.length; i++) {
-            String key = text(now[i]);
+            String key = ValueText.whole(now[i]);
             Value value = left.remove(key);
             if (value == null) {
-                came.put(key, after.values[i]);
+                came.put(key, after.apply(now[i]));
             } else {
-                change(with(path, key), value, after.values[i]);
+                change(with(path, key), value, after.apply(now[i]));
             }
         }
         left.forEach((key, value) -> retract(with(path, key), value));
@@ -115,15 +119,15 @@ public final class StateDifference {
     }
 
     private void tuples(List<String> path, TupleValue before, TupleValue after) {
-        int both = Math.min(before.elems.length, after.elems.length);
+        int both = Math.min(before.size(), after.size());
         for (int i = 0; i < both; i++) {
-            change(with(path, Integer.toString(i + 1)), before.elems[i], after.elems[i]);
+            change(with(path, Integer.toString(i + 1)), before.item(i), after.item(i));
         }
-        for (int i = both; i < before.elems.length; i++) {
-            retract(with(path, Integer.toString(i + 1)), before.elems[i]);
+        for (int i = both; i < before.size(); i++) {
+            retract(with(path, Integer.toString(i + 1)), before.item(i));
         }
-        for (int i = both; i < after.elems.length; i++) {
-            tell(with(path, Integer.toString(i + 1)), after.elems[i]);
+        for (int i = both; i < after.size(); i++) {
+            tell(with(path, Integer.toString(i + 1)), after.item(i));
         }
     }
 
@@ -139,15 +143,15 @@ public final class StateDifference {
             to.set(path);
             texts(value).forEach(e -> to.added(path, e));
         } else if (!parts(path, value)) {
-            to.value(path, text(value));
-        } else if (value instanceof FcnRcdValue f) {
-            Value[] domain = f.getDomainAsValues();
+            to.value(path, ValueText.whole(value));
+        } else if (value instanceof MapValue f) {
+            Value[] domain = Order.sorted(f.domain()).toArray(Value[]::new);
             for (int i = 0; i < domain.length; i++) {
-                tell(with(path, text(domain[i])), f.values[i]);
+                tell(with(path, ValueText.whole(domain[i])), f.apply(domain[i]));
             }
         } else if (value instanceof TupleValue t) {
-            for (int i = 0; i < t.elems.length; i++) {
-                tell(with(path, Integer.toString(i + 1)), t.elems[i]);
+            for (int i = 0; i < t.size(); i++) {
+                tell(with(path, Integer.toString(i + 1)), t.item(i));
             }
         }
     }
@@ -155,44 +159,32 @@ public final class StateDifference {
     private void retract(List<String> path, Value value) {
         if (isSet(value) || !parts(path, value)) {
             to.gone(path);
-        } else if (value instanceof FcnRcdValue f) {
-            Value[] domain = f.getDomainAsValues();
+        } else if (value instanceof MapValue f) {
+            Value[] domain = Order.sorted(f.domain()).toArray(Value[]::new);
             for (int i = 0; i < domain.length; i++) {
-                retract(with(path, text(domain[i])), f.values[i]);
+                retract(with(path, ValueText.whole(domain[i])), f.apply(domain[i]));
             }
         } else if (value instanceof TupleValue t) {
-            for (int i = 0; i < t.elems.length; i++) {
-                retract(with(path, Integer.toString(i + 1)), t.elems[i]);
+            for (int i = 0; i < t.size(); i++) {
+                retract(with(path, Integer.toString(i + 1)), t.item(i));
             }
         }
     }
 
     /** Returns whether the value is reported by its parts, or was. */
-    private static boolean parts(List<String> path, Value value) {
-        return isSet(value) || path.size() <= MAX_DEPTH && (value instanceof FcnRcdValue f && f.values.length > 0
-                || value instanceof TupleValue t && t.elems.length > 0);
+    private boolean parts(List<String> path, Value value) {
+        return isSet(value) || path.size() <= MAX_DEPTH && (value instanceof MapValue f && !isRecord.test(f)
+                || value instanceof TupleValue t && t.size() > 0);
     }
 
     private static boolean isSet(Value value) {
-        return value instanceof SetEnumValue || value instanceof LargeSetValue;
+        return value instanceof SetValue set && set.isEnumerable();
     }
 
     private static Set<String> texts(Value set) {
         Set<String> texts = new LinkedHashSet<>();
-        ValueEnumeration all = ((Enumerable) set).elements();
-        for (Value v = all.nextElement(); v != null; v = all.nextElement()) {
-            texts.add(text(v));
-        }
+        Order.sorted((SetValue) set).forEach(element -> texts.add(ValueText.whole(element)));
         return texts;
-    }
-
-    /**
-     * Returns a value's text, which is equal for equal values. TLC writes the fields of a record in the order of its construction
-     * until it is normal.
-     */
-    private static String text(Value value) {
-        value.deepNormalize();
-        return TlcValues.whole(value);
     }
 
     private static List<String> with(List<String> path, String key) {

@@ -1,5 +1,5 @@
 /**
- * TLC's values: how they are compared, shown, changed, written for a trace and kept. Begin with {@code TlcValues} and
+ * TLC's values: how they are compared, shown, changed, written for a trace and kept. Begin with {@code TraceValues} and
  * {@code Membership}. Nothing here knows of specifications.
  */
 @API(status = API.Status.INTERNAL)

@@ -1,7 +1,0 @@
-package dev.synod.replay.engine.compiled;
-
-/** A compiled expression that is true or false. */
-@FunctionalInterface
-interface Guard {
-    boolean holds(Frame frame);
-}

@@ -1,0 +1,136 @@
+package dev.synod.replay.engine.search;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.value.Value;
+import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.engine.specification.Plan;
+import dev.synod.replay.engine.values.Evaluation;
+import dev.synod.replay.engine.values.Partial;
+import dev.synod.replay.source.SpecException;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.trace.EventDetails.Check;
+import dev.synod.trace.TraceEvent;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates the TLA+ expressions whose values events log. Each text is parsed once, as a definition in a module that extends the specification. */
+@NullMarked
+public final class Checks {
+    private static final String NAME = "SynodReplay_Check";
+    private static final String NODE = "node";
+    /** An identifier that is not in a string, not a field and not part of a backslash operator. */
+    private static final Pattern WORD = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*\"|\\\\[A-Za-z]+|(?<!\\.)\\.\\w+|\\w+\\s*\\|->|([A-Za-z_]\\w*)");
+
+    private final LoadedSpecification specification;
+    private final Map<String, List<String>> words = new HashMap<>();
+    private final Map<String, Parsed> parsed = new HashMap<>();
+
+    private record Parsed(Engine engine, Evaluator evaluator, Definition definition) {
+    }
+
+    /** A logged expression that has another value in a step. */
+    public record Failure(Check check, Value logged, Value actual) {
+    }
+
+    /** Creates an evaluator for the checks of one specification. */
+    public Checks(LoadedSpecification specification) {
+        this.specification = specification;
+    }
+
+    private List<String> words(Check check) {
+        return words.computeIfAbsent(check.expression(), text -> WORD.matcher(text).results().map(found -> found.group(1))
+                .filter(word -> word != null && !specification.engine().spec().names().containsKey(word)).distinct().toList());
+    }
+
+    /** Returns the names in an event's checks that may be arguments of its action. */
+    List<String> candidates(TraceEvent event) {
+        return event.details().checks().stream().flatMap(check -> words(check).stream())
+                .filter(word -> !word.equals(NODE) && !event.details().bindings().containsKey(word)).distinct().toList();
+    }
+
+    private String definition(Check check, TraceEvent event, Plan plan) {
+        List<String> parameters = words(check).stream().filter(word -> word.equals(NODE) || event.details().bindings().containsKey(word)
+                || plan.target(event.action(), word) != null).toList();
+        return (parameters.isEmpty() ? "" : "(" + String.join(", ", parameters) + ")") + " ==\n" + check.expression() + "\n";
+    }
+
+    /** Parses an event's checks, or throws a {@link SpecException}. */
+    void prepare(TraceEvent event, Plan plan) {
+        List<Check> fresh = event.details().checks().stream().filter(check -> !parsed.containsKey(definition(check, event, plan))).toList();
+        if (fresh.size() > 1) {
+            try {
+                parse(fresh, event, plan);
+                return;
+            } catch (ResolutionException e) {
+                // One of them is wrong, and parsing each alone finds which.
+                parsed.remove("");
+            }
+        }
+        for (Check check : fresh) {
+            try {
+                parse(List.of(check), event, plan);
+            } catch (ResolutionException e) {
+                throw new SpecException("the expression " + check.expression() + ", which does not parse: "
+                        + Evaluation.message(e).replaceAll("line \\d+, col \\d+ to line \\d+, col \\d+ of module \\w+ ", ""));
+            }
+        }
+    }
+
+    private void parse(List<Check> checks, TraceEvent event, Plan plan) {
+        List<String> texts = checks.stream().map(check -> definition(check, event, plan)).toList();
+        Engine engine = specification.extended(IntStream.range(0, texts.size()).mapToObj(i -> NAME + i + texts.get(i)).collect(Collectors.joining()));
+        Evaluator evaluator = new Evaluator(engine);
+        for (int i = 0; i < texts.size(); i++) {
+            Definition definition = engine.spec().definition(NAME + i).orElseThrow();
+            if (!definition.level().atMost(checks.get(i).before() ? Level.ACTION : Level.STATE)) {
+                throw new SpecException("the expression " + checks.get(i).expression() + ", which is not about one state. Mark one with "
+                        + "primes as \"before\"");
+            }
+            parsed.put(texts.get(i), new Parsed(engine, evaluator, definition));
+        }
+    }
+
+    /** Returns the first check of an event that a step does not pass; null if it passes all. */
+    public @Nullable Failure failure(DecodedEvent decoded, Plan plan, Context context, State from, State to) {
+        TraceEvent event = decoded.event();
+        for (Check check : event.details().checks()) {
+            Parsed own = Objects.requireNonNull(parsed.get(definition(check, event, plan)));
+            Context bound = own.engine().top();
+            for (Symbol.Bound parameter : own.definition().parameters()) {
+                bound = bound.bind(parameter, argument(parameter.name(), decoded, plan, context, from, to));
+            }
+            Value logged = specification.values().pattern(check.value());
+            Value actual = own.evaluator().value(own.definition().body(), bound, check.before() ? from : to,
+                    check.before() ? to : specification.unknown());
+            if (!Partial.matches(logged, actual)) {
+                return new Failure(check, logged, actual);
+            }
+        }
+        return null;
+    }
+
+    private Value argument(String name, DecodedEvent decoded, Plan plan, Context context, State from, State to) {
+        dev.synod.trace.Value given = decoded.event().details().bindings().get(name);
+        Plan.Target target = plan.target(decoded.event().action(), name);
+        if (given != null) {
+            return specification.values().decode(given);
+        } else if (target instanceof Plan.Comparison comparison) {
+            return specification.evaluator().value(comparison.expression(), context, from, to);
+        }
+        Value bound = target instanceof Plan.Identifier identifier ? context.lookup(identifier.id()) : null;
+        return bound == null ? decoded.node() : bound;
+    }
+}

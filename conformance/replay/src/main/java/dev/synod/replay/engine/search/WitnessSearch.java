@@ -1,0 +1,220 @@
+package dev.synod.replay.engine.search;
+
+import dev.synod.engine.State;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.MapValue;
+import dev.synod.engine.value.Sets;
+import dev.synod.engine.value.Value;
+import dev.synod.replay.ReplayLimits;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks for one behaviour that explains a trace, where there are too many states to follow them all.
+ *
+ * <p>Each position in the trace has a queue of the states that reach it. The search takes an event as soon as it can, and tries hidden steps
+ * only where it cannot. While it makes no progress it shares its effort between the furthest position and earlier ones, with less for those
+ * that are further back. Within a position it prefers states that have an entry or element, or a pair of them, that no earlier state there
+ * had (the novelty of Lipovetzky and Geffner, 2012). No state is tried twice at a position, and none is left out, so an empty search refutes
+ * the trace.
+ */
+@NullMarked
+final class WitnessSearch {
+    /** How many states may be stored without progress, for each that the limit on candidates allows. */
+    private static final int EFFORT = 30;
+    /** The number of positions that are kept for backtracking. */
+    private static final int WINDOW = 5_000;
+    private static final int MOST_CHANGES = 24;
+    private static final int[] PENALTY = {0, 2, 12};
+
+    /** Computes the steps at a position. */
+    interface Steps {
+        /** Reports the steps that the event at a position can be. */
+        void event(int position, State from, Found found);
+
+        /** Reports the hidden steps. */
+        void hidden(State from, Found found);
+    }
+
+    /** Receives a step. */
+    interface Found {
+        void step(State to, String action, int[] places);
+    }
+
+    /**
+     * A state with the way to it.
+     *
+     * @param action  the action of the step to it; empty for an initial state or an optional event that did not happen
+     * @param depth   the number of hidden steps since the last event
+     * @param changes hashes of the entries and elements that those steps have brought about
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Node(State state, @Nullable Node previous, String action, int[] places, int depth, long[] changes) {
+    }
+
+    private record Task(Node node, boolean hidden, int cost, long number) {
+    }
+
+    private static final class Position {
+        final Queue<Task> tasks = new PriorityQueue<>(Comparator.comparingInt(Task::cost).thenComparing(Task::hidden).thenComparingLong(Task::number));
+        final Map<State, Integer> depths = new LinkedHashMap<>();
+        final Set<Long> features = new HashSet<>();
+        long spent;
+        long epoch;
+    }
+
+    private final Steps steps;
+    private final int length;
+    private final ReplayLimits limits;
+    private final boolean hasHidden;
+    private final SearchNotes notes;
+    private final Map<Integer, Position> positions = new HashMap<>();
+    private final TreeSet<Integer> waiting = new TreeSet<>();
+    private int furthest;
+    private long tasks;
+    private long stored;
+    private @Nullable Node witness;
+
+    WitnessSearch(Steps steps, int length, ReplayLimits limits, boolean hasHidden, SearchNotes notes) {
+        this.steps = steps;
+        this.length = length;
+        this.limits = limits;
+        this.hasHidden = hasHidden;
+        this.notes = notes;
+    }
+
+    /** Returns the end of a behaviour that explains all events; null if none was found. */
+    @Nullable Node find(List<State> initial) {
+        initial.forEach(state -> add(0, new Node(state, null, "", new int[0], 0, new long[0])));
+        while (witness == null && !waiting.isEmpty()) {
+            if (stored > (long) EFFORT * limits.candidates()) {
+                notes.miss("a search for one explanation gave up after " + stored + " states without progress "
+                        + ReplayLimits.limit("candidates", limits.candidates()));
+                break;
+            }
+            int at = next();
+            Position position = Objects.requireNonNull(positions.get(at));
+            Task task = position.tasks.remove();
+            position.spent++;
+            expand(at, position, task);
+            if (position.tasks.isEmpty()) {
+                waiting.remove(at);
+            }
+        }
+        return witness;
+    }
+
+    /** Returns the number of events that some behaviour explains. */
+    int furthest() {
+        return furthest;
+    }
+
+    /** Returns the states that were found after those events. */
+    List<State> furthestStates() {
+        return List.copyOf(Objects.requireNonNull(positions.get(furthest)).depths.keySet());
+    }
+
+    private int next() {
+        int best = waiting.last();
+        double least = Double.MAX_VALUE;
+        for (int at : waiting.descendingSet()) {
+            double weight = Math.pow(waiting.last() - at + 1, 2);
+            if (weight >= least) {
+                break;
+            }
+            Position position = Objects.requireNonNull(positions.get(at));
+            position.spent = position.epoch == furthest ? position.spent : 0;
+            position.epoch = furthest;
+            // The furthest position has some steps to itself before anything is undone.
+            double cost = weight * (position.spent + (at == furthest ? 1 : 200));
+            if (cost < least) {
+                least = cost;
+                best = at;
+            }
+        }
+        return best;
+    }
+
+    private void expand(int at, Position position, Task task) {
+        Node from = task.node();
+        if (!task.hidden()) {
+            steps.event(at, from.state(), (to, action, places) -> add(at + 1, new Node(to, from, action, places, 0, new long[0])));
+            if (hasHidden) {
+                position.tasks.add(new Task(from, true, task.cost() + 1, tasks++));
+            }
+        } else if (from.depth() >= Math.max(limits.hiddenSteps(), limits.hiddenReach())) {
+            notes.miss("only " + from.depth() + " hidden actions were tried between two events "
+                    + ReplayLimits.limit("hidden-reach", limits.hiddenReach()));
+        } else {
+            steps.hidden(from.state(), (to, action, places) -> add(at, new Node(to, from, action, places, from.depth() + 1, changes(from, to))));
+        }
+    }
+
+    private void add(int at, Node node) {
+        if (at > furthest) {
+            furthest = at;
+            stored = 0;
+            positions.remove(at - WINDOW);
+            if (waiting.remove(at - WINDOW)) {
+                notes.miss("a search for one explanation goes back at most " + WINDOW + " events");
+            }
+        }
+        Position position = positions.computeIfAbsent(at, key -> new Position());
+        if (position.depths.putIfAbsent(node.state(), node.depth()) == null) {
+            stored++;
+            witness = witness == null && at == length ? node : witness;
+            position.tasks.add(new Task(node, false, node.depth() + (node.depth() == 0 ? 0 : PENALTY[novelty(position, node.changes())]), tasks++));
+            waiting.add(at);
+        }
+    }
+
+    private static int novelty(Position position, long[] changes) {
+        boolean single = false;
+        boolean pair = false;
+        for (int i = 0; i < changes.length; i++) {
+            single |= position.features.add(changes[i]);
+            for (int j = 0; j < i; j++) {
+                pair |= position.features.add(changes[i] * changes[j] + changes[i] + changes[j]);
+            }
+        }
+        return single ? 0 : pair ? 1 : 2;
+    }
+
+    private static long[] changes(Node from, State to) {
+        LongStream.Builder all = LongStream.builder();
+        Arrays.stream(from.changes()).skip(Math.max(0, from.changes().length - MOST_CHANGES)).forEach(all);
+        Value[] before = from.state().toArray();
+        Value[] after = to.toArray();
+        for (int i = 0; i < after.length; i++) {
+            changes(Value.mix(i), before[i], after[i], 0, all);
+        }
+        return all.build().distinct().toArray();
+    }
+
+    private static void changes(long place, @Nullable Value before, Value after, int depth, LongConsumer found) {
+        if (after.equals(before)) {
+            return;
+        } else if (depth < 2 && after instanceof MapValue function && before instanceof FunctionValue old) {
+            function.domain().forEach(key -> changes(Value.mix(place + key.hash()), old.get(key), function.apply(key), depth + 1, found));
+        } else if (depth == 0 && after instanceof ArraySet set && before instanceof ArraySet old) {
+            Sets.minus(set, old).forEach(element -> found.accept(Value.mix(place + element.hash())));
+        } else {
+            found.accept(Value.mix(place + after.hash()));
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.synod.replay.engine.search;
+
+import dev.synod.engine.State;
+import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.engine.specification.Plan;
+import dev.synod.replay.source.SpecException;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceFormatException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The steps that a {@link WitnessSearch} can take through the events of one trace. */
+@NullMarked
+final class WitnessSteps implements WitnessSearch.Steps {
+    private final LoadedSpecification specification;
+    private final EventReader reader;
+    private final Successors successors;
+    private final List<Plan> hidden;
+    private final List<TraceEvent> events;
+    private final long[] lines;
+    private final SearchNotes notes;
+    private final Map<Integer, DecodedEvent> decoded = new HashMap<>();
+
+    WitnessSteps(LoadedSpecification specification, EventReader reader, Successors successors, List<Plan> hidden, List<TraceEvent> events,
+            long[] lines, SearchNotes notes) {
+        this.specification = specification;
+        this.reader = reader;
+        this.successors = successors;
+        this.hidden = hidden;
+        this.events = events;
+        this.lines = lines;
+        this.notes = notes;
+    }
+
+    DecodedEvent decoded(int position, State state) {
+        return decoded.computeIfAbsent(position, key -> {
+            specification.progress().incrementAndGet();
+            return reader.read(events.get(position), lines[position], state);
+        });
+    }
+
+    @Override
+    public void event(int position, State from, WitnessSearch.Found found) {
+        DecodedEvent event = decoded(position, from);
+        successors.beginCounting();
+        if (successors.isOutside(from, notes)) {
+            return;
+        } else if (event.plans().isEmpty() && specification.isUndivided(Objects.requireNonNull(event.event().action()))) {
+            notes.miss(event.event().action() + " is applied inside of another action in a way that the replay cannot take apart");
+        }
+        try {
+            State given = reader.given(from, event.event(), event.node(), lines[position]);
+            Successors.Demands demands = reader.demands(event, from, given, lines[position]);
+            for (Plan plan : event.plans()) {
+                successors.find(new Successors.Question(plan, event.event().action(), reader.arguments(event, plan), () -> reader.hints(event),
+                        from, given, null, demands), notes, (next, places, context) -> found.step(next, plan.disjunct().name(), places));
+            }
+        } catch (SpecException | TraceFormatException e) {
+            notes.miss("the changes of event " + event.event().n() + " do not fit a state: " + e.getMessage());
+        }
+        if (event.event().details().optional()) {
+            found.step(from, "", new int[0]);
+        }
+    }
+
+    @Override
+    public void hidden(State from, WitnessSearch.Found found) {
+        successors.beginCounting();
+        State given = reader.unchanged(from);
+        for (Plan plan : successors.isOutside(from, notes) ? List.<Plan>of() : hidden) {
+            successors.find(Successors.Question.hidden(plan, Map.of(), from, given, null), notes,
+                    (next, places, context) -> found.step(next, plan.disjunct().name(), places));
+        }
+    }
+
+    /** Goes through the behaviour that ends in a node, and reports the action of each event. */
+    void follow(WitnessSearch.Node last, @Nullable PropertyTracker histories, Consumer<String> explained) {
+        Deque<WitnessSearch.Node> path = new ArrayDeque<>();
+        for (WitnessSearch.Node node = last; node != null; node = node.previous()) {
+            path.addFirst(node);
+        }
+        State from = path.removeFirst().state();
+        int position = 0;
+        for (WitnessSearch.Node node : path) {
+            TraceEvent event = events.get(position);
+            if (histories != null) {
+                histories.step(from, node.state(), new PropertyTracker.Occasion(event, lines[position], node.depth() > 0), node.places());
+                histories.advance();
+            }
+            if (node.depth() == 0 && !node.action().isEmpty() && !event.details().stutter()) {
+                explained.accept(node.action());
+            }
+            position += node.depth() == 0 ? 1 : 0;
+            from = node.state();
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package dev.synod.replay.engine.specification;
+
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.Hole;
+import dev.synod.engine.value.MapValue;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
+import dev.synod.replay.engine.values.Partial;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.NextRelation;
+import dev.synod.spec.resolved.NextRelation.Node;
+import dev.synod.spec.resolved.Symbol.Bound;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the only value that an identifier over an infinite set can have, where a conjunct {@code v' = e} puts it into a variable whose next
+ * value is known. It evaluates e with a {@link Hole} for the identifier, and reads the value off the same place of v'.
+ */
+@NullMarked
+final class Determined {
+    private final LoadedSpecification specification;
+    private final State from;
+    private final State to;
+    private final Hole hole = new Hole();
+
+    Determined(LoadedSpecification specification, State from, State to) {
+        this.specification = specification;
+        this.from = from;
+        this.to = to;
+    }
+
+    /** Returns the value of the identifier that the quantifier at a depth of the path binds; null if no conjunct determines it. */
+    @Nullable Value of(Plan plan, int depth, Context outside, Function<Bound, @Nullable Value> given) {
+        List<Node> path = plan.disjunct().path();
+        Context context = outside;
+        List<Item> conjuncts = new ArrayList<>();
+        for (int i = depth; i < path.size(); i++) {
+            if (path.get(i) instanceof NextRelation.Exists exists) {
+                for (Bound id : exists.ids()) {
+                    Value value = given.apply(id);
+                    context = context.bind(id, i == depth ? hole : value == null || value instanceof Partial ? new Hole() : value);
+                }
+            } else if (path.get(i) instanceof NextRelation.Conjunction conjunction) {
+                for (Expr conjunct : Stream.concat(conjunction.before().stream(), conjunction.after().stream()).toList()) {
+                    conjuncts.add(new Item(conjunct, context));
+                }
+            }
+            context = Binding.entered(path.get(i), context);
+        }
+        conjuncts.add(new Item(plan.disjunct().body(), context));
+        return first(conjuncts.stream().map(item -> in(item.expr(), item.context())));
+    }
+
+    private static @Nullable Value first(Stream<@Nullable Value> values) {
+        return values.filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    private @Nullable Value in(Expr conjunct, Context context) {
+        Definition definition = specification.engine().definition(conjunct);
+        if (conjunct.is(Builtin.AND)) {
+            return first(conjunct.parts().stream().map(part -> in(part, context)));
+        } else if (conjunct instanceof Expr.Let let) {
+            return in(let.body(), context.enter(let));
+        } else if (definition != null && definition.kind() == Definition.Kind.OPERATOR) {
+            return in(definition.body(), context.enter((Expr.Call) conjunct));
+        } else if (!conjunct.is(Builtin.EQUAL)) {
+            return null;
+        }
+        try {
+            Value left = specification.evaluator().value(conjunct.parts().get(0), context, from, to);
+            Value right = specification.evaluator().value(conjunct.parts().get(1), context, from, to);
+            Value found = at(right, left);
+            return found == null ? at(left, right) : found;
+        } catch (EvalException e) {
+            // The conjunct looks at the identifier, or has no value yet.
+            return null;
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private @Nullable Value at(Value pattern, @Nullable Value known) {
+        if (pattern == hole) {
+            return known != null && isWhole(known) ? known : null;
+        }
+        return pattern == known || !(pattern instanceof MapValue || pattern instanceof TupleValue) || !(known instanceof FunctionValue other) ? null
+                : first(IntStream.range(0, ((FunctionValue) pattern).keys().size()).mapToObj(((FunctionValue) pattern).keys()::get)
+                        .map(key -> at(((FunctionValue) pattern).apply(key), other.get(key))));
+    }
+
+    private static boolean isWhole(Value value) {
+        try {
+            value.hash();
+            return true;
+        } catch (EvalException e) {
+            return false;
+        }
+    }
+}

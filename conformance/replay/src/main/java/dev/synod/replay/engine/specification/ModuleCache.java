@@ -1,0 +1,66 @@
+package dev.synod.replay.engine.specification;
+
+import dev.synod.replay.source.Library;
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.sany.ModuleFiles;
+import dev.synod.spec.sany.ResolvedReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads modules, and remembers the last few: one is loaded with many choices of constants, and parsing is most of what that takes. */
+@NullMarked
+final class ModuleCache {
+    private static final int MOST = 32;
+    private static final Map<List<Object>, Read> KNOWN = new LinkedHashMap<>(MOST, 0.75f, true);
+
+    /**
+     * A module with the content of all files that it was read from.
+     *
+     * @param standard the names of the standard modules among them
+     */
+    record Read(ResolvedSpec spec, Map<String, byte[]> contents, List<String> standard) {
+    }
+
+    private final List<Path> places;
+    private final Library library;
+
+    ModuleCache(List<Path> places, Library library) {
+        this.places = places;
+        this.library = library;
+    }
+
+    /**
+     * Reads a module.
+     *
+     * @param text the text of a module that has no file; empty for any other
+     * @throws ResolutionException if it does not parse, or the overrides do not fit it
+     */
+    Read read(String name, String text, Overrides overrides) {
+        List<Object> key = List.of(places, name, text, overrides);
+        byte[] generated = text.getBytes(StandardCharsets.UTF_8);
+        try (ModuleFiles files = ModuleFiles.unpacking(places, file -> !text.isEmpty() && file.equals(name + ".tla") ? generated : library.read(file))) {
+            Read known;
+            synchronized (KNOWN) {
+                known = KNOWN.get(key);
+            }
+            if (known != null && files.have(known.contents())) {
+                return known;
+            }
+            ResolvedSpec spec = ResolvedReader.read(name, files, overrides, false);
+            Read read = new Read(spec, files.contents(), spec.sources().keySet().stream().filter(files::isStandardModule).toList());
+            synchronized (KNOWN) {
+                KNOWN.put(key, read);
+                if (KNOWN.size() > MOST) {
+                    KNOWN.remove(KNOWN.keySet().iterator().next());
+                }
+            }
+            return read;
+        }
+    }
+}
