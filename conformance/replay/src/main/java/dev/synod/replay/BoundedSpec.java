@@ -1,6 +1,5 @@
 package dev.synod.replay;
 
-import dev.synod.replay.engine.SpecEngine;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecBounds;
@@ -45,7 +44,7 @@ public final class BoundedSpec implements Closeable {
      */
     public BoundedSpec(Path module, List<Path> library, TraceHeader header, SpecBounds bounds, SpecConfiguration configuration,
             ReusedClasses classes) {
-        stepper = new SpecEngine(new SpecSource(module, new Library(module, library, Set.of()), header, bounds, configuration),
+        stepper = SpecCheckers.engine().load(new SpecSource(module, new Library(module, library, Set.of()), header, bounds, configuration),
                 ReplayLimits.DEFAULT, PropertyChoice.NONE, false).stepper(header);
     }
 

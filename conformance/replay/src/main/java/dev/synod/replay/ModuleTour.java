@@ -3,7 +3,6 @@ package dev.synod.replay;
 import dev.synod.evaluate.Evaluator;
 import dev.synod.evaluate.Undetermined;
 import dev.synod.replay.SpecStepper.Taken;
-import dev.synod.replay.engine.SpecEngine;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.PrintedValues;
 import dev.synod.replay.source.PropertyChoice;
@@ -93,9 +92,11 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Tr
         finite.keySet().removeIf(set -> spec.find(spec.root(), set).isEmpty());
         SpecException infinite = null;
         // As it is, if that can be; else with smaller sets in the place of those that are infinite.
-        for (SpecBounds bounds : finite.isEmpty() ? List.of(SpecBounds.NONE) : List.of(SpecBounds.NONE, new SpecBounds(finite, List.of()))) {
+        for (SpecBounds bounds : finite.isEmpty() ? List.of(SpecBounds.NONE)
+                : List.of(SpecBounds.NONE, new SpecBounds(finite, List.of()))) {
             try {
-                SpecChecker checker = new SpecEngine(new SpecSource(module, new Library(module, List.of(), Set.of()), header, bounds,
+                SpecChecker checker = SpecCheckers.engine().load(new SpecSource(module, new Library(module, List.of(), Set.of()), header,
+                        bounds,
                         constants.behaviour), ReplayLimits.DEFAULT, PropertyChoice.NONE, false);
                 return new Search(checker.stepper(header))
                         .tour(new ModuleTour(module, chosen, spec, header, checker.outline().actions(), Set.of(), List.of(),
@@ -215,7 +216,9 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Tr
             return atoms;
         }
 
-        /** Returns the values of the definitions that take the place of others; what one of them speaks of may have got its value so, too. */
+        /**
+         * Returns the values of the definitions that take the place of others; what one of them speaks of may have got its value so, too.
+         */
         private static Map<String, String> shown(Specification model, SpecConfiguration given) {
             Map<String, dev.synod.evaluate.Value> known = atoms(given);
             Map<String, String> shown = new HashMap<>();
@@ -362,7 +365,8 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Tr
             Map<String, Value> initial = values(stepper.initial().get(0));
             initial.keySet().removeAll(unlogged);
             return new ModuleTour(begun.module(), begun.configuration(), begun.spec(),
-                    begun.header().withObserved(observed).withShared(shared).withInitial(initial), begun.actions(), nodes, unlogged, begun.behaviour(), events);
+                    begun.header().withObserved(observed).withShared(shared).withInitial(initial), begun.actions(), nodes, unlogged,
+                            begun.behaviour(), events);
         }
 
         /** The changes of a step: the values of all variables before it, and the new values of those that it changed. */

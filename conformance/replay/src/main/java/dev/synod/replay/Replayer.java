@@ -1,6 +1,5 @@
 package dev.synod.replay;
 
-import dev.synod.replay.engine.SpecEngine;
 import dev.synod.replay.result.KnownDivergences;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
@@ -69,7 +68,7 @@ public final class Replayer implements Closeable {
     /** The argument by whose value the events are separated, or null. */
     private String by;
     private SpecConfiguration configuration = SpecConfiguration.NONE;
-    private final Map<Key, SpecEngine> loaded = new LinkedHashMap<>(8, 0.75f, true);
+    private final Map<Key, SpecChecker> loaded = new LinkedHashMap<>(8, 0.75f, true);
     private final Map<Key, SecondOpinion> opinions = new HashMap<>();
     /** Who else judges the trace at hand; null for nobody. */
     private SecondOpinion opinion;
@@ -302,7 +301,7 @@ public final class Replayer implements Closeable {
             Supplier<ReplayResult> merge = () -> new MergedReplay(header -> loaded(header, watchdog), limits, limits.mergeSteps(),
                     !examination.properties().isEmpty()).replay(logs, formats);
             ReplayResult result = merge.get();
-            if (result.verdict() instanceof Verdict.Diverged && loaded.values().stream().anyMatch(SpecEngine::hasRevokedOrders)) {
+            if (result.verdict() instanceof Verdict.Diverged && loaded.values().stream().anyMatch(SpecChecker::hasRevokedOrders)) {
                 result = merge.get();
             }
             watchdog.stop();
@@ -333,7 +332,8 @@ public final class Replayer implements Closeable {
             listener.explained(events, session);
         };
         return watchdog.run(() -> replay(reader, counting, watchdog), () -> timedOut(reader.name(), reader.header(),
-                Math.max(0, explained.get()), explained.get() < 0 ? "loading the specification" : "the step after event " + explained.get()));
+                Math.max(0, explained.get()), explained.get() < 0 ? "loading the specification"
+                        : "the step after event " + explained.get()));
     }
 
     private ReplayResult replay(TraceSource given, ReplayListener listener, Watchdog watchdog) {
@@ -559,10 +559,11 @@ public final class Replayer implements Closeable {
         earlier = module == null && file.resolve("../..").normalize().endsWith("earlier") ? file : null;
         Key key = new Key(file, header.constants().entrySet().stream().map(e -> Map.entry(e.getKey(), e.getValue())).toList(),
                 header.nullConstant());
-        SpecEngine engine = loaded.get(key);
+        SpecChecker engine = loaded.get(key);
         if (engine == null) {
             watchdog.start();
-            engine = new SpecEngine(new SpecSource(file, new Library(file, library, java), header, SpecBounds.NONE, configuration), limits,
+            engine = SpecCheckers.engine().load(new SpecSource(file, new Library(file, library, java), header, SpecBounds.NONE,
+                    configuration), limits,
                     examination.properties(), examination.coverage());
             engine.judgedBesides(examination.second());
             watchdog.stop();

@@ -155,4 +155,23 @@ class RealLogsTest {
             }
         }
     }
+
+    @Test
+    void linesGivePartialValuesExpressionsAndAStartMidRun() throws IOException {
+        String partial = "'action':'/e','variables':{'last':{'at':'/last','partial':true}}";
+        expect(replay(partial, "{'e':'Borrow','last':{'by':['bob']}}\n"), 0);
+        expect(replay(partial, "{'e':'Borrow','last':{'by':['eve']}}\n"), 1);
+        String counted = "'action':'/e','variables':{'Cardinality(holders)':'/n'}";
+        expect(replay(counted, "{'e':'Borrow','n':1}\n"), 0);
+        expect(replay(counted, "{'e':'Borrow','n':2}\n"), 1);
+        expect(replay(counted.replace("holders", "holder"), "{'e':'Borrow','n':1}\n"), 2);
+        String given = KEYS + ",'initial':{'holders':{'#set':['ann']},'loans':1,'last':[]}";
+        expect(replay(given, RETURN), 1);
+        expect(replay(given + ",'start':'mid-run'", RETURN), 0);
+        expect(replay(given + ",'start':'mid-run'", BORROW), 1);
+        expect(replay(given.replace(",'last':[]", "") + ",'start':'mid-run'", RETURN), 2);
+        String status = "'variables':{'loans':'/n'},'rules':[{'steps':[{'action':'Borrow','optional':true},{'stutter':true}]}]";
+        expect(replay(status, "{'n':0}\n{'n':1}\n{'n':1}\n"), 0);
+        expect(replay(status, "{'n':2}\n"), 1);
+    }
 }

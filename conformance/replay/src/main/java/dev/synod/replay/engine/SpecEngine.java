@@ -148,7 +148,7 @@ public final class SpecEngine implements SpecChecker {
         return session(trace, header, everyOrder ? null : independence, null);
     }
 
-    /** Returns whether the logs that were merged last have events that orders must not be left out for. The next merge leaves out none. */
+    @Override
     public boolean hasRevokedOrders() {
         return independence != null && independence.isRevoked();
     }

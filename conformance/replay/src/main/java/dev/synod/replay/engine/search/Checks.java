@@ -11,6 +11,7 @@ import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.engine.values.Partial;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.Symbol;
@@ -38,7 +39,7 @@ public final class Checks {
     private final Map<String, List<String>> words = new HashMap<>();
     private final Map<String, Parsed> parsed = new HashMap<>();
 
-    private record Parsed(Engine engine, Evaluator evaluator, Definition definition) {
+    private record Parsed(Engine engine, Evaluator evaluator, Definition definition, List<String> variables) {
     }
 
     /** A logged expression that has another value in a step. */
@@ -74,9 +75,8 @@ public final class Checks {
             try {
                 parse(fresh, event, plan);
                 return;
-            } catch (ResolutionException e) {
+            } catch (ResolutionException expected) {
                 // One of them is wrong, and parsing each alone finds which.
-                parsed.remove("");
             }
         }
         for (Check check : fresh) {
@@ -99,8 +99,14 @@ public final class Checks {
                 throw new SpecException("the expression " + checks.get(i).expression() + ", which is not about one state. Mark one with "
                         + "primes as \"before\"");
             }
-            parsed.put(texts.get(i), new Parsed(engine, evaluator, definition));
+            parsed.put(texts.get(i), new Parsed(engine, evaluator, definition,
+                    Exprs.declared(definition.body()).stream().filter(Symbol.Declared::isVariable).map(Symbol::name).toList()));
         }
+    }
+
+    /** Returns whether a check that was prepared depends on a variable. */
+    boolean mention(String variable) {
+        return parsed.values().stream().anyMatch(check -> check.variables().contains(variable));
     }
 
     /** Returns the first check of an event that a step does not pass; null if it passes all. */

@@ -557,6 +557,7 @@ public final class EventReader {
     /** Returns the variables that no event has given so far, though they may have changed. */
     public List<String> neverGiven() {
         return specification.variables().keySet().stream()
+                .filter(v -> !checks.mention(v))
                 .filter(v -> awaited.contains(v) || !header.observed().contains(v) && !header.shared().contains(v)).toList();
     }
 

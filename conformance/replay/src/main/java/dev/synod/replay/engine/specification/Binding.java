@@ -14,7 +14,6 @@ import dev.synod.engine.value.ValueText;
 import dev.synod.replay.engine.values.Partial;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
-import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.NextRelation.Condition;
 import dev.synod.spec.resolved.NextRelation.Conjunction;
 import dev.synod.spec.resolved.NextRelation.Exists;
@@ -143,12 +142,6 @@ public final class Binding {
         return all;
     }
 
-    /** Returns the context inside of a call or a LET; the same context for any other node. */
-    public static Context entered(Node node, Context context) {
-        return node instanceof NextRelation.Call call ? context.enter(call.site())
-                : node instanceof NextRelation.Local local ? context.enter(local.let()) : context;
-    }
-
     /** Visits all ways of binding the identifiers. */
     public void walk(State from, State to, Visitor visitor) {
         new Walk(from, to, visitor).descend(0, specification.top(), List.of(), List.of());
@@ -188,7 +181,7 @@ public final class Binding {
             } else if (node instanceof Conjunction conjunction) {
                 descend(depth + 1, context, joined(before, items(conjunction.before(), context)), joined(items(conjunction.after(), context), after));
             } else {
-                descend(depth + 1, entered(node, context), before, after);
+                descend(depth + 1, Plan.entered(node, context), before, after);
             }
         }
 

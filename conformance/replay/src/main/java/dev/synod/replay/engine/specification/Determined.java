@@ -58,7 +58,7 @@ final class Determined {
                     conjuncts.add(new Item(conjunct, context));
                 }
             }
-            context = Binding.entered(path.get(i), context);
+            context = Plan.entered(path.get(i), context);
         }
         conjuncts.add(new Item(plan.disjunct().body(), context));
         return first(conjuncts.stream().map(item -> in(item.expr(), item.context())));

@@ -1,5 +1,6 @@
 package dev.synod.replay.engine.specification;
 
+import dev.synod.engine.compile.Context;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.NextRelation.Call;
@@ -51,6 +52,12 @@ public final class Plan {
 
     public Disjunct disjunct() {
         return disjunct;
+    }
+
+    /** Returns the context inside of a call or a LET; the same context for any other node. */
+    public static Context entered(Node node, Context context) {
+        return node instanceof Call call ? context.enter(call.site())
+                : node instanceof NextRelation.Local local ? context.enter(local.let()) : context;
     }
 
     /** Returns all expressions that are evaluated on the way and at its end. */

@@ -640,7 +640,7 @@ public final class Stepper implements SpecStepper {
         int level = 0;
         for (int i = 0; i < depth; i++) {
             context = path.get(i) instanceof Exists exists ? Binding.bound(context, exists, table.value(branch.chosen(level++)))
-                    : Binding.entered(path.get(i), context);
+                    : Plan.entered(path.get(i), context);
         }
         return context;
     }
