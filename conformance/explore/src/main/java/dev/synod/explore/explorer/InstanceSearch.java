@@ -161,7 +161,7 @@ final class InstanceSearch<S extends Record, M> {
         return first.toArray();
     }
 
-    private String limitReached() {
+    private @Nullable String limitReached() {
         if (Math.max(specTable.size(), systemTable.size()) >= statesLeft) {
             return "the limit of " + settings.mostStates() + " states was reached";
         }

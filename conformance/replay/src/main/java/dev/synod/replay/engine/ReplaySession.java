@@ -83,7 +83,8 @@ public final class ReplaySession implements SpecChecker.Session {
         try {
             return search.begin(initial) ? null : new Verdict.Diverged(initial.divergence());
         } catch (SpecException e) {
-            return new Verdict.Malformed(trace + ":1: " + (e.getMessage().startsWith(specification.module().toString()) ? "" : "the initial state has ")
+            return new Verdict.Malformed(trace + ":1: "
+                    + (e.getMessage().startsWith(specification.module().toString()) ? "" : "the initial state has ")
                     + e.getMessage());
         } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
@@ -150,7 +151,8 @@ public final class ReplaySession implements SpecChecker.Session {
                     ? new Refutation(specification, assignment.second(), search).of(refused, lines[searched.events()], true)
                     : searched.outcome() instanceof TraceSearch.Undecided undecided ? undecided.verdict() : null);
         } catch (EvalException | LimitException e) {
-            return new SpecChecker.Witness(0, new Verdict.Unknown("Synod cannot evaluate the specification: " + Evaluation.message(e), List.of()));
+            return new SpecChecker.Witness(0, new Verdict.Unknown("Synod cannot evaluate the specification: " + Evaluation.message(e),
+                    List.of()));
         }
     }
 

@@ -366,7 +366,8 @@ final class AccessAnalysis {
             expression(let.body());
         } else if (node instanceof Expr.Lambda || node instanceof Expr.Instantiated) {
             opaque(node, "which speaks of variables");
-        } else if (node instanceof Expr.Op op && (op.is(Builtin.ENABLED) || new Expr.Op(op.operator(), List.of(), op.position()).level() == Level.ACTION)) {
+        } else if (node instanceof Expr.Op op && (op.is(Builtin.ENABLED)
+                || new Expr.Op(op.operator(), List.of(), op.position()).level() == Level.ACTION)) {
             listener.opaque(node, hasParameter(node) ? all() : spokenOf(node), "where the next state is more than the value of a variable");
         } else if (variable != null) {
             listener.reads(variable, node);

@@ -240,7 +240,8 @@ public final class CoveragePoints {
 
         /** Collects the places of a definition, unless it is a constant or belongs to a built-in module. */
         private void operator(Definition operator, boolean formula, Set<Definition> open) {
-            if (operator != null && !operator.source().builtIn() && (operator.isNested() || operator.arity() > 0 || operator.level() != Level.CONSTANT)
+            if (operator != null && !operator.source().builtIn()
+                    && (operator.isNested() || operator.arity() > 0 || operator.level() != Level.CONSTANT)
                     && !open.contains(operator) && seen.add(List.of(operator, formula))) {
                 Set<Definition> more = new HashSet<>(open);
                 more.add(operator);

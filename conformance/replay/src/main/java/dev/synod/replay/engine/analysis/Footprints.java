@@ -709,7 +709,8 @@ public final class Footprints {
         Expr node = t.node();
         if (variable(t) != null) {
             current.reads.set(positions.get(variable(t)));
-        } else if (node.is(Builtin.ENABLED) || node instanceof Expr.Op op && new Expr.Op(op.operator(), List.of(), op.position()).level() == Level.ACTION
+        } else if (node.is(Builtin.ENABLED) || node instanceof Expr.Op op
+                && new Expr.Op(op.operator(), List.of(), op.position()).level() == Level.ACTION
                 || node instanceof Expr.Except || node instanceof Expr.Lambda || node instanceof Expr.Instantiated
                 || node instanceof Expr.Call call && call.symbol() instanceof Bound && !call.arguments().isEmpty()) {
             throw new NotKnown();

@@ -43,7 +43,8 @@ public record Property(String name, Expr definition, List<Part> parts, List<Expr
     /** Returns an invariant: a state predicate. */
     public static Property invariant(LoadedSpecification specification, String name, Definition operator) {
         return new Property(name, operator.body(),
-                List.of(part(specification, new TemporalFormula.Part(When.ALWAYS, operator.body(), specification.top(), List.of()))), List.of(), null);
+                List.of(part(specification, new TemporalFormula.Part(When.ALWAYS, operator.body(), specification.top(), List.of()))),
+                        List.of(), null);
     }
 
     /** Returns a temporal formula. */

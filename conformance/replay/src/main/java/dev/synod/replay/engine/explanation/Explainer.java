@@ -287,7 +287,8 @@ public final class Explainer {
         }
         Position choice = tool.watch().ambiguousChoice();
         tool.watch().watchChoices(false);
-        return best.attempt != null ? withChoice(best.attempt, choice) : new Attempt(plan.disjunct().name(), shown(args), "the arguments that the event does not give",
+        return best.attempt != null ? withChoice(best.attempt, choice)
+                : new Attempt(plan.disjunct().name(), shown(args), "the arguments that the event does not give",
                         source.location(plan.disjunct().body()), "there is no value for them: a quantifier's set is empty",
                         List.of(), List.of(), 0);
     }
@@ -342,7 +343,8 @@ public final class Explainer {
                 operands.add(new Operand("the most similar element of " + bound, ValueText.brief(nearest)));
             }
             offer(new Attempt(plan.disjunct().name(), bindings(plan, context), ids + " \\in " + bound,
-                    source.location(exists.bound()), Partial.show(value) + " \\notin " + bound + namesake(value, set), operands, List.of(), 0));
+                    source.location(exists.bound()), Partial.show(value) + " \\notin " + bound + namesake(value, set), operands, List.of(),
+                            0));
         }
 
         @Override
@@ -394,7 +396,8 @@ public final class Explainer {
 
     /** Says that an attempt has met a CHOOSE or CASE for which TLA+ allows another choice than TLC's. */
     private static Attempt withChoice(Attempt a, Position choice) {
-        return choice == null ? a : new Attempt(a.action(), a.bindings(), a.conjunct(), a.location(), a.reason() + "; the choice at " + choice
+        return choice == null ? a : new Attempt(a.action(), a.bindings(), a.conjunct(), a.location(), a.reason() + "; the choice at "
+                + choice
                 + " has several candidates, and TLC's is assumed", a.operands(), a.differences(), a.passed(), a.besides());
     }
 
@@ -405,13 +408,17 @@ public final class Explainer {
         tool.nextStates(conjuncts, from, given, next -> {
             Variable wrong = specification.variables().values().stream().filter(v -> logged[v.index()] instanceof Partial known
                     && next.find(v) != null && !Partial.matches(known, next.get(v))).findFirst().orElse(null);
-            Checks.Failure failure = wrong != null || !next.isComplete() ? null : reader.checks().failure(decoded, plan, context, from, next);
+            Checks.Failure failure = wrong != null || !next.isComplete() ? null
+                    : reader.checks().failure(decoded, plan, context, from, next);
             if (wrong != null || failure != null) {
                 String text = wrong != null ? wrong.name() + "'" : failure.check().expression();
                 int passed = conjuncts.size() + 1 + (wrong != null ? 0 : 1 + decoded.event().details().checks().indexOf(failure.check()));
-                best[0] = best[0] != null && best[0].passed() >= passed ? best[0] : new Attempt(plan.disjunct().name(), bindings(plan, context),
-                        text, source.location(plan.disjunct().body()), text + " is " + shown(wrong != null ? next.get(wrong) : failure.actual())
-                        + " by the specification and " + Partial.show(wrong != null ? logged[wrong.index()] : failure.logged()) + " in the trace",
+                best[0] = best[0] != null && best[0].passed() >= passed ? best[0]
+                        : new Attempt(plan.disjunct().name(), bindings(plan, context),
+                        text, source.location(plan.disjunct().body()), text + " is "
+                                + shown(wrong != null ? next.get(wrong) : failure.actual())
+                        + " by the specification and " + Partial.show(wrong != null ? logged[wrong.index()] : failure.logged())
+                                + " in the trace",
                         List.of(), List.of(), passed);
             }
             return ++tried > MAX_SEARCHED;
@@ -507,7 +514,8 @@ public final class Explainer {
                     List.of(new Item(node.parts().get(0), context))));
         } else if (arm != null) {
             flatten(arm[1], context, from, given, conjuncts);
-            because(conjuncts.subList(first, conjuncts.size()), arm[0] == null ? new Arm(() -> "no other condition of the CASE is true", List.of())
+            because(conjuncts.subList(first, conjuncts.size()), arm[0] == null
+                    ? new Arm(() -> "no other condition of the CASE is true", List.of())
                     : new Arm(() -> source.text(arm[0]) + " is true", List.of(new Item(arm[0], context))));
         } else if (operator != null && operator.kind() == Definition.Kind.OPERATOR && !operator.source().builtIn()) {
             flatten(operator.body(), context.enter((Expr.Call) node), from, given, conjuncts);
@@ -598,7 +606,8 @@ public final class Explainer {
         } else if (node instanceof Expr.Bind bind && bind.binder() == Binder.EXISTS) {
             return "no value of " + String.join(", ", quantified(bind).stream().map(Bound::name).toList()) + " makes it true";
         } else if (node.is(Builtin.OR)) {
-            return "no alternative holds: " + String.join("; ", args.stream().map(arg -> reason(new Item(arg, context), from, to)).toList());
+            return "no alternative holds: " + String.join("; ",
+                    args.stream().map(arg -> reason(new Item(arg, context), from, to)).toList());
         } else if (node.is(Builtin.AND)) {
             return args.stream().filter(arg -> Boolean.FALSE.equals(truth(arg, context, from, to.reached()))).findFirst()
                     .map(arg -> reason(new Item(arg, context), from, to)).orElse("is false");
@@ -612,7 +621,8 @@ public final class Explainer {
     private Variable primed(Expr node, Context context, boolean inPrime) {
         Item argument = node instanceof Expr.Call call ? context.argument(call.symbol()) : null;
         return node.is(Builtin.PRIME) ? primed(node.parts().get(0), context, true)
-                : argument != null ? primed(argument.expr(), argument.context(), inPrime) : inPrime ? specification.engine().variable(node) : null;
+                : argument != null ? primed(argument.expr(), argument.context(), inPrime) : inPrime ? specification.engine().variable(node)
+                        : null;
     }
 
     /** Returns what to add where a string is not in a set that has the model value of the same name: they look alike in a log. */
@@ -628,7 +638,8 @@ public final class Explainer {
     /** Describes the values between which a relation does not hold. */
     private String relation(Expr appl, Context context, State from, State to) {
         Expr[] args = appl.parts().toArray(Expr[]::new);
-        if (args.length == 2 && (appl instanceof Expr.Op || appl instanceof Expr.Call) && value(args[0], context, from, to) instanceof Value left) {
+        if (args.length == 2 && (appl instanceof Expr.Op || appl instanceof Expr.Call)
+                && value(args[0], context, from, to) instanceof Value left) {
             Object right = value(args[1], context, from, to);
             if (appl.is(Builtin.IN)) {
                 return shown(left) + " \\notin "
@@ -666,12 +677,15 @@ public final class Explainer {
     /** Returns why a universal quantifier is false, with values for its ranges from one on; null if no values show it. */
     private String forAll(Expr.Bind bind, int index, Context context, State from, Step to) {
         if (index == bind.ranges().size()) {
-            return !Boolean.FALSE.equals(truth(bind.body(), context, from, to.reached())) ? null : "for " + String.join(", ", quantified(bind).stream()
-                    .map(id -> id.name() + " = " + shown(context.lookup(id))).toList()) + ": " + reason(new Item(bind.body(), context), from, to);
+            return !Boolean.FALSE.equals(truth(bind.body(), context, from, to.reached())) ? null
+                    : "for " + String.join(", ", quantified(bind).stream()
+                    .map(id -> id.name() + " = " + shown(context.lookup(id))).toList()) + ": "
+                            + reason(new Item(bind.body(), context), from, to);
         }
         Expr.Range range = bind.ranges().get(index);
         return Order.sorted(SetValue.cast(tool.value(range.set(), context, from, to.reached()))).stream()
-                .map(v -> forAll(bind, index + 1, Binding.bound(context, new Exists(range.symbols(), range.tuple(), range.set()), v), from, to))
+                .map(v -> forAll(bind, index + 1, Binding.bound(context, new Exists(range.symbols(), range.tuple(), range.set()), v), from,
+                        to))
                 .filter(Objects::nonNull).findFirst().orElse(null);
     }
 
@@ -700,7 +714,8 @@ public final class Explainer {
             if (connective) {
                 collectOperands(arg, context, from, given, operands, depth);
             } else if (!(arg instanceof Expr.Literal || arg instanceof Expr.Lambda)) {
-                if (node instanceof Expr.Index ? arg instanceof Expr.Call name && name.arguments().isEmpty() && name.symbol() instanceof Bound
+                if (node instanceof Expr.Index ? arg instanceof Expr.Call name && name.arguments().isEmpty()
+                        && name.symbol() instanceof Bound
                         : !isMissingField(arg, context, from, given)) {
                     operands.putIfAbsent(source.text(arg), shown(value(arg, context, from, given)));
                 }

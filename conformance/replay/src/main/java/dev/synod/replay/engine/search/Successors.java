@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the next states by single disjuncts of the next-state relation that agree with what a trace says of them, within a number of choices. */
 @NullMarked
@@ -52,9 +53,9 @@ public final class Successors {
      * @param interchangeable the values that need not be told apart; null if all must be
      */
     public record Question(Plan plan, String action, Map<String, Value> args, Supplier<List<Value>> hints, State from, State given,
-            InterchangeableValues interchangeable, Demands demands) {
+            @Nullable InterchangeableValues interchangeable, Demands demands) {
         /** Returns the question for a disjunct that no event names. */
-        public static Question hidden(Plan plan, Map<String, Value> args, State from, State given, InterchangeableValues interchangeable) {
+        public static Question hidden(Plan plan, Map<String, Value> args, State from, State given, @Nullable InterchangeableValues interchangeable) {
             return new Question(plan, null, args, List::of, from, given, interchangeable, Demands.NONE);
         }
     }

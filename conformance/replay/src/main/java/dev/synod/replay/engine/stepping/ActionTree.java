@@ -21,7 +21,7 @@ import dev.synod.spec.resolved.NextRelation.Exists;
 import dev.synod.spec.resolved.Symbol.Bound;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -384,7 +384,7 @@ final class ActionTree {
     }
 
     Map<String, Value> arguments(Branch leaf) {
-        Map<Bound, Value> bound = new IdentityHashMap<>();
+        Map<Bound, Value> bound = new HashMap<>();
         for (int i = 0; i < leaf.level; i++) {
             Slot slot = reads.slots.get(i);
             Value value = states.table.value(leaf.chosen(i));

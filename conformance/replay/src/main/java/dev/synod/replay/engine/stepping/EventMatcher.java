@@ -22,7 +22,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,7 +98,7 @@ final class EventMatcher {
     private @Nullable Matching matching(ActionTree disjunct, @Nullable String action, Map<String, Value> args) {
         int[] given = new int[disjunct.reads.slots.size()];
         Arrays.fill(given, -1);
-        Map<Bound, Value> inTuples = new IdentityHashMap<>();
+        Map<Bound, Value> inTuples = new HashMap<>();
         List<Map.Entry<Plan.Comparison, Value>> comparisons = new ArrayList<>();
         for (Map.Entry<String, Value> arg : args.entrySet()) {
             Plan.Target target = disjunct.plan.target(action, arg.getKey());
