@@ -17,9 +17,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides a next-state relation into named actions. The relation is the disjunction of its {@link Disjunct}s, each of which is a path through
- * disjunctions, existential quantifiers, definitions and LETs. Quantifiers stay on the path, so that an event's arguments can be bound to
- * them instead of being enumerated.
+ * Divides a next-state relation into named actions. The relation is the disjunction of its {@link Disjunct}s, each of which is a path
+ * through disjunctions, existential quantifiers, definitions and LETs. Quantifiers stay on the path, so that an event's arguments can be
+ * bound to them instead of being enumerated.
  *
  * <p>A conjunction or condition inside of a named action is divided only on request, to reach a nested action or a quantifier.
  */

@@ -271,11 +271,13 @@ final class Resolver {
     /** Returns a replacement under the name that it replaces, by which actions are still known. */
     private Definition alias(String name, Definition replacement) {
         return aliases.computeIfAbsent(List.of(name, replacement), key -> {
-            Definition alias = new Definition(name, Definition.Kind.OPERATOR, new Definition.Source(replacement.source().module(), name, false),
+            Definition alias = new Definition(name, Definition.Kind.OPERATOR,
+                    new Definition.Source(replacement.source().module(), name, false),
                     replacement.parameters(), false, replacement.position());
             pending.add(() -> {
                 alias.define(replacement.kind() == Definition.Kind.OPERATOR && !replacement.source().builtIn() ? replacement.body()
-                        : new Expr.Call(replacement, replacement.parameters().stream().map(Exprs::argument).toList(), alias.position()), List.of());
+                        : new Expr.Call(replacement, replacement.parameters().stream().map(Exprs::argument).toList(), alias.position()),
+                                List.of());
                 definitions.add(alias);
             });
             return alias;

@@ -27,7 +27,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates the TLA+ expressions whose values events log. Each text is parsed once, as a definition in a module that extends the specification. */
+/**
+ * Evaluates the TLA+ expressions whose values events log. Each text is parsed once, as a definition in a module that extends the
+ * specification.
+ */
 @NullMarked
 public final class Checks {
     private static final String NAME = "SynodReplay_Check";
@@ -91,7 +94,8 @@ public final class Checks {
 
     private void parse(List<Check> checks, TraceEvent event, Plan plan) {
         List<String> texts = checks.stream().map(check -> definition(check, event, plan)).toList();
-        Engine engine = specification.extended(IntStream.range(0, texts.size()).mapToObj(i -> NAME + i + texts.get(i)).collect(Collectors.joining()));
+        Engine engine = specification.extended(IntStream.range(0, texts.size()).mapToObj(i -> NAME + i
+                + texts.get(i)).collect(Collectors.joining()));
         Evaluator evaluator = new Evaluator(engine);
         for (int i = 0; i < texts.size(); i++) {
             Definition definition = engine.spec().definition(NAME + i).orElseThrow();

@@ -384,7 +384,8 @@ public final class EventReader {
         for (Variable variable : shared) {
             dev.synod.trace.Value change = logged.get(variable.name());
             if (change != null) {
-                given[variable.index()] = change == dev.synod.trace.Value.UNLOGGED ? null : changed(variable, from.get(variable), change, line);
+                given[variable.index()] = change == dev.synod.trace.Value.UNLOGGED ? null
+                        : changed(variable, from.get(variable), change, line);
             }
         }
         return given;
@@ -466,7 +467,8 @@ public final class EventReader {
         }
         if (value != null && (othersOpen || value instanceof Partial) && TraceValues.apply(before, node) != null) {
             Map<Value, Value> entries = new HashMap<>();
-            (othersOpen ? ArraySet.EMPTY : ((FunctionValue) before).keys()).forEach(key -> entries.put(key, TraceValues.apply(before, key)));
+            (othersOpen ? ArraySet.EMPTY : ((FunctionValue) before).keys()).forEach(key ->
+                    entries.put(key, TraceValues.apply(before, key)));
             entries.put(node, value);
             return new Partial(entries);
         }

@@ -226,7 +226,8 @@ public final class Frontier {
     }
 
     private boolean collect(Footprints.Kind kind, int prefix, Value value, List<int[]> found) {
-        if (kind == Footprints.Kind.BAG && value instanceof FunctionValue bag && Arrays.stream(bag.values()).allMatch(IntValue.class::isInstance)) {
+        if (kind == Footprints.Kind.BAG && value instanceof FunctionValue bag
+                && Arrays.stream(bag.values()).allMatch(IntValue.class::isInstance)) {
             bag.keys().forEach(e -> found.add(new int[] {numbers.of(prefix, e), Math.toIntExact(((IntValue) bag.apply(e)).value())}));
             return true;
         } else if (kind == Footprints.Kind.SET && value instanceof SetValue set && set.isEnumerable()) {

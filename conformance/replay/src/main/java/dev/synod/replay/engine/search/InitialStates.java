@@ -41,7 +41,8 @@ public final class InitialStates {
     public List<State> states() {
         List<Given> given = given();
         Value[] whole = specification.unknown().toArray();
-        given.stream().filter(g -> g.key() == null && !(g.value() instanceof Partial)).forEach(g -> whole[g.variable().index()] = g.value());
+        given.stream().filter(g -> g.key() == null && !(g.value() instanceof Partial)).forEach(g -> whole[g.variable().index()] =
+                g.value());
         State known = new State(whole);
         if (header.options().midRun()) {
             if (!known.isComplete()) {

@@ -25,7 +25,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the next states by single disjuncts of the next-state relation that agree with what a trace says of them, within a number of choices. */
+/**
+ * Finds the next states by single disjuncts of the next-state relation that agree with what a trace says of them, within a number of
+ * choices.
+ */
 @NullMarked
 public final class Successors {
     private static final int[] NOTHING = {};
@@ -55,7 +58,8 @@ public final class Successors {
     public record Question(Plan plan, String action, Map<String, Value> args, Supplier<List<Value>> hints, State from, State given,
             @Nullable InterchangeableValues interchangeable, Demands demands) {
         /** Returns the question for a disjunct that no event names. */
-        public static Question hidden(Plan plan, Map<String, Value> args, State from, State given, @Nullable InterchangeableValues interchangeable) {
+        public static Question hidden(Plan plan, Map<String, Value> args, State from, State given,
+                @Nullable InterchangeableValues interchangeable) {
             return new Question(plan, null, args, List::of, from, given, interchangeable, Demands.NONE);
         }
     }
@@ -187,7 +191,8 @@ public final class Successors {
             } else if (!isTaken(from, next, notes)) {
                 return false;
             }
-            listener.found(next, places == null || plan == specification.stuttering() ? NOTHING : places.taken(plan, items, from, next), context);
+            listener.found(next, places == null || plan == specification.stuttering() ? NOTHING
+                    : places.taken(plan, items, from, next), context);
             return true;
         }
 

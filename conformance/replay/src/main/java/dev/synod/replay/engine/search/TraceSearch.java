@@ -308,7 +308,8 @@ public final class TraceSearch {
             detailed = true;
             lost = reduced && lost == null ? "hidden steps were left out that a logged expression may depend on" : lost;
         }
-        if (symmetric && (detailed || (!hidden.isEmpty() || !allLogged || header.leavesOthersOpen(event)) && EventReader.isPartial(event))) {
+        if (symmetric && (detailed || (!hidden.isEmpty() || !allLogged || header.leavesOthersOpen(event))
+                && EventReader.isPartial(event))) {
             throw new SearchEnd.NoSymmetry();
         }
         if (!candidates.plain()) {

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Looks for one behaviour that explains a trace, where there are too many states to follow them all.
  *
- * <p>Each position in the trace has a queue of the states that reach it. The search takes an event as soon as it can, and tries hidden steps
- * only where it cannot. While it makes no progress it shares its effort between the furthest position and earlier ones, with less for those
- * that are further back. Within a position it prefers states that have an entry or element, or a pair of them, that no earlier state there
- * had (the novelty of Lipovetzky and Geffner, 2012). No state is tried twice at a position, and none is left out, so an empty search refutes
- * the trace.
+ * <p>Each position in the trace has a queue of the states that reach it. The search takes an event as soon as it can, and tries hidden
+ * steps only where it cannot. While it makes no progress it shares its effort between the furthest position and earlier ones, with less for
+ * those that are further back. Within a position it prefers states that have an entry or element, or a pair of them, that no earlier state
+ * there had (the novelty of Lipovetzky and Geffner, 2012). No state is tried twice at a position, and none is left out, so an empty search
+ * refutes the trace.
  */
 @NullMarked
 final class WitnessSearch {
@@ -161,7 +161,8 @@ final class WitnessSearch {
             notes.miss("only " + from.depth() + " hidden actions were tried between two events "
                     + ReplayLimits.limit("hidden-reach", limits.hiddenReach()));
         } else {
-            steps.hidden(from.state(), (to, action, places) -> add(at, new Node(to, from, action, places, from.depth() + 1, changes(from, to))));
+            steps.hidden(from.state(), (to, action, places) ->
+                    add(at, new Node(to, from, action, places, from.depth() + 1, changes(from, to))));
         }
     }
 
@@ -178,7 +179,8 @@ final class WitnessSearch {
         if (position.depths.putIfAbsent(node.state(), node.depth()) == null) {
             stored++;
             witness = witness == null && at == length ? node : witness;
-            position.tasks.add(new Task(node, false, node.depth() + (node.depth() == 0 ? 0 : PENALTY[novelty(position, node.changes())]), tasks++));
+            position.tasks.add(new Task(node, false, node.depth() + (node.depth() == 0 ? 0 : PENALTY[novelty(position, node.changes())]),
+                    tasks++));
             waiting.add(at);
         }
     }

@@ -59,7 +59,8 @@ final class WitnessSteps implements WitnessSearch.Steps {
             State given = reader.given(from, event.event(), event.node(), lines[position]);
             Successors.Demands demands = reader.demands(event, from, given, lines[position]);
             for (Plan plan : event.plans()) {
-                successors.find(new Successors.Question(plan, event.event().action(), reader.arguments(event, plan), () -> reader.hints(event),
+                successors.find(new Successors.Question(plan, event.event().action(), reader.arguments(event, plan), () ->
+                        reader.hints(event),
                         from, given, null, demands), notes, (next, places, context) -> found.step(next, plan.disjunct().name(), places));
             }
         } catch (SpecException | TraceFormatException e) {

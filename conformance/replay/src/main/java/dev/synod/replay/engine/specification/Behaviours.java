@@ -35,8 +35,8 @@ record Behaviours(List<Item> initial, Expr next, String nextName, List<String> n
     }
 
     /**
-     * Takes {@code Init /\ [][Next]_vars /\ fairness} apart. No finite trace can violate fairness; any other conjunct would be ignored, and is
-     * refused.
+     * Takes {@code Init /\ [][Next]_vars /\ fairness} apart. No finite trace can violate fairness; any other conjunct would be ignored, and
+     * is refused.
      */
     static Behaviours of(Engine engine, Evaluator evaluator, Definition specification, Path module) {
         TemporalFormula formula = TemporalFormula.of(specification.body(), engine, evaluator);

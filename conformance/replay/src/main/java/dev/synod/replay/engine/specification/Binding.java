@@ -91,7 +91,8 @@ public final class Binding {
     }
 
     /**
-     * Returns the binding of an event's arguments in a disjunct, or null if the disjunct lacks one of them or two of them contradict each other.
+     * Returns the binding of an event's arguments in a disjunct, or null if the disjunct lacks one of them or two of them contradict each
+     * other.
      *
      * @param hints likely values for an identifier that ranges over an infinite set
      */
@@ -179,7 +180,8 @@ public final class Binding {
                     visitor.condition(condition, context);
                 }
             } else if (node instanceof Conjunction conjunction) {
-                descend(depth + 1, context, joined(before, items(conjunction.before(), context)), joined(items(conjunction.after(), context), after));
+                descend(depth + 1, context, joined(before, items(conjunction.before(), context)),
+                        joined(items(conjunction.after(), context), after));
             } else {
                 descend(depth + 1, Plan.entered(node, context), before, after);
             }
@@ -189,7 +191,10 @@ public final class Binding {
             return conjuncts.stream().map(conjunct -> new Item(conjunct, context)).toList();
         }
 
-        /** Evaluates something on the path. It may be undefined if the conjuncts before it are false; then they are the body, and this is null. */
+        /**
+         * Evaluates something on the path. It may be undefined if the conjuncts before it are false; then they are the body, and this is
+         * null.
+         */
         private <T> @Nullable T guarded(List<Item> before, Context context, Supplier<T> evaluation) {
             try {
                 return evaluation.get();
@@ -245,9 +250,11 @@ public final class Binding {
         private void enumerate(Exists exists, int depth, SetValue set, @Nullable Value wanted, Context context, Consumer<Value> choose) {
             Predicate<Value> matches = value -> wanted == null || Partial.matches(wanted, value);
             if (!set.isEnumerable()) {
-                Value determined = exists.tuple() ? null : new Determined(specification, from, to).of(plan, depth, context, Binding.this::given);
+                Value determined = exists.tuple() ? null
+                        : new Determined(specification, from, to).of(plan, depth, context, Binding.this::given);
                 if (determined == null) {
-                    hints.get().stream().distinct().filter(hint -> isMember(set, hint) && matches.test(hint) && visitor.mayTry()).forEach(choose);
+                    hints.get().stream().distinct().filter(hint -> isMember(set, hint) && matches.test(hint)
+                            && visitor.mayTry()).forEach(choose);
                     visitor.open(exists, "it ranges over a set that cannot be enumerated");
                 } else if (set.contains(determined) && matches.test(determined)) {
                     choose.accept(determined);
@@ -296,7 +303,8 @@ public final class Binding {
                     known.put(IntValue.of(i + 1), value);
                 }
             }
-            return known.isEmpty() ? null : known.size() < exists.ids().size() || known.values().stream().anyMatch(Partial.class::isInstance)
+            return known.isEmpty() ? null : known.size() < exists.ids().size()
+                    || known.values().stream().anyMatch(Partial.class::isInstance)
                     ? new Partial(known) : FunctionValue.of(known);
         }
     }

@@ -29,7 +29,8 @@ record ConfigurationChecks(Path module, ResolvedSpec root, TraceHeader header, S
         String listed = declared.isEmpty() ? "none" : String.join(", ", declared);
         for (Declared constant : root.constants()) {
             if (constant.arity() > 0 && !configuration.substitutions().containsKey(constant.name())) {
-                throw new SpecException(module + ": the constant operator " + constant.name() + " cannot be given by a trace's header. Define "
+                throw new SpecException(module + ": the constant operator " + constant.name()
+                        + " cannot be given by a trace's header. Define "
                         + "it in a module that extends this one, or name a definition for it in a configuration (--cfg)");
             }
         }
@@ -50,8 +51,10 @@ record ConfigurationChecks(Path module, ResolvedSpec root, TraceHeader header, S
         List<String> missing = declared.stream().filter(name -> !header.constants().containsKey(name) && !name.equals(nothing)
                 && !configuration.substitutions().containsKey(name)).toList();
         if (!missing.isEmpty()) {
-            throw new SpecException("the header gives no value for the constant" + (missing.size() > 1 ? "s " : " ") + String.join(", ", missing)
-                    + " of " + module + ". Add it under \"constants\"" + (configuration.file() == null ? "" : ", or to " + configuration.file()));
+            throw new SpecException("the header gives no value for the constant" + (missing.size() > 1 ? "s " : " ")
+                    + String.join(", ", missing)
+                    + " of " + module + ". Add it under \"constants\""
+                            + (configuration.file() == null ? "" : ", or to " + configuration.file()));
         }
         for (String given : header.constants().keySet()) {
             boolean configured = configuration.constants().containsKey(given);
@@ -111,7 +114,8 @@ record ConfigurationChecks(Path module, ResolvedSpec root, TraceHeader header, S
 
     private String definitions() {
         List<String> names = root.names().entrySet().stream()
-                .filter(entry -> entry.getValue() instanceof Definition definition && !definition.source().builtIn()).map(Map.Entry::getKey).toList();
+                .filter(entry -> entry.getValue() instanceof Definition definition
+                        && !definition.source().builtIn()).map(Map.Entry::getKey).toList();
         return names.isEmpty() ? "nothing" : String.join(", ", names);
     }
 }

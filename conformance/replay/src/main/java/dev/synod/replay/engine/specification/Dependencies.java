@@ -64,7 +64,9 @@ public final class Dependencies {
                         && variables(definition.body(), found);
     }
 
-    /** Returns the first conjuncts of an action's body, up to one that mentions the next state. A later one may be undefined without them. */
+    /**
+     * Returns the first conjuncts of an action's body, up to one that mentions the next state. A later one may be undefined without them.
+     */
     public List<Expr> guards(Expr body) {
         return Exprs.conjuncts(body).stream().takeWhile(conjunct -> conjunct.level().atMost(Level.STATE)).toList();
     }

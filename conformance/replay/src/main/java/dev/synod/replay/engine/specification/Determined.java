@@ -95,7 +95,8 @@ final class Determined {
         if (pattern == hole) {
             return known != null && isWhole(known) ? known : null;
         }
-        return pattern == known || !(pattern instanceof MapValue || pattern instanceof TupleValue) || !(known instanceof FunctionValue other) ? null
+        return pattern == known || !(pattern instanceof MapValue || pattern instanceof TupleValue)
+                || !(known instanceof FunctionValue other) ? null
                 : first(IntStream.range(0, ((FunctionValue) pattern).keys().size()).mapToObj(((FunctionValue) pattern).keys()::get)
                         .map(key -> at(((FunctionValue) pattern).apply(key), other.get(key))));
     }

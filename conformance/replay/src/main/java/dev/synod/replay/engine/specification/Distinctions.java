@@ -56,7 +56,8 @@ final class Distinctions {
         Exprs.reach(definition.body(), new HashSet<>(), part -> {
             own.addAll(written(part));
             chooses[0] |= part instanceof Expr.Bind bind && bind.binder() == Binder.CHOOSE
-                    || part instanceof Expr.Call call && call.symbol() instanceof Definition used && engine.isInJava(used) && !isPlain(used);
+                    || part instanceof Expr.Call call && call.symbol() instanceof Definition used && engine.isInJava(used)
+                            && !isPlain(used);
         });
         if (!chooses[0] && Collections.disjoint(own, candidates)) {
             literals.addAll(own);

@@ -165,7 +165,8 @@ public final class LoadedSpecification {
         try {
             evaluator.initialStates(behaviours.initial(), given, state -> {
                 if (!state.isComplete()) {
-                    throw new SpecException(module() + ": the initial predicate leaves open the value of " + String.join(", ", unassigned(state))
+                    throw new SpecException(module() + ": the initial predicate leaves open the value of "
+                            + String.join(", ", unassigned(state))
                             + ". Give every variable a value in it");
                 } else if (found.add(state) && found.size() > MOST_INITIAL) {
                     throw new LimitException("it has more than " + MOST_INITIAL + " states. Give initial values in the header");
@@ -333,7 +334,8 @@ public final class LoadedSpecification {
         return divided.computeIfAbsent(List.of(action, identifiers), key -> {
             Predicate<NextRelation.Call> meant = call -> call.name().equals(action) || call.operator().name().equals(action)
                     || definition(action) == null && NextRelation.isNamed(call.operator(), action);
-            Predicate<Plan> fits = plan -> (plan.disjunct().names().contains(action) || plan.disjunct().calls().stream().map(Map.Entry::getKey)
+            Predicate<Plan> fits = plan -> (plan.disjunct().names().contains(action)
+                    || plan.disjunct().calls().stream().map(Map.Entry::getKey)
                     .anyMatch(meant)) && identifiers.stream().allMatch(id -> plan.target(action, id) != null);
             List<Plan> whole = identifiers.isEmpty() ? plans.stream().filter(fits).toList() : List.of();
             return !whole.isEmpty() ? whole : NextRelation.divide(behaviours.next(), behaviours.nextName(),

@@ -84,14 +84,16 @@ public final class ModelText {
         });
         for (String name : bounds.without()) {
             List<String> parameters = checks.bounded(name).parameters().stream().map(Symbol::name).toList();
-            text.append(PREFIX).append(name).append(parameters.isEmpty() ? "" : "(" + String.join(", ", parameters) + ")").append(" == FALSE\n");
+            text.append(PREFIX).append(name).append(parameters.isEmpty() ? ""
+                    : "(" + String.join(", ", parameters) + ")").append(" == FALSE\n");
             replaced.put(name, PREFIX + name);
         }
         return text.toString();
     }
 
     SpecModel of(ConfigurationChecks.Behaviour behaviour) {
-        StringBuilder config = new StringBuilder(behaviour.formula() == null ? "INIT " + behaviour.init() + "\nNEXT " + behaviour.next() + "\n"
+        StringBuilder config = new StringBuilder(behaviour.formula() == null
+                ? "INIT " + behaviour.init() + "\nNEXT " + behaviour.next() + "\n"
                 : "SPECIFICATION " + behaviour.formula() + "\n");
         Consumer<String> constant = assignment -> config.append("CONSTANT ").append(assignment).append('\n');
         String nothing = header.nullConstant();

@@ -44,7 +44,8 @@ final class ModuleCache {
     Read read(String name, String text, Overrides overrides) {
         List<Object> key = List.of(places, name, text, overrides);
         byte[] generated = text.getBytes(StandardCharsets.UTF_8);
-        try (ModuleFiles files = ModuleFiles.unpacking(places, file -> !text.isEmpty() && file.equals(name + ".tla") ? generated : library.read(file))) {
+        try (ModuleFiles files = ModuleFiles.unpacking(places, file -> !text.isEmpty() && file.equals(name + ".tla") ? generated
+                : library.read(file))) {
             Read known;
             synchronized (KNOWN) {
                 known = KNOWN.get(key);

@@ -153,7 +153,8 @@ public final class SpecLoader {
     private ResolvedSpec read(String definitions) {
         String all = boundDefinitions + definitions;
         String name = PREFIX + root.name();
-        return all.isEmpty() ? modules.read(root.name(), "", overrides).spec() : modules.read(name, "---- MODULE " + name + " ----\nEXTENDS "
+        return all.isEmpty() ? modules.read(root.name(), "", overrides).spec()
+                : modules.read(name, "---- MODULE " + name + " ----\nEXTENDS "
                 + root.name() + (bounds.equals(SpecBounds.NONE) ? "" : ", Integers") + "\n" + all + "====\n", overrides).spec();
     }
 
@@ -168,7 +169,8 @@ public final class SpecLoader {
     private SpecException cannotLoad(RuntimeException e) {
         String bounded = Stream.of(bounds.sets().entrySet().stream().map(bound -> bound.getKey() + " <- " + bound.getValue()),
                 Stream.ofNullable(bounds.constraint()).map(constraint -> "CONSTRAINT " + constraint),
-                bounds.asked().stream().map(predicate -> "possible " + predicate)).flatMap(texts -> texts).collect(Collectors.joining(", "));
+                bounds.asked().stream().map(predicate -> "possible " + predicate)).flatMap(texts ->
+                        texts).collect(Collectors.joining(", "));
         return new SpecException("Synod cannot load " + module + " with the header's constants"
                 + (bounded.isEmpty() ? ": " : " and the bounds " + bounded + ": ") + Evaluation.message(e)
                 + (!bounded.isEmpty() ? "\nCheck the bounds, which are TLA+" : configuration.file() == null
@@ -194,7 +196,8 @@ public final class SpecLoader {
                 with.add(symbol.name() + " <- " + NO_VALUE + symbol.name());
             }
         }
-        return definitions + MODEL.replace("!", "") + " == INSTANCE " + model.name() + (with.isEmpty() ? "" : " WITH " + String.join(", ", with))
+        return definitions + MODEL.replace("!", "") + " == INSTANCE " + model.name()
+                + (with.isEmpty() ? "" : " WITH " + String.join(", ", with))
                 + "\n";
     }
 

@@ -46,7 +46,8 @@ public final class Partial extends Value {
         } else if (set instanceof UnionSet union) {
             return union.operands().stream().map(operand -> narrowed(operand, given)).reduce(ArraySet.EMPTY, Sets::union);
         } else if (set instanceof ProductSet product) {
-            return !partial.entries.keySet().stream().allMatch(product.domain()::contains) ? ArraySet.EMPTY : product.narrowed((key, range) -> {
+            return !partial.entries.keySet().stream().allMatch(product.domain()::contains) ? ArraySet.EMPTY
+                    : product.narrowed((key, range) -> {
                 Value known = partial.entries.get(key);
                 return known == null ? range : narrowed(range, known);
             });

@@ -35,7 +35,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a trace's values into the engine's. Its methods throw {@link SpecException} for what is no such value. One thread uses it at a time. */
+/**
+ * Turns a trace's values into the engine's. Its methods throw {@link SpecException} for what is no such value. One thread uses it at a
+ * time.
+ */
 @NullMarked
 public final class TraceValues {
     private static final int SLOTS = 1 << 12;
@@ -203,7 +206,8 @@ public final class TraceValues {
         }
         for (Entry entry : change.changed()) {
             if (!given.add(decode(entry.key()))) {
-                throw new SpecException("the key " + entry.key() + " twice in a change of a function ({\"#except\":...}). Give each key once");
+                throw new SpecException("the key " + entry.key()
+                        + " twice in a change of a function ({\"#except\":...}). Give each key once");
             }
             changed = changed.put(decode(entry.key()), decode(entry.value()));
         }
