@@ -2,10 +2,12 @@ package dev.synod.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.synod.cli.options.BundledSpecs;
 import dev.synod.cli.options.LabOptions;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cli.terminal.UsageStory;
+import dev.synod.course.export.CourseExport;
 import dev.synod.course.grade.LabCheck;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.LabSkeleton;
@@ -26,8 +28,8 @@ import picocli.CommandLine.Spec;
 
 /** Assignments for courses. */
 @Command(name = "course", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "List, start or write automatically graded assignments.",
-        subcommands = {CourseCommand.ListLabs.class, CourseCommand.New.class, CourseCommand.Author.class})
+        description = "List, start, write or export automatically graded assignments.",
+        subcommands = {CourseCommand.ListLabs.class, CourseCommand.New.class, CourseCommand.Author.class, CourseCommand.Export.class})
 final class CourseCommand implements Callable<Integer> {
 
     @Spec
@@ -103,6 +105,39 @@ final class CourseCommand implements Callable<Integer> {
         }
     }
 
+    /** Exports an assignment. */
+    @Command(name = "export", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
+            description = "Export an assignment: a self-contained student project with a GitHub Classroom workflow, and a Gradescope "
+                    + "autograder.")
+    static final class Export implements Callable<Integer> {
+
+        @Spec
+        private CommandSpec spec;
+
+        @Parameters(paramLabel = "LAB", description = "The assignment's name; see synod course list.")
+        private String name;
+
+        @Option(names = "--out", paramLabel = "DIR", description = "The folder to create. Default: LAB-export")
+        private Path out;
+
+        @Mixin
+        private LabOptions options;
+
+        @Override
+        public Integer call() throws IOException {
+            Path folder = out == null ? Path.of(name + "-export") : out;
+            try (Labs labs = options.labs()) {
+                CourseExport.write(LabOptions.graded(labs.named(name)), options.specs(), Starter.versions(),
+                        BundledSpecs.program().orElse(Path.of("")), folder);
+            }
+            PrintWriter stdout = spec.commandLine().getOut();
+            stdout.println("For students and GitHub Classroom: " + Words.path(folder.resolve(CourseExport.STUDENT)));
+            stdout.println("For Gradescope only, because it contains the solution: " + Words.path(folder.resolve(CourseExport.GRADESCOPE)));
+            stdout.flush();
+            return ExitCode.AS_EXPECTED.status();
+        }
+    }
+
     /** Helps to write an assignment. */
     @Command(name = "author", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
             description = "Create an assignment's skeleton, or check an existing assignment: the reference and each wrong solution "
@@ -114,6 +149,10 @@ final class CourseCommand implements Callable<Integer> {
 
         @Parameters(paramLabel = "DIR", description = "The assignment's folder.")
         private Path folder;
+
+        @Option(names = "--mutants", description = "Instead of the wrong solutions, grade automatic mutants of the reference's Java "
+                + "code, and list those that lose no points.")
+        private boolean mutants;
 
         @Mixin
         private LabOptions options;
@@ -127,7 +166,8 @@ final class CourseCommand implements Callable<Integer> {
                 stdout.flush();
                 return ExitCode.AS_EXPECTED.status();
             }
-            LabCheck check = LabCheck.of(LabOptions.graded(Lab.read(folder)), options.specs());
+            Lab lab = LabOptions.graded(Lab.read(folder));
+            LabCheck check = mutants ? LabCheck.mutants(lab, options.specs()) : LabCheck.of(lab, options.specs());
             check.lines().forEach(stdout::println);
             stdout.flush();
             return (check.good() ? ExitCode.AS_EXPECTED : ExitCode.WRONG).status();

@@ -10,6 +10,7 @@ import dev.synod.course.grade.Grader;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.Labs;
 import dev.synod.course.submission.Limits;
+import dev.synod.course.submission.Sandbox;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import java.io.IOException;
@@ -29,7 +30,8 @@ import picocli.CommandLine.Spec;
 @Command(name = "grade", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
         description = "Grade a submission, or all of a course: points for each criterion, and why. The code runs in a process of its own, "
                 + "and the same submission always gets the same points.",
-        footer = {"", "Exit status 1 says that some points are missing, 3 that a criterion is undecided."})
+        footer = {"", "Exit status 1 says that some points are missing, 3 that a criterion is undecided. With --all it is 0, or 3 if "
+                + "a submission is undecided."})
 final class GradeCommand implements Callable<Integer> {
 
     @Spec
@@ -102,6 +104,11 @@ final class GradeCommand implements Callable<Integer> {
     private int gradeAll(Lab lab) throws IOException, InterruptedException {
         Course course = new Course(lab, options.specs(), out);
         PrintWriter stdout = spec.commandLine().getOut();
+        if (!Sandbox.hasBubblewrap()) {
+            spec.commandLine().getErr().println("warning: bubblewrap (bwrap) is not installed or not allowed here, so the operating system"
+                    + " does not keep submissions from files and the network. Install it, or grade in a disposable container.");
+            spec.commandLine().getErr().flush();
+        }
         int graded = course.grade(submission, workers == null ? Runtime.getRuntime().availableProcessors() : Math.max(1, workers), grade -> {
             stdout.printf("%-30s %4d of %d%s%n", grade.submission(), grade.points(), lab.points(), grade.refused().isEmpty()
                     ? grade.decided() ? "" : "  undecided" : "  " + grade.refused().get(0));
@@ -111,6 +118,11 @@ final class GradeCommand implements Callable<Integer> {
         List<String> undecided = course.undecided();
         if (!undecided.isEmpty()) {
             stdout.println("undecided: " + String.join(", ", undecided) + "; delete their rows to grade them again");
+        }
+        List<String> outdated = course.outdated();
+        if (!outdated.isEmpty()) {
+            stdout.println("graded by an earlier version of the lab: " + String.join(", ", outdated)
+                    + "; delete their rows to grade them again");
         }
         stdout.flush();
         return (undecided.isEmpty() ? ExitCode.AS_EXPECTED : ExitCode.UNDECIDED).status();

@@ -21,6 +21,9 @@ import java.util.List;
  */
 public final class OpenCriterion {
 
+    /** The system property that selects one open criterion, by its number from 1. */
+    public static final String ONLY = "synod.criterion";
+
     private final Case judged;
     private final Together together;
     private Finding finding;
@@ -72,8 +75,20 @@ public final class OpenCriterion {
         // It stays open for all criteria, until the tests' process ends.
         Replayers replayers = new Replayers(new SpecFolders(List.of(project.resolve("specs"))));
         Together together = new Together(lab);
-        return lab.criteria().stream().filter(Criterion::open).map(criterion -> new OpenCriterion(
+        return selected(lab.open().criteria()).stream().map(criterion -> new OpenCriterion(
                 new Case(lab, criterion, actions -> algorithm, lab.reference(), replayers), together)).toList();
+    }
+
+    private static List<Criterion> selected(List<Criterion> open) {
+        String only = System.getProperty(ONLY);
+        if (only == null) {
+            return open;
+        }
+        int number = only.matches("\\d{1,9}") ? Integer.parseInt(only) : 0;
+        if (number < 1 || number > open.size()) {
+            throw new UnusableInputException("-D" + ONLY, "\"" + only + "\"", "a number from 1 to " + open.size(), "correct it");
+        }
+        return List.of(open.get(number - 1));
     }
 
     private static AlgorithmProvider<?, ?> algorithm(Lab lab) {

@@ -71,13 +71,17 @@ class StudentProjectTest {
             thread.setContextClassLoader(classes);
             List<OpenCriterion> criteria = OpenCriterion.all(project);
 
-            assertThat(criteria).extracting(OpenCriterion::toString).containsExactly("All parts together, in simulated runs (15 points)",
-                    "No entry costs more than 2(N-1) messages (10 points)", "Every run that there can be of three processes (15 points)");
+            assertThat(criteria).extracting(OpenCriterion::toString).containsExactly("All parts together, in simulated runs (5 points)",
+                    "Safety: no two processes are inside at a time (40 points)",
+                    "Progress: whoever wants to enter does so, again and again (25 points)",
+                    "No entry costs more than 2(N-1) messages (10 points)", "Every run that there can be of three processes (5 points)");
             // Others wait for ever, and did nothing wrong.
             assertThatThrownBy(() -> criteria.get(0).check()).isInstanceOf(AssertionError.class)
                     .hasMessageContaining("Next: Part 4, leaving.").hasMessageContaining("Exit(p").hasMessageContaining("but is    nothing")
                     .hasMessageNotContaining(folder.toString());
-            assertThatThrownBy(() -> criteria.get(1).check()).isInstanceOf(AssertionError.class)
+            criteria.get(1).check();
+            assertThatThrownBy(() -> criteria.get(2).check()).hasMessageContaining("nothing more can happen");
+            assertThatThrownBy(() -> criteria.get(4).check()).isInstanceOf(AssertionError.class)
                     .hasMessageEndingWith("\nMend Part 4, leaving, first.");
         } finally {
             thread.setContextClassLoader(before);

@@ -39,13 +39,13 @@ public final class Provider implements AlgorithmProvider<Member, Message> {
         return new ChangRoberts(self, nodes, identities(nodes, options));
     }
 
-    /** All different, and in no order. */
+    /** All different, in no order, and too large for a short or a cached Integer. */
     private static Map<NodeId, Integer> identities(List<NodeId> nodes, Options options) {
         if (!options.text("identities").equals("mixed")) {
             return options.integers("identities", nodes, "mixed");
         }
         Map<NodeId, Integer> identities = new LinkedHashMap<>();
-        nodes.forEach(node -> identities.put(node, (identities.size() + 1) * 37 % PRIME));
+        nodes.forEach(node -> identities.put(node, (identities.size() + 1) * 37 % PRIME * 1000));
         return identities;
     }
 

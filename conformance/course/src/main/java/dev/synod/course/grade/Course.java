@@ -102,6 +102,11 @@ public final class Course {
         return PointsTable.open(table(), lab).undecided();
     }
 
+    /** Returns the submissions in the table that were graded by an earlier version of the lab, with fewer criteria. */
+    public List<String> outdated() throws IOException {
+        return PointsTable.open(table(), lab).outdated();
+    }
+
     /** Writes what there is to tell of a grade into a folder of its own. */
     private void write(Grade grade, Path specs) throws IOException {
         Path folder = out.resolve(grade.submission());

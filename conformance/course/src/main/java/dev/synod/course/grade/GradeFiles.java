@@ -3,6 +3,7 @@ package dev.synod.course.grade;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.course.judge.Finding;
 import dev.synod.course.judge.Guidance;
 import dev.synod.course.lab.Handout;
 import dev.synod.files.OutputFile;
@@ -79,7 +80,8 @@ public final class GradeFiles {
     }
 
     /**
-     * Writes {@code results.json}, as Gradescope reads it.
+     * Writes {@code results.json}, as Gradescope reads it. Students see the open criteria at once and the others when the grades are
+     * published; no seed is in the file.
      *
      * @see <a href="https://gradescope-autograders.readthedocs.io/en/latest/specs/">Gradescope's specification</a>
      */
@@ -88,6 +90,8 @@ public final class GradeFiles {
         root.put("score", grade.points());
         root.put("output", grade.refused().isEmpty() ? grade.lab().title() : String.join("\n", grade.refused()));
         root.put("output_format", "text");
+        root.put("visibility", "after_published");
+        root.put("stdout_visibility", "hidden");
         ArrayNode tests = root.putArray("tests");
         for (Mark mark : grade.marks()) {
             ObjectNode test = tests.addObject();
@@ -95,7 +99,9 @@ public final class GradeFiles {
             test.put("score", mark.points());
             test.put("max_score", mark.criterion().points());
             test.put("status", mark.full() ? "passed" : "failed");
-            test.put("output", String.join("\n", mark.story()));
+            test.put("visibility", mark.criterion().open() ? "visible" : "after_published");
+            test.put("output", (mark.decided() ? "" : "Undecided: a teacher has to look.\n")
+                    + String.join("\n", mark.story().stream().filter(line -> !line.startsWith(Finding.SEED)).toList()));
             test.put("output_format", "text");
         }
         OutputFile.writeString(OutputFile.requireNotSource(file), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(root) + "\n");

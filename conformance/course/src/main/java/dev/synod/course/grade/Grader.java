@@ -88,11 +88,7 @@ public final class Grader implements Closeable {
     /** Grades files that were read already. */
     public Grade grade(Submission submission) throws IOException, InterruptedException {
         try {
-            Map<String, String> sources = new HashMap<>(submission.files());
-            sources.keySet().removeIf(path -> !path.endsWith(".java"));
-            sources.putAll(lab.given());
-            Map<String, byte[]> classes = new HashMap<>(lab.provider().isEmpty() ? Map.of() : sandbox.compile(sources));
-            classes.keySet().removeAll(trusted.given().keySet());
+            Map<String, byte[]> classes = compiled(submission);
             ForeignCode.Findings findings = ForeignCode.in(classes, trusted.given().keySet());
             if (!findings.refused().isEmpty()) {
                 throw new RefusedSubmissionException(findings.refused());
@@ -102,9 +98,7 @@ public final class Grader implements Closeable {
             Optional<String> difference;
             try (SubmittedMachines machines = new SubmittedMachines(sandbox, lab.provider(), classes, findings.remembers())) {
                 for (Criterion criterion : lab.criteria()) {
-                    found.add(Judges.of(criterion).judge(new Case(lab, criterion,
-                            actions -> machines.in(trusted.algorithm(), actions.isEmpty() ? action -> true : actions::contains),
-                            submission.files(), replayers)));
+                    found.add(judge(criterion, machines, submission));
                 }
                 difference = machines.difference();
             }
@@ -120,6 +114,40 @@ public final class Grader implements Closeable {
             return new Grade(lab, submission.name(), marks, List.of(), sandbox.isolation());
         } catch (RefusedSubmissionException e) {
             return refused(submission.name(), e.reasons());
+        }
+    }
+
+    /** Returns the submission's own classes. */
+    Map<String, byte[]> compiled(Submission submission) throws IOException, RefusedSubmissionException {
+        Map<String, String> sources = new HashMap<>(submission.files());
+        sources.keySet().removeIf(path -> !path.endsWith(".java"));
+        sources.putAll(lab.given());
+        Map<String, byte[]> classes = new HashMap<>(lab.provider().isEmpty() ? Map.of() : sandbox.compile(sources));
+        classes.keySet().removeAll(trusted.given().keySet());
+        return classes;
+    }
+
+    private Finding judge(Criterion criterion, SubmittedMachines machines, Submission submission) throws InterruptedException {
+        return Judges.of(criterion).judge(new Case(lab, criterion,
+                actions -> machines.in(trusted.algorithm(), actions.isEmpty() ? action -> true : actions::contains),
+                submission.files(), replayers));
+    }
+
+    /** Returns whether a mutant of the reference loses points. */
+    boolean kills(BytecodeMutant mutant, Submission reference) throws InterruptedException {
+        Map<String, byte[]> classes = new HashMap<>(mutant.classes());
+        classes.putAll(trusted.given());
+        try (SubmittedMachines machines = new SubmittedMachines(sandbox, lab.provider(), classes, false)) {
+            for (Criterion criterion : lab.criteria()) {
+                // A criterion that names a file judges that file, and not the code.
+                if (!criterion.settings().has("file")) {
+                    Finding finding = judge(criterion, machines, reference);
+                    if (finding.decided() && finding.share() < Finding.ALL) {
+                        return true;
+                    }
+                }
+            }
+            return false;
         }
     }
 

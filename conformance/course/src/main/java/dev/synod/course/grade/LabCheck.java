@@ -3,6 +3,7 @@ package dev.synod.course.grade;
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.Limits;
+import dev.synod.course.submission.RefusedSubmissionException;
 import dev.synod.course.submission.Submission;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,5 +68,34 @@ public record LabCheck(List<String> lines, boolean good) {
             lines.add("no mistake loses points for " + String.join(", ", unnoticed) + ": add one to " + Mistake.FILE);
         }
         return new LabCheck(lines, good);
+    }
+
+    /**
+     * Grades every automatic mutant of the reference's classes, and lists those that lose no points. A mutant that behaves like the
+     * reference is among them.
+     *
+     * @param specifications the folder of specifications
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public static LabCheck mutants(Lab lab, Path specifications) throws IOException, InterruptedException {
+        try (Grader grader = Grader.ofVersions(lab, specifications, Limits.USUAL)) {
+            Submission reference = new Submission("reference", lab.reference());
+            Grade grade = grader.grade(reference);
+            if (!grade.full()) {
+                return new LabCheck(new GradeFiles(grade).lines(), false);
+            }
+            List<BytecodeMutant> mutants = BytecodeMutant.of(grader.compiled(reference));
+            List<String> lines = new ArrayList<>();
+            for (BytecodeMutant mutant : mutants) {
+                if (!grader.kills(mutant, reference)) {
+                    lines.add("  survives: " + mutant.description());
+                }
+            }
+            int survivors = lines.size();
+            lines.add(0, (mutants.size() - survivors) + " of " + mutants.size() + " mutants of the reference lose points");
+            return new LabCheck(lines, survivors == 0);
+        } catch (RefusedSubmissionException e) {
+            return new LabCheck(e.reasons(), false);
+        }
     }
 }

@@ -43,7 +43,15 @@ final class PointsTable {
         this.csv = csv;
         this.headerRow = headerRow;
         rows = new ArrayList<>(csv.rows());
-        header = rows.get(headerRow).stream().map(PointsTable::title).toList();
+        List<String> titles = new ArrayList<>(rows.get(headerRow));
+        List<String> present = titles.stream().map(PointsTable::title).toList();
+        int width = rows.stream().mapToInt(List::size).max().orElse(0);
+        added(lab).stream().filter(id -> !present.contains(title(id))).forEach(id -> {
+            titles.addAll(Collections.nCopies(Math.max(0, width - titles.size()), ""));
+            titles.add(id);
+        });
+        rows.set(headerRow, titles);
+        header = titles.stream().map(PointsTable::title).toList();
     }
 
     /**
@@ -67,7 +75,7 @@ final class PointsTable {
         for (Csv csv : readings) {
             for (int row = 0; row < csv.rows().size(); row++) {
                 List<String> cells = csv.rows().get(row).stream().map(PointsTable::title).toList();
-                if (columns.stream().map(PointsTable::title).allMatch(cells::contains)) {
+                if (columns.stream().filter(column -> !added(lab).contains(column)).map(PointsTable::title).allMatch(cells::contains)) {
                     return new PointsTable(file, lab, csv, row);
                 }
                 if (cells.contains(SUBMISSION)) {
@@ -78,6 +86,12 @@ final class PointsTable {
             }
         }
         throw refusal(file, "no well-formed table of points", "CSV with the columns " + String.join(", ", columns));
+    }
+
+    /** Returns the criteria that a table of an earlier release cannot have, because their kinds did not exist. */
+    private static List<String> added(Lab lab) {
+        return lab.criteria().stream().filter(criterion -> List.of("safe", "progress").contains(criterion.kind())).map(Criterion::id)
+                .toList();
     }
 
     private static UnusableInputException refusal(Object where, String found, String expected) {
@@ -132,6 +146,13 @@ final class PointsTable {
     /** Returns the submissions whose grade is undecided. */
     List<String> undecided() {
         return body().filter(row -> value(row, REMARK).equals(UNDECIDED)).mapToObj(row -> value(row, SUBMISSION)).toList();
+    }
+
+    /** Returns the submissions that were graded before the lab had all its present criteria. */
+    List<String> outdated() {
+        return body().filter(row -> added(lab).stream().anyMatch(id -> value(row, title(id)).isEmpty())
+                        && lab.criteria().stream().anyMatch(criterion -> !value(row, title(criterion.id())).isEmpty()))
+                .mapToObj(row -> value(row, SUBMISSION)).toList();
     }
 
     private boolean isBare(int row, int column) {

@@ -28,7 +28,7 @@ final class Accepts implements Judge {
     public Finding judge(Case one) {
         List<SubmittedRuns.Run> runs = new ArrayList<>(SubmittedRuns.written(one));
         for (int i = 0; i < one.settings().number("walks", 0); i++) {
-            runs.add(walk(one, one.settings().number("seed", 1) + i));
+            runs.add(walk(one, i));
         }
         SubmittedRuns.check(one, runs, "runs or walks");
         try {
@@ -50,9 +50,9 @@ final class Accepts implements Judge {
         }
     }
 
-    private static SubmittedRuns.Run walk(Case one, long seed) {
+    private static SubmittedRuns.Run walk(Case one, int index) {
         StateGraph graph = SubmittedRuns.reference(one, Map.of());
-        Random random = new Random(seed);
+        Random random = new Random(one.settings().number("seed", 1) + index);
         List<StateGraph.Step> steps = new ArrayList<>();
         int at = random.nextInt(graph.initial());
         for (long left = one.settings().number("steps", STEPS); left > 0; left--) {
@@ -64,6 +64,6 @@ final class Accepts implements Judge {
             steps.add(possible.get(random.nextInt(possible.size())));
             at = steps.get(steps.size() - 1).to();
         }
-        return SubmittedRuns.of("with seed " + seed, graph, steps);
+        return SubmittedRuns.of("number " + (index + 1), graph, steps);
     }
 }

@@ -41,6 +41,7 @@ final class Explores implements Judge {
         if (found.departure().isPresent()) {
             ReplayResult result = found.departure().get().result();
             story.addAll(Runs.story(one, result));
+            story.addAll(Runs.before(result, found.departure().get().trace()));
             return Finding.wrong(story, found.departure().get().trace()).in(Runs.part(one, result));
         }
         if (found.difference().isPresent()) {
@@ -54,6 +55,8 @@ final class Explores implements Judge {
         refused.ifPresent(part -> story.add(part + ": the last of the steps below is possible, and the code does not take it."));
         ExplorationStory.of(found, null).stream().skip(1).filter(line -> !line.startsWith("  took")).map(Printable::line)
                 .forEach(story::add);
+        found.refusal().filter(refusal -> !refusal.steps().isEmpty())
+                .ifPresent(refusal -> story.addAll(Methods.of(one, Runs.last(refusal.steps()))));
         return Finding.wrong(story).in(refused);
     }
 }

@@ -17,6 +17,9 @@ public record Finding(int share, boolean decided, List<String> story, Optional<b
     /** The share that is all. */
     public static final int ALL = 100;
 
+    /** Begins the line of a story that names a run's seed. No other line names it, so that it can be kept from students. */
+    public static final String SEED = "  seed      ";
+
     /** Copies the story. */
     public Finding {
         story = List.copyOf(story);

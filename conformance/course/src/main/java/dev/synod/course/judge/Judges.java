@@ -19,7 +19,8 @@ public final class Judges {
         Map<String, Judge> kinds = new TreeMap<>(Map.ofEntries(Map.entry("accepts", new Accepts()), Map.entry("answer", new Answer()),
                 Map.entry("conforms", new Conforms()), Map.entry("explores", new Explores()), Map.entry("holds", new Holds()),
                 Map.entry("messages", new Messages()), Map.entry("property", new Property()), Map.entry("rejects", new Rejects()),
-                Map.entry("proved", new Proved()), Map.entry("shows", new Shows()), Map.entry("states", new States())));
+                Map.entry("proved", new Proved()), Map.entry("shows", new Shows()), Map.entry("states", new States()),
+                Map.entry("safe", new Safe()), Map.entry("progress", new Progress())));
         Judge judge = kinds.get(criterion.kind());
         if (judge == null) {
             throw criterion.settings().wrong("the kind \"" + criterion.kind() + "\"", "one of " + String.join(", ", kinds.keySet()),

@@ -3,10 +3,15 @@ package dev.synod.course.judge;
 import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.course.submission.StateGraph;
 import dev.synod.explore.explorer.LoadedSpecs;
+import dev.synod.replay.BoundedSpec;
 import dev.synod.replay.Replayer;
+import dev.synod.replay.SpecStepper;
+import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.trace.TraceHeader;
 import java.io.Closeable;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -21,6 +26,7 @@ public final class Replayers implements Closeable {
     private final LoadedSpecs loaded = new LoadedSpecs();
     private final Map<Object, Finding> findings = new HashMap<>();
     private final Map<Object, StateGraph> graphs = new HashMap<>();
+    private final Map<List<Object>, BoundedSpec> evaluators = new HashMap<>();
     private final SpecificationProcess submitted = new SpecificationProcess(SpecificationProcess.USUAL);
 
     /** Creates replayers for the specifications in those folders. */
@@ -48,6 +54,13 @@ public final class Replayers implements Closeable {
         return replayers.computeIfAbsent(nodes, n -> Replayer.of(specs));
     }
 
+    /** Returns what evaluates predicates with the constants of a header. */
+    SpecStepper evaluating(TraceHeader header, List<String> predicates) {
+        TraceHeader bare = header.withInitial(Map.of());
+        return evaluators.computeIfAbsent(List.of(bare, predicates), key -> new BoundedSpec(specs.module(bare.spec()), List.of(), bare,
+                new SpecBounds(Map.of(), List.of(), Map.of(), null, List.of(), predicates))).stepper();
+    }
+
     /** Returns the states of a model of the lab, which are found once. */
     StateGraph graph(Object model, Supplier<StateGraph> search) {
         StateGraph known = graphs.get(model);
@@ -72,6 +85,7 @@ public final class Replayers implements Closeable {
     @Override
     public void close() {
         replayers.values().forEach(Replayer::close);
+        evaluators.values().forEach(BoundedSpec::close);
         loaded.close();
         submitted.close();
     }

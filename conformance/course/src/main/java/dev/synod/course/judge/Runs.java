@@ -92,11 +92,17 @@ final class Runs {
                 story.addAll(story(one, sent.get()));
                 return Optional.of(Finding.wrong(story, shortest.get().trace()).in(part(one, last(sent.get().steps()))));
             }
-            story.add(runs + "The shortest, with seed " + shortest.get().schedule().seed() + ":");
+            story.add(runs + "The shortest:");
             story.addAll(story(one, result));
-            story.addAll(before(shortest.get()));
+            story.add(Finding.SEED + shortest.get().schedule().seed());
+            story.addAll(before(result, shortest.get().trace()));
             return Optional.of(Finding.wrong(story, shortest.get().trace()).in(part(one, result)));
         }
+        return neverTaken(one, actions);
+    }
+
+    /** Returns a finding if an action of the submission was taken in no run. */
+    static Optional<Finding> neverTaken(Case one, Map<String, Long> actions) {
         List<String> missing = actions.entrySet().stream().filter(action -> action.getValue() == 0)
                 .map(Map.Entry::getKey).filter(action -> one.actions().isEmpty() || one.actions().contains(action)).toList();
         return missing.isEmpty() ? Optional.empty() : Optional.of(Finding.wrong(List.of("Nothing wrong is done, but in no run does anybody ever take "
@@ -131,10 +137,10 @@ final class Runs {
     }
 
     /** Returns the steps that led to where a run left the specification, the last ones. */
-    private static List<String> before(Conformance.Failure failure) {
+    static List<String> before(ReplayResult result, byte[] run) {
         List<String> steps = new ArrayList<>();
-        try (TraceReader trace = TraceReader.of(new ByteArrayInputStream(failure.trace()), "run")) {
-            for (long n = 1; n <= failure.result().events(); n++) {
+        try (TraceReader trace = TraceReader.of(new ByteArrayInputStream(run), "run")) {
+            for (long n = 1; n <= result.events(); n++) {
                 TraceEvent event = trace.next();
                 steps.add(String.format(Locale.ROOT, "  %8d  %s", n, Printable.line(event.describe())));
             }
@@ -156,6 +162,7 @@ final class Runs {
         ReplayStory.of(result, "").stream().skip(result.verdict() instanceof Verdict.Diverged ? 1 : 0)
                 .filter(line -> !line.startsWith("  again") && !line.startsWith("  enabled   nothing"))
                 .map(line -> Printable.line(line.replace(work, ""))).forEach(story::add);
+        action(result).ifPresent(action -> story.addAll(Methods.of(one, action)));
         return story;
     }
 
@@ -174,6 +181,9 @@ final class Runs {
         story.add("  in        " + Printable.line(difference.place()));
         story.add("  should be " + shown(difference.spec()));
         story.add("  but is    " + shown(difference.code()));
+        if (!difference.steps().isEmpty()) {
+            story.addAll(Methods.of(one, last(difference.steps())));
+        }
         return story;
     }
 
@@ -183,11 +193,16 @@ final class Runs {
 
     /** Returns the part of the handout that speaks of where a replay ended. */
     static Optional<String> part(Case one, ReplayResult result) {
+        return action(result).flatMap(action -> part(one, action));
+    }
+
+    /** Returns the action at which a replay ended. */
+    private static Optional<String> action(ReplayResult result) {
         if (result.verdict() instanceof Verdict.Diverged diverged) {
             Divergence divergence = diverged.divergence();
-            return part(one, divergence.atEnd() ? divergence.closest().action() : divergence.event().action());
+            return Optional.of(divergence.atEnd() ? divergence.closest().action() : divergence.event().action());
         }
-        return result.verdict() instanceof Verdict.Failed failed ? part(one, failed.failure().action()) : Optional.empty();
+        return result.verdict() instanceof Verdict.Failed failed ? Optional.of(failed.failure().action()) : Optional.empty();
     }
 
     /** Returns the part of the handout that speaks of an action, which may have arguments. */

@@ -94,6 +94,11 @@ final class Isolation {
         return all;
     }
 
+    /** Returns whether bubblewrap is used. */
+    boolean confines() {
+        return !wall.isEmpty();
+    }
+
     /** Returns what stands between a submission and this machine, in a few words. */
     String description() {
         return wall.isEmpty() ? "a process of its own with limits; bubblewrap (bwrap) is not installed, or not allowed here"

@@ -51,6 +51,12 @@ public final class Sandbox implements Closeable {
         return new Sandbox(Files.createTempDirectory("synod-course-"), limits, keeps);
     }
 
+    /** Returns whether bubblewrap is installed and works on this machine. */
+    public static boolean hasBubblewrap() {
+        Path java = Path.of(System.getProperty("java.home"));
+        return Isolation.find(java, java).confines();
+    }
+
     /** Returns the jar with all classes of the kit that a solution is compiled and run with. */
     public Path kit() {
         return classes;

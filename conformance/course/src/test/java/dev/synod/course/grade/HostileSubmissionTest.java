@@ -2,6 +2,8 @@ package dev.synod.course.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.Submission;
@@ -106,7 +108,7 @@ class HostileSubmissionTest {
     void oneThatNeverAnswersIsEnded() throws Exception {
         Grade grade = grader.grade(new Submission("loop", Map.of(FILE, entering("while (p.ourNumber() >= 0) { }"))));
 
-        assertThat(grade.points()).isEqualTo(45);
+        assertThat(grade.points()).isEqualTo(12);
         assertThat(story(grade)).contains("it did not answer within 1500 ms of processor time");
         assertThat(ProcessHandle.current().descendants().filter(child -> child.info().commandLine().orElse("").contains("MachineHost")))
                 .isEmpty();
@@ -117,7 +119,7 @@ class HostileSubmissionTest {
         Grade grade = grader.grade(new Submission("memory", Map.of(FILE,
                 entering("java.util.List<long[]> all = new java.util.ArrayList<>(); while (true) { all.add(new long[1 << 20]); if (all.isEmpty()) break; }"))));
 
-        assertThat(grade.points()).isEqualTo(45);
+        assertThat(grade.points()).isEqualTo(12);
         assertThat(story(grade)).contains("it needed more than 48 MB of memory");
     }
 
@@ -134,7 +136,7 @@ class HostileSubmissionTest {
         Files.write(folder.resolve("specs/mutex/ricart-agrawala/RicartAgrawala.class"), new byte[] {1});
         Files.writeString(folder.resolve("lab.json"), "{}");
 
-        assertThat(grader.grade(folder).points()).isEqualTo(45);
+        assertThat(grader.grade(folder).points()).isEqualTo(22);
     }
 
     /** The parser begins at a module's first line, whatever stands before it: what looks like a comment is none. */
@@ -161,10 +163,22 @@ class HostileSubmissionTest {
     }
 
     @Test
-    void whoPrintsWhatHappensLosesNothing() throws Exception {
-        Grade grade = grader.grade(new Submission("prints", Map.of(FILE, entering("System.out.println(\"now\" + p);"))));
+    void aCorrectVariantThatPrintsLosesOnlyPointsForConformance(@TempDir Path folder) throws Exception {
+        Grade grade = grader.grade(new Submission("variant", Map.of(FILE, entering("System.out.println(\"now\" + p);")
+                .replace("p.withMode(Mode.IDLE)", "p.withMode(Mode.IDLE).withOurNumber(0)")
+                .replace("/** The solution. */", "/* Step<Contender> exit(Contender p) */"))));
 
-        assertThat(grade.points()).isEqualTo(LAB.points());
+        assertThat(grade.marks()).filteredOn(mark -> !mark.full()).extracting(mark -> mark.criterion().id())
+                .containsExactly("leaving", "together", "every-run");
+        assertThat(grade.points()).isEqualTo(87);
+        assertThat(story(grade)).contains("method    exit, RicartAgrawala.java:50", "Enter(p", "seed      74");
+
+        new GradeFiles(grade).gradescope(folder.resolve("results.json"));
+        JsonNode results = new ObjectMapper().readTree(folder.resolve("results.json").toFile());
+        assertThat(results.toString()).contains("RicartAgrawala.java:50").doesNotContain("seed").doesNotContainPattern("\\b7[1-8]\\d\\d\\b");
+        assertThat(results.at("/tests/3/visibility").asText()).isEqualTo("after_published");
+        assertThat(results.at("/tests/4/visibility").asText()).isEqualTo("visible");
+        assertThat(results.get("stdout_visibility").asText()).isEqualTo("hidden");
     }
 
     private static String story(Grade grade) {

@@ -2,6 +2,7 @@ package dev.synod.course.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.Labs;
 import dev.synod.course.submission.Limits;
@@ -10,9 +11,11 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** In each lab the reference gets all points, and each wrong solution those that it deserves. */
@@ -34,6 +37,33 @@ class LabsTest {
     @TestFactory
     Stream<DynamicTest> everySolutionGetsWhatItDeserves() {
         return tests(Integer.MAX_VALUE);
+    }
+
+    @Test
+    void aCorrectVariantRanksAboveEveryUnsafeSolution() {
+        Labs labs = Labs.in(Path.of("labs"));
+        for (String name : List.of("election", "mutual-exclusion", "paxos", "snapshot")) {
+            Map<String, Integer> points = labs.named(name).criteria().stream().filter(criterion -> !criterion.settings().has("file"))
+                    .collect(Collectors.toMap(Criterion::kind, Criterion::points, Integer::sum));
+            int all = points.values().stream().mapToInt(Integer::intValue).sum();
+
+            assertThat(points.get("safe") + points.get("progress")).as(name).isGreaterThan(all - points.get("safe"));
+        }
+    }
+
+    /** The survivors behave like the reference. */
+    @Tag("deep")
+    @TestFactory
+    Stream<DynamicTest> automaticMutantsOfTheReferenceLosePoints() {
+        Labs labs = Labs.in(Path.of("labs"));
+        Map<String, List<String>> equivalent = Map.of("mutual-exclusion", List.of("RicartAgrawala.java:33: < and <="));
+        return labs.names().stream().filter(name -> !labs.named(name).provider().isEmpty()).map(name -> DynamicTest.dynamicTest(name, () -> {
+            List<String> lines = LabCheck.mutants(labs.named(name), SPECS).lines();
+            List<String> expected = equivalent.getOrDefault(name, List.of());
+
+            assertThat(lines.get(0)).matches("[1-9]\\d* of \\d+ mutants .*");
+            assertThat(lines.subList(1, lines.size())).zipSatisfy(expected, (line, place) -> assertThat(line).contains(place));
+        }));
     }
 
     private static Stream<DynamicTest> tests(int most) {

@@ -53,6 +53,20 @@ class PointsTableTest {
                 + "z@example.org,Zoë,9,4,2,3,late\r\n");
     }
 
+    @Test
+    void aTableFromBeforeSafetyWasGradedKeepsItsRows() throws IOException {
+        lab = Lab.read(Path.of("labs", "mutual-exclusion"));
+        String header = "submission,points,asking,answering,entering,leaving,together,messages,every-run,remark";
+        Files.writeString(file, header + "\nada,100,10,25,15,10,15,10,15,,late\n");
+
+        PointsTable table = PointsTable.open(file, lab);
+        table.record(grade("bert", true));
+
+        assertThat(Files.readString(file).replace("\"", "")).isEqualTo(header + ",,safety,progress\nada,100,10,25,15,10,15,10,15,,late\n"
+                + "bert,9,1,1,1,1,1,1,1,,,1,1\n");
+        assertThat(PointsTable.open(file, lab).outdated()).containsExactly("ada");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"submission,points,\"safety\",remark\n\"ada\",1,1,\"\"\n", "name,mark\nada,1\n", HEADER + "\"ada,1\n"})
     void anotherTableIsRefusedAndStays(String text) throws IOException {
