@@ -750,8 +750,6 @@ first five.
   MCMultiPaxosApply       one ballot, two commands in two slots: 3,996 states.
   MCMultiPaxosCourtesies  one ballot, one slot, all actions, one Ask under way: 8,617
                           states.
-  MCMultiPaxosExplore     MCMultiPaxos with crashes; the machines reach the same
-                          19,282 states.
   MCMultiPaxosProgress    p1 or p2 left alone, one slot: 10,941 states.
   MCMultiPaxosLed         for every build: MCMultiPaxos after p1 has proposed; nobody
                           applies anything: 728 states.

@@ -1,5 +1,6 @@
 package dev.synod.algorithms.synchronizers;
 
+import dev.synod.algorithms.Subsets;
 import dev.synod.runtime.Machine;
 import dev.synod.runtime.Step;
 import dev.synod.runtime.system.Topology;
@@ -62,7 +63,7 @@ public abstract class SynchronizerMachine<S extends Record & Pulsing<S>, M> exte
     protected final Iterable<Set<Saying>> sayings(S p) {
         Set<Saying> all = Sets.copyOf(p.neighbours().stream().map(to -> new Saying(to, WORD)).toList());
         return switch (talk) {
-            case SOME -> Sets.subsets(all, 0);
+            case SOME -> Subsets.smallest(all, 0);
             case ALL -> List.of(all);
             case NONE -> List.of(Sets.empty());
         };

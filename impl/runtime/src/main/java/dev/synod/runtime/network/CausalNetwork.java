@@ -2,6 +2,7 @@ package dev.synod.runtime.network;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,10 +91,13 @@ public final class CausalNetwork implements Network {
     private CausalNetwork received(Letter letter) {
         Edge edge = edge(letter);
         Map<Edge, List<Sent>> left = new LinkedHashMap<>();
+        // The letters of one step share their past.
+        Map<Map<Edge, Integer>, Map<Edge, Integer>> pasts = new IdentityHashMap<>();
         queues.forEach((other, queue) -> {
             List<Sent> later = other.equals(edge) ? queue.subList(1, queue.size()) : queue;
             if (!later.isEmpty()) {
-                left.put(other, later.stream().map(one -> new Sent(one.letter(), oneLess(one.past(), edge))).toList());
+                left.put(other, later.stream()
+                        .map(one -> new Sent(one.letter(), pasts.computeIfAbsent(one.past(), past -> oneLess(past, edge)))).toList());
             }
         });
         Map<Integer, Map<Edge, Integer>> known = new LinkedHashMap<>();
@@ -106,11 +110,14 @@ public final class CausalNetwork implements Network {
 
     private static void put(Map<Integer, Map<Edge, Integer>> known, int node, Map<Edge, Integer> what) {
         if (!what.isEmpty()) {
-            known.put(node, Collections.unmodifiableMap(what));
+            known.put(node, what);
         }
     }
 
     private static Map<Edge, Integer> oneLess(Map<Edge, Integer> numbers, Edge edge) {
+        if (!numbers.containsKey(edge)) {
+            return numbers;
+        }
         Map<Edge, Integer> less = new LinkedHashMap<>(numbers);
         less.computeIfPresent(edge, (e, n) -> n == 1 ? null : n - 1);
         return less;

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One run of a {@link Simulation} in synchronous rounds.
@@ -72,6 +73,8 @@ final class RoundsRun<S extends Record, M> {
     private long events;
     private long sent;
     private long received;
+    /** The messages that were sent and not received, to nodes that have not crashed. */
+    private int underWay;
     private int mostAtOnce;
     private boolean over;
     private FailedMachineException failure;
@@ -140,7 +143,7 @@ final class RoundsRun<S extends Record, M> {
         // In its first step a node only sends; in every other one it receives the messages of a round.
         long passed = Math.max(0, Arrays.stream(stepsOf).max().orElse(0) - 1);
         return new SimulationResult<>(seed, ending, events, now, passed, last, taken, sent, received, 0,
-                sent - received - underWay(), network.crashed().size(), mostAtOnce, traitors(), Sets.empty(), Optional.ofNullable(failure));
+                sent - received - underWay, network.crashed().size(), mostAtOnce, traitors(), Sets.empty(), Optional.ofNullable(failure));
     }
 
     private Set<NodeId> traitors() {
@@ -187,7 +190,9 @@ final class RoundsRun<S extends Record, M> {
         List<Letter> leaving = ensemble.letters(node, way).stream().filter(letter -> !crashed[letter.to()]).toList();
         network = network.step(node, letters, leaving);
         traitors = treason.after(traitors, node, traitor[node], letters, leaving);
+        underWay += messages(leaving.stream()) - messages(letters.stream());
         if (crashed[node]) {
+            underWay -= messages(network.underWayTo(node));
             network = network.crashed(node);
         }
         VectorClock clock = clocks.step(node, letters, leaving);
@@ -198,7 +203,7 @@ final class RoundsRun<S extends Record, M> {
         states.set(node, way.step().next());
         sent += said.size();
         received += arriving.size();
-        mostAtOnce = Math.max(mostAtOnce, underWay());
+        mostAtOnce = Math.max(mostAtOnce, underWay);
         taken.merge(way.action().name(), 1L, Long::sum);
         over = events >= steps || untilDone && done();
         return true;
@@ -208,10 +213,8 @@ final class RoundsRun<S extends Record, M> {
         return network.offered(node, Network.NONE_WAITS);
     }
 
-    /** Returns how many messages were sent and not received, to nodes that have not crashed. */
-    private int underWay() {
-        return (int) IntStream.range(0, states.size()).mapToObj(network::underWayTo).flatMap(letters -> letters)
-                .filter(letter -> letter.message() != null).count();
+    private static int messages(Stream<Letter> letters) {
+        return (int) letters.filter(letter -> letter.message() != null).count();
     }
 
     private Set<NodeId> reached(Set<NodeId> all) {

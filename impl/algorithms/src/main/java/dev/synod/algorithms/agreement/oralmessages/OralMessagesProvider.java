@@ -23,6 +23,7 @@ import java.util.Optional;
 public class OralMessagesProvider implements AlgorithmProvider<General, Message> {
 
     private static final int MOST_TRAITORS = 3;
+    private static final int MOST_REPORTS = 1_000_000;
 
     @Override
     public String spec() {
@@ -50,6 +51,12 @@ public class OralMessagesProvider implements AlgorithmProvider<General, Message>
 
     @Override
     public Machine<General, Message> machine(NodeId self, List<NodeId> nodes, Options options) {
+        int rounds = mostTraitors(nodes, options) + 1;
+        int most = (int) Math.round(Math.pow(MOST_REPORTS, 1.0 / rounds));
+        if (nodes.size() > most) {
+            throw new IllegalArgumentException("With f=" + (rounds - 1) + " oral-messages runs with at most " + most + " nodes, because N"
+                    + " generals exchange about N^" + rounds + " reports; found " + nodes.size() + ". Use fewer nodes or a smaller f.");
+        }
         return new OralMessages(self, nodes, mostTraitors(nodes, options), orders(options.text("order").strip()));
     }
 

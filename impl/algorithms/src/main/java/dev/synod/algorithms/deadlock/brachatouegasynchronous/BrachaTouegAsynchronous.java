@@ -3,6 +3,7 @@ package dev.synod.algorithms.deadlock.brachatouegasynchronous;
 import static dev.synod.runtime.values.Sets.minus;
 import static dev.synod.runtime.values.Sets.plus;
 
+import dev.synod.algorithms.Subsets;
 import dev.synod.algorithms.deadlock.Finding;
 import dev.synod.algorithms.deadlock.Reducing;
 import dev.synod.algorithms.deadlock.Reduction;
@@ -240,7 +241,7 @@ public class BrachaTouegAsynchronous extends Machine<BrachaTouegAsynchronous.Pro
 
     /** Returns the sets of processes that p may ask at a time. */
     Iterable<Set<NodeId>> others() {
-        return Sets.subsets(minus(Sets.copyOf(nodes()), Sets.of(self())), 1);
+        return Subsets.smallest(minus(Sets.copyOf(nodes()), Sets.of(self())), 1);
     }
 
     /** Returns how many answers p may need. */

@@ -1,5 +1,6 @@
 package dev.synod.algorithms.deadlock.chandymisrahaasand;
 
+import dev.synod.algorithms.Subsets;
 import dev.synod.algorithms.deadlock.Maps;
 import dev.synod.algorithms.deadlock.Waiter;
 import dev.synod.runtime.Action;
@@ -143,7 +144,7 @@ public class ChandyMisraHaasAnd extends Machine<ChandyMisraHaasAnd.Process, Chan
 
     /** Returns the sets of processes that p may ask at a time. */
     Iterable<Set<NodeId>> others() {
-        return Sets.subsets(Sets.minus(Sets.copyOf(nodes()), Sets.of(self())), 1);
+        return Subsets.smallest(Sets.minus(Sets.copyOf(nodes()), Sets.of(self())), 1);
     }
 
     /** Returns the one number that p's next computation may have. */

@@ -1,5 +1,6 @@
 package dev.synod.algorithms.deadlock.chandymisrahaasor;
 
+import dev.synod.algorithms.Subsets;
 import dev.synod.algorithms.deadlock.Maps;
 import dev.synod.algorithms.deadlock.Waiter;
 import dev.synod.runtime.Action;
@@ -168,7 +169,7 @@ public class ChandyMisraHaasOr extends Machine<ChandyMisraHaasOr.Process, Chandy
 
     /** Returns the sets of processes that p may ask at a time. */
     Iterable<Set<NodeId>> others() {
-        return Sets.subsets(Sets.minus(Sets.copyOf(nodes()), Sets.of(self())), 1);
+        return Subsets.smallest(Sets.minus(Sets.copyOf(nodes()), Sets.of(self())), 1);
     }
 
     /** Returns the one number that p's next computation may have. */
