@@ -36,7 +36,8 @@ public final class Checks {
     private static final String NAME = "SynodReplay_Check";
     private static final String NODE = "node";
     /** An identifier that is not in a string, not a field and not part of a backslash operator. */
-    private static final Pattern WORD = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*\"|\\\\[A-Za-z]+|(?<!\\.)\\.\\w+|\\w+\\s*\\|->|([A-Za-z_]\\w*)");
+    private static final Pattern WORD = Pattern.compile(
+            "\"(?:\\\\.|[^\"\\\\])*\"|\\\\[A-Za-z]+|(?<!\\.)\\.\\w+|\\w+\\s*\\|->|([A-Za-z_]\\w*)");
 
     private final LoadedSpecification specification;
     private final Map<String, List<String>> words = new HashMap<>();

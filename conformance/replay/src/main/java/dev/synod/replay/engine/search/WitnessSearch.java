@@ -71,7 +71,8 @@ final class WitnessSearch {
     }
 
     private static final class Position {
-        final Queue<Task> tasks = new PriorityQueue<>(Comparator.comparingInt(Task::cost).thenComparing(Task::hidden).thenComparingLong(Task::number));
+        final Queue<Task> tasks = new PriorityQueue<>(
+                Comparator.comparingInt(Task::cost).thenComparing(Task::hidden).thenComparingLong(Task::number));
         final Map<State, Integer> depths = new LinkedHashMap<>();
         final Set<Long> features = new HashSet<>();
         long spent;
