@@ -187,7 +187,8 @@ final class CheckCommand implements Callable<Integer> {
             return export(found);
         }
         CheckListener listener = listener();
-        Checker checker = new Checker(settings(from.get(0)), listener);
+        CheckSettings settings = settings(from.get(0));
+        Checker checker = new Checker(settings, listener);
         StopOnShutdown watch = StopOnShutdown.of(checker);
         try {
             CheckReport report = checker.check(found);
@@ -195,7 +196,7 @@ final class CheckCommand implements Callable<Integer> {
                 bar.close();
             }
             if (secondOpinion) {
-                report = new CheckOpinion(library, timeout == null ? null : TimeLimits.parse("--timeout", timeout)).of(report);
+                report = new CheckOpinion(settings).of(report);
             }
             return pin ? pin(report) : report(StepNames.named(report, library)).status();
         } finally {

@@ -11,6 +11,7 @@ import dev.synod.cli.options.LimitOptions;
 import dev.synod.cli.options.MinimiseOptions;
 import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
+import dev.synod.replay.OptionStyle;
 import dev.synod.replay.ReplayExamination;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
@@ -19,23 +20,18 @@ import dev.synod.replay.minimise.SmallerTraces.Written;
 import dev.synod.replay.result.ReplayJson;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
-import dev.synod.replay.source.SpecException;
+import dev.synod.replay.run.ReplayRequest;
+import dev.synod.replay.run.ReplayRunner;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
-import dev.synod.trace.TraceFormatException;
-import dev.synod.trace.reader.TraceSource;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -121,38 +117,38 @@ final class ReplayCommand implements Callable<Integer> {
     private ReplayExamination examination;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         boolean live = port != null || follow || traces.contains(STANDARD_INPUT);
-        examination = examined.examination();
         check(live);
         formats = reading.formats();
-        List<Path> named = live ? traces : files();
+        PrintWriter err = spec.commandLine().getErr();
+        List<Path> named = live ? traces : ReplayRunner.traces(traces, formats, err::println);
+        err.flush();
         formats = rotated ? formats.withRotated(named, !merge) : formats;
-        List<Path> files = formats.logs(named);
-        List<ReplayResult> results = new ArrayList<>();
+        List<Path> files = port != null ? List.of(STANDARD_INPUT) : formats.logs(named);
+        List<ReplayResult> results;
         List<ObjectNode> minimised = new ArrayList<>();
         PrintWriter out = spec.commandLine().getOut();
         SmallerTraces smaller = minimisation.traces();
         if (minimisation.wanted()) {
             smaller.check(files, formats);
         }
-        try (Replayer replayer = examination.applied(replayer(files), files, this::module)) {
-            for (Path file : port != null ? List.of(STANDARD_INPUT) : merge ? files.subList(0, 1) : files) {
-                ReplayResult result = live ? follow(replayer) : merge ? replayer.replayMerged(files, formats)
-                        : replayer.replay(file, formats);
-                results.add(result);
+        try (ReplayRunner runner = new ReplayRunner(new ReplayRequest(module, folders(specs, port != null ? List.of() : files),
+                library.library(), library.java(), reading.configuration(), formats, limits.limits(), timeLimit, by, merge,
+                examined.wanted(), OptionStyle.COMMAND_LINE))) {
+            examination = runner.examination();
+            ReplayRunner.Listener listener = (file, result) -> {
                 if (!json) {
                     tell(out, file, result);
                 }
-                if (minimisation.wanted()) {
-                    Optional<Written> written = smaller.write(replayer, file, formats, result, module, specsOf(result));
-                    if (written.isPresent()) {
-                        minimised.add(MinimiseOptions.json(file, written.get()));
-                        if (!json) {
-                            written.get().lines(reading.againReading() + options()).forEach(out::println);
-                        }
-                    }
-                }
+                Optional<Written> written = !minimisation.wanted() ? Optional.empty()
+                        : runner.using(file, replayer -> smaller.write(replayer, file, formats, result, module, specsOf(result)));
+                written.ifPresent(small -> minimised.add(MinimiseOptions.json(file, small)));
+                written.filter(small -> !json).ifPresent(small -> small.lines(reading.againReading() + options()).forEach(out::println));
+            };
+            results = live ? List.of(runner.using(files.get(0), this::follow)) : runner.replay(files, listener);
+            if (live) {
+                listener.replayed(files.get(0), results.get(0));
             }
         }
         if (json) {
@@ -185,18 +181,6 @@ final class ReplayCommand implements Callable<Integer> {
         return all.toPrettyString();
     }
 
-    /** Returns the module to which a trace is held; null if that is not known, as the replay will say. */
-    private Path module(Path trace) {
-        if (module != null) {
-            return module;
-        }
-        try (TraceSource reader = formats.openPart(trace)) {
-            return folders(specs, traces).moduleFor(reader.header());
-        } catch (TraceFormatException | UncheckedIOException | SpecException e) {
-            return null;
-        }
-    }
-
     /** Returns the folder in which the specification of a trace was found; null if a module was named. */
     private Path specsOf(ReplayResult result) {
         if (module != null || result.header() == null) {
@@ -227,15 +211,9 @@ final class ReplayCommand implements Callable<Integer> {
             throw new UnusableInputException("--minimise", merge ? "the logs of several processes"
                     : "a trace that is still being written", "traces in files of their own", "record one trace of the run");
         }
-        if (merge) {
-            examination.checkMerged(by);
-        }
         if (live && module == null && examined.namesModel()) {
             throw new UnusableInputException("--model", "a trace whose header is not known yet", "a module besides",
                     "name it (--spec FILE)");
-        }
-        if (timeLimit < 0) {
-            throw new UnusableInputException("--time-limit", Integer.toString(timeLimit), "seconds, or 0 for no limit", "correct it");
         }
         if (idle != null && (idle < 0 || !follow)) {
             throw new UnusableInputException("--idle", idle + (follow ? "" : " without --follow"), "seconds, with --follow",
@@ -251,12 +229,6 @@ final class ReplayCommand implements Callable<Integer> {
         Path trace = traces.get(0);
         return following.replay(replayer, formats, trace.equals(STANDARD_INPUT) ? Following.standardInput()
                 : Following.file(trace, idle), trace.equals(STANDARD_INPUT) ? "standard input" : trace.toString());
-    }
-
-    private Replayer replayer(List<Path> files) {
-        Replayer replayer = replayer(module, specs, library, files).withLimits(limits.limits());
-        replayer = replayer.withConfiguration(reading.configuration()).withTimeLimit(Duration.ofSeconds(timeLimit));
-        return by == null ? replayer : replayer.separatedBy(by);
     }
 
     /** Returns a replayer for one module if it is given, else for the specifications in a folder or near the files. */
@@ -276,19 +248,6 @@ final class ReplayCommand implements Callable<Integer> {
         List<Path> places = new ArrayList<>(List.of(Path.of("")));
         places.addAll(files);
         return SpecFolders.near(places.toArray(Path[]::new)).orElse(BundledSpecs::folder);
-    }
-
-    private List<Path> files() throws IOException {
-        Set<Path> files = new LinkedHashSet<>();
-        for (Path trace : traces) {
-            if (Files.isDirectory(trace)) {
-                files.addAll(formats.tracesIn(trace, spec.commandLine().getErr()::println));
-                spec.commandLine().getErr().flush();
-            } else {
-                files.add(trace);
-            }
-        }
-        return List.copyOf(files);
     }
 
     private void tell(PrintWriter out, Path file, ReplayResult result) {

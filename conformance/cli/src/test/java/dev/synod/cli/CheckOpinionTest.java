@@ -2,7 +2,10 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.engine.search.ConfiguredModel;
 import dev.synod.explore.opinion.CheckOpinion;
+import dev.synod.explore.opinion.DifferingState;
+import dev.synod.tlc.Configuration;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckReport;
@@ -10,6 +13,8 @@ import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.check.RunOptions;
+import dev.synod.tlc.graph.StateGraph;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
@@ -18,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,14 +49,17 @@ class CheckOpinionTest {
     private CheckReport checked(String properties) throws IOException, InterruptedException {
         Path module = Files.writeString(folder.resolve("Ring.tla"), SPEC);
         Path config = Files.writeString(folder.resolve("Ring.cfg"), "INIT Init NEXT Next CONSTANT Node = {a, b, c} " + properties);
-        CheckSettings settings = new CheckSettings(TlaTools.bundled(), List.of(), false, true, Optional.empty(), OptionalInt.of(1),
-                OptionalInt.empty(), 1, folder.resolve("work"));
-        return new Checker(settings, CheckListener.NONE).check(List.of(Model.of(module, config, Expectation.success())));
+        return new Checker(settings(), CheckListener.NONE).check(List.of(Model.of(module, config, Expectation.success())));
+    }
+
+    private CheckSettings settings() {
+        return new CheckSettings(TlaTools.bundled(), List.of(), false, true, Optional.empty(), OptionalInt.of(1), OptionalInt.empty(), 1,
+                folder.resolve("work"));
     }
 
     private ModelReport opinion(CheckReport report, String text, String replacement) throws IOException, InterruptedException {
         Files.writeString(folder.resolve("Ring.tla"), SPEC.replace(text, replacement));
-        return new CheckOpinion(List.of(), null).of(report).models().get(0);
+        return new CheckOpinion(settings()).of(report).models().get(0);
     }
 
     @Test
@@ -72,6 +81,29 @@ class CheckOpinionTest {
         ModelReport unsupported = opinion(report, "< 3", "< TLCGet(\"level\") + 3");
         assertThat(unsupported.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
         assertThat(unsupported.notes()).anyMatch(note -> note.startsWith("no second opinion: TLCGet"));
+    }
+
+    @Test
+    void aStateThatOnlyOneSideHasIsFound() throws IOException, InterruptedException {
+        Model model = checked("SYMMETRY Symmetry").models().get(0).model();
+        new Checker(settings().with(RunOptions.DEFAULTS.withGraphs(folder)), CheckListener.NONE).check(List.of(model));
+        StateGraph graph;
+        try (Stream<Path> files = Files.walk(folder)) {
+            graph = StateGraph.read(files.filter(file -> file.toString().endsWith(".dot")).findFirst().orElseThrow(), 1_000).orElseThrow();
+        }
+        assertThat(differing(model, graph, "% 3")).isEmpty();
+        assertThat(differing(model, graph, "% 4").orElseThrow()).startsWith("only the engine reaches count = ").contains(":> 3");
+        Files.writeString(model.module(), SPEC.replace(": Tick(n)", ": count[n] < 1 /\\ Tick(n)"));
+        assertThat(DifferingState.find(loaded(model, "CHECK_DEADLOCK FALSE"), graph, null).orElseThrow()).startsWith("only TLC reaches");
+    }
+
+    private Optional<String> differing(Model model, StateGraph graph, String modulus) throws IOException, InterruptedException {
+        Files.writeString(model.module(), SPEC.replace("% 3", modulus));
+        return DifferingState.find(loaded(model, ""), graph, null);
+    }
+
+    private static dev.synod.engine.search.Model loaded(Model model, String more) {
+        return ConfiguredModel.load(model.module(), Configuration.parse("Ring.cfg", model.config().text() + " " + more), List.of());
     }
 
     @Test

@@ -48,4 +48,7 @@ public @interface ModelCheck {
      * are skipped, unless the system property {@code synod.deep} is set.
      */
     boolean deep() default false;
+
+    /** Returns whether to search each model again with Synod's own engine. If it disagrees with TLC, the test fails. */
+    boolean secondOpinion() default false;
 }

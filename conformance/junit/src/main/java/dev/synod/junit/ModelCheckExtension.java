@@ -1,8 +1,10 @@
 package dev.synod.junit;
 
+import dev.synod.explore.opinion.CheckOpinion;
 import dev.synod.replay.StepNames;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelReport;
@@ -42,7 +44,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         List<String> skipped = new ArrayList<>();
         int run = 0;
         for (OneModel one : models(check.get(), context)) {
-            ModelReport report = check(one.model(), one.deep());
+            ModelReport report = check(one);
             if (report.verdict() == ModelVerdict.SKIPPED) {
                 skipped.add(skipped(report));
             } else if (report.verdict() != ModelVerdict.AS_EXPECTED) {
@@ -76,20 +78,21 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
                 .distinct()
                 .toList();
         return ModelFinder.filter(models, List.of(check.models())).stream()
-                .map(model -> new OneModel(model, deep))
+                .map(model -> new OneModel(model, deep, check.secondOpinion()))
                 .toList();
     }
 
-    private static ModelReport check(Model model, boolean deep) throws InterruptedException {
+    private static ModelReport check(OneModel one) throws InterruptedException {
+        Model model = one.model();
         CheckSettings defaults = CheckSettings.defaults(WorkFiles.defaultFolder(model.module()));
         String allowed = System.getProperty("synod.allow", "");
         TlaTools tools = ToolsSetting.usual(WorkFiles.cache()).tools(System.getProperty(ToolsSetting.PROPERTY), Path.of(""))
                 .allowing(allowed.isEmpty() ? List.of() : List.of(allowed.split(",")));
-        CheckSettings settings = new CheckSettings(tools, defaults.library(), deep, defaults.rerun(),
+        CheckSettings settings = new CheckSettings(tools, defaults.library(), one.deep(), defaults.rerun(),
                 defaults.timeLimit(), defaults.workers(), defaults.heapMegabytes(), defaults.cores(),
                 defaults.work());
-        return StepNames.named(new Checker(settings, CheckListener.NONE).check(List.of(model)), settings.library()).models()
-                .get(0);
+        CheckReport report = new Checker(settings, CheckListener.NONE).check(List.of(model));
+        return StepNames.named(one.secondOpinion() ? new CheckOpinion(settings).of(report) : report, settings.library()).models().get(0);
     }
 
     private static String skipped(ModelReport report) {
@@ -98,7 +101,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
     }
 
     /** The test of one model. */
-    private record OneModel(Model model, boolean deep) implements TestTemplateInvocationContext {
+    private record OneModel(Model model, boolean deep, boolean secondOpinion) implements TestTemplateInvocationContext {
 
         @Override
         public String getDisplayName(int invocation) {
@@ -107,24 +110,22 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
 
         @Override
         public List<Extension> getAdditionalExtensions() {
-            return List.of(new Check(model, deep));
+            return List.of(new Check(this));
         }
     }
 
     private static final class Check implements BeforeTestExecutionCallback, ParameterResolver {
 
-        private final Model model;
-        private final boolean deep;
+        private final OneModel model;
         private ModelReport report;
 
-        Check(Model model, boolean deep) {
+        Check(OneModel model) {
             this.model = model;
-            this.deep = deep;
         }
 
         @Override
         public void beforeTestExecution(ExtensionContext context) throws InterruptedException {
-            report = ModelCheckExtension.check(model, deep);
+            report = ModelCheckExtension.check(model);
             if (report.verdict() == ModelVerdict.SKIPPED) {
                 throw new TestAbortedException(ModelCheckExtension.skipped(report));
             } else if (report.verdict() != ModelVerdict.AS_EXPECTED) {

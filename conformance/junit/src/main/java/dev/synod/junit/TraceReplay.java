@@ -10,22 +10,19 @@ import dev.synod.replay.minimise.SmallerTraces;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
+import dev.synod.replay.run.ReplayRequest;
+import dev.synod.replay.run.ReplayRunner;
 import dev.synod.replay.source.SpecConfiguration;
-import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.Words;
-import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.Mapping;
-import dev.synod.trace.reader.TraceSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +34,7 @@ import java.util.stream.Collectors;
  * Replays the traces that tests have recorded, for whatever framework runs the tests.
  *
  * <p>A trace conforms if it is whole, has an event, and every event is a step that its specification allows. Safe for
- * use by several threads at once, which then take turns.
+ * use by several threads at once.
  */
 public final class TraceReplay implements AutoCloseable {
 
@@ -46,15 +43,12 @@ public final class TraceReplay implements AutoCloseable {
 
     private static final Path DEFAULT_FOLDER = Path.of("target", "synod", "traces");
 
-    private final Replayer plain;
+    private final ReplayRunner runner;
     private final TraceFormats formats;
     private final ReplayExamination examination;
     private final Path module;
-    private final SpecFolders folders;
     private final boolean minimise;
     private final String options;
-    /** The replayers with everything that is to be examined, by the specification whose model that has; empty where it is no model's. */
-    private final Map<Optional<Path>, Replayer> replayers = new HashMap<>();
 
     /** Creates a replay that looks for specifications in the folders named specs in the working folder and above. */
     public TraceReplay() {
@@ -93,29 +87,27 @@ public final class TraceReplay implements AutoCloseable {
     private TraceReplay(String module, String specs, String cfg, Conforms conforms) {
         StringBuilder named = new StringBuilder();
         this.module = file(named, "spec", module);
-        folders = folders(specs);
+        SpecFolders folders = folders(specs);
         if (module.isEmpty()) {
             option(named, "specs", specs);
         }
         Path config = file(named, "cfg", cfg);
         SpecConfiguration configuration = config == null ? SpecConfiguration.NONE : SpecConfiguration.read(config);
-        Replayer replays = this.module == null ? Replayer.of(folders) : Replayer.ofModule(this.module);
+        List<Path> library = List.of();
+        String by = null;
         Mapping mapping = null;
         ReplayLimits limits = ReplayLimits.DEFAULT;
         Wanted wanted = new Wanted(null, List.of(), List.of(), false, null, null, false, false);
         if (conforms != null) {
             configuration = configuration.withInit(word(named, "init", conforms.init())).withNext(word(named, "next", conforms.next()));
-            List<Path> library = Arrays.stream(conforms.library()).map(entry -> option(named, "library", entry)).toList();
+            library = Arrays.stream(conforms.library()).map(entry -> option(named, "library", entry)).toList();
             for (String allowed : conforms.allowJava()) {
                 word(named, "allow-java", allowed);
             }
-            replays = replays.withLibrary(library).withJava(Set.of(conforms.allowJava()));
             if (conforms.timeLimit() != Replayer.TIME_LIMIT_SECONDS) {
                 word(named, "time-limit", Integer.toString(conforms.timeLimit()));
-                replays = replays.withTimeLimit(Duration.ofSeconds(conforms.timeLimit()));
             }
-            String by = word(named, "by", conforms.by());
-            replays = by == null ? replays : replays.separatedBy(by);
+            by = word(named, "by", conforms.by());
             Path file = file(named, "mapping", conforms.mapping());
             mapping = file == null ? null : Mapping.of(file);
             limits = limits.with(conforms.candidates(), conforms.choices(), conforms.hiddenSteps(), conforms.hiddenReach(),
@@ -125,13 +117,13 @@ public final class TraceReplay implements AutoCloseable {
                     conforms.allow().isEmpty() ? null : Paths.nearestFile(conforms.allow()), conforms.incomplete(),
                     conforms.secondOpinion());
         }
-        plain = replays.withConfiguration(configuration).withLimits(limits);
         formats = TraceFormats.of(mapping, configuration.constants());
-        examination = new ReplayExamination(wanted, OptionStyle.ANNOTATION);
+        runner = new ReplayRunner(new ReplayRequest(this.module, folders, library,
+                conforms == null ? Set.of() : Set.of(conforms.allowJava()), configuration, formats, limits,
+                conforms == null ? Replayer.TIME_LIMIT_SECONDS : conforms.timeLimit(), by, conforms != null && conforms.merge(), wanted,
+                OptionStyle.ANNOTATION));
+        examination = runner.examination();
         minimise = conforms != null && conforms.minimise();
-        if (conforms != null && conforms.merge()) {
-            examination.checkMerged(conforms.by().isEmpty() ? null : conforms.by());
-        }
         options = named + limits.options() + examination.again();
     }
 
@@ -204,15 +196,14 @@ public final class TraceReplay implements AutoCloseable {
 
     private Judgement judge(List<Path> files, boolean merge, boolean incomplete, String test) {
         List<Path> traces = files.stream().map(file -> Path.of(Words.path(file))).toList();
-        ReplayResult result = replay(traces, merge);
-        boolean passes = result.verdict().exitCode() == 0;
-        if (passes && result.events() > 0 && (result.complete() || incomplete)) {
+        ReplayResult result = merge ? runner.merge(traces) : runner.replay(traces.get(0));
+        if (runner.passes(result) || incomplete && examination.isUnfinished(result)) {
             files.forEach(TraceReplay::delete);
             return new Judgement(null, result);
         }
         String command = "synod replay " + (merge ? "--merge " : "")
                 + traces.stream().map(Words::shell).collect(Collectors.joining(" ")) + options;
-        List<String> lines = new ArrayList<>(examination.story(result, command, formats, passes && result.events() > 0));
+        List<String> lines = new ArrayList<>(examination.story(result, command, formats));
         if (files.stream().anyMatch(Files::notExists)) {
             lines.add("  remedy    let the program write its log to the file that recorder.file() returns");
         }
@@ -226,38 +217,12 @@ public final class TraceReplay implements AutoCloseable {
         return new Judgement(String.join(System.lineSeparator(), lines), result);
     }
 
-    private synchronized ReplayResult replay(List<Path> traces, boolean merge) {
-        Replayer replayer = replayer(traces.get(0));
-        return merge ? replayer.replayMerged(traces, formats) : replayer.replay(traces.get(0), formats);
-    }
-
-    /** Returns the replayer for a trace. What a model adds for one specification is not that of another, nor of a header that is broken. */
-    private Replayer replayer(Path trace) {
-        Optional<Path> of = examination.asksForAModel() ? Optional.ofNullable(module(trace)) : Optional.empty();
-        if (examination.asksForAModel() && of.isEmpty()) {
-            return plain;
-        }
-        return replayers.computeIfAbsent(of, key -> examination.applied(plain, List.of(trace), this::module));
-    }
-
-    /** Returns the file of the module to which a trace is held; null if its header cannot be read, as the replay will say. */
-    private Path module(Path trace) {
-        if (module != null) {
-            return module;
-        }
-        try (TraceSource source = formats.openPart(trace)) {
-            return folders.moduleFor(source.header());
-        } catch (TraceFormatException | UncheckedIOException | SpecException e) {
-            return null;
-        }
-    }
-
     /** Shrinks a trace that fails. */
-    private synchronized List<String> smaller(Path trace, ReplayResult result) {
+    private List<String> smaller(Path trace, ReplayResult result) {
         SmallerTraces smaller = new SmallerTraces(SmallerTraces.Wanted.inBuild(null), OptionStyle.ANNOTATION);
         try {
-            return smaller.write(replayer(trace), trace, formats, result, module, null).map(written -> written.lines(options))
-                    .orElse(List.of());
+            return runner.using(trace, replayer -> smaller.write(replayer, trace, formats, result, module, null))
+                    .map(written -> written.lines(options)).orElse(List.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -285,7 +250,7 @@ public final class TraceReplay implements AutoCloseable {
      */
     public void assertDiverges(String trace, String action, String conjunct) {
         Path file = Paths.nearest(trace);
-        ReplayResult result = replay(List.of(file), false);
+        ReplayResult result = runner.replay(file);
         if (result.verdict() instanceof Verdict.Diverged diverged
                 && diverged.divergence().closest().action().equals(action)
                 && diverged.divergence().closest().conjunct().equals(conjunct)) {
@@ -314,7 +279,6 @@ public final class TraceReplay implements AutoCloseable {
 
     @Override
     public void close() {
-        plain.close();
-        replayers.values().forEach(Replayer::close);
+        runner.close();
     }
 }

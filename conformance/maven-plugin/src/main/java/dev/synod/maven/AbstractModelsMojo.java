@@ -109,7 +109,7 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
         Checker checker = new Checker(settings, new ProgressLines(brief ? getLog()::debug : getLog()::info));
         StopOnShutdown watch = StopOnShutdown.of(checker);
         try {
-            CheckReport report = StepNames.named(checker.check(models()), library());
+            CheckReport report = StepNames.named(reviewed(checker.check(models()), settings), library());
             Files.createDirectories(work());
             OutputFile.writeString(work().resolve(reportName()), JsonReport.text(report));
             new JUnitReport(this::again).write(report, output(junit, "surefire-reports"));
@@ -124,6 +124,11 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
         } finally {
             watch.close();
         }
+    }
+
+    /** Returns TLC's results after the checks that this goal adds. */
+    CheckReport reviewed(CheckReport report, CheckSettings settings) throws InterruptedException {
+        return report;
     }
 
     /** Returns the options that this goal adds. */

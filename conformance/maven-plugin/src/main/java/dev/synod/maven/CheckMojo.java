@@ -1,5 +1,8 @@
 package dev.synod.maven;
 
+import dev.synod.explore.opinion.CheckOpinion;
+import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.RunOptions;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -26,6 +29,10 @@ public final class CheckMojo extends AbstractModelsMojo {
     @Parameter(property = "synod.failing")
     private Boolean failing;
 
+    /** Whether to search each model again with Synod's own engine. If it disagrees with TLC, the model is undecided. */
+    @Parameter(property = "synod.secondOpinion", defaultValue = "false")
+    private boolean secondOpinion;
+
     /** Whether the build skips its tests. */
     @Parameter(property = "skipTests", defaultValue = "false")
     private boolean skipTests;
@@ -43,6 +50,11 @@ public final class CheckMojo extends AbstractModelsMojo {
     RunOptions with(RunOptions options) {
         return failing == null ? !skipTests ? options : options.withoutFailing(TESTS)
                 : failing ? options : options.withoutFailing("synod.failing is false");
+    }
+
+    @Override
+    CheckReport reviewed(CheckReport report, CheckSettings settings) throws InterruptedException {
+        return secondOpinion ? new CheckOpinion(settings).of(report) : report;
     }
 
     @Override

@@ -7,20 +7,18 @@ import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.minimise.SmallerTraces;
 import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.run.ReplayRequest;
+import dev.synod.replay.run.ReplayRunner;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
-import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.Mapping;
-import dev.synod.trace.reader.TraceSource;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -111,7 +109,7 @@ public final class ReplayMojo extends AbstractWorkMojo {
     @Parameter(property = "synod.incomplete", defaultValue = "false")
     private boolean incomplete;
 
-    /** Whether to cross-check with the reference evaluator. If it disagrees with TLC's, the verdict is unknown. */
+    /** Whether to cross-check with the reference evaluator. If it disagrees with the engine, the verdict is unknown. */
     @Parameter(property = "synod.secondOpinion", defaultValue = "false")
     private boolean secondOpinion;
 
@@ -163,23 +161,16 @@ public final class ReplayMojo extends AbstractWorkMojo {
     }
 
     @Override
-    void run() throws IOException, MojoFailureException {
+    void run() throws IOException, InterruptedException, MojoFailureException {
         warnIfSet("a replay's time limit is synod.timeLimit, and it runs in the evaluator that comes with the plugin",
                 AbstractToolMojo.TIMEOUT, AbstractToolMojo.JAR);
         if (!minimise) {
             warnIfSet("a replay keeps nothing but the smaller traces of synod.minimise", AbstractWorkMojo.WORK);
         }
-        ReplayExamination examination = new ReplayExamination(new ReplayExamination.Wanted(model, names(invariant),
-                names(property), coverage, coverageThreshold, allow == null ? null : allow.toPath(), incomplete,
-                secondOpinion), OptionStyle.MAVEN);
-        if (merge) {
-            examination.checkMerged(by);
-        }
-        existing(spec, "synod.spec", "a module (.tla)");
         SpecConfiguration configuration = configuration();
         Path reading = existing(mapping, "synod.mapping", "a mapping (.json)");
         TraceFormats formats = TraceFormats.of(reading == null ? null : Mapping.of(reading), configuration.constants());
-        List<Path> files = Files.isDirectory(trace.toPath()) ? formats.tracesIn(trace.toPath(), getLog()::warn) : List.of(trace.toPath());
+        List<Path> files = formats.logs(ReplayRunner.traces(List.of(trace.toPath()), formats, getLog()::warn));
         Path minimised = work().resolve("minimised");
         SmallerTraces smaller = new SmallerTraces(SmallerTraces.Wanted.inBuild(minimised), OptionStyle.MAVEN);
         if (minimise) {
@@ -187,19 +178,22 @@ public final class ReplayMojo extends AbstractWorkMojo {
             smaller.check(files, formats);
         }
         List<String> bad = new ArrayList<>();
-        List<ReplayResult> results = new ArrayList<>();
-        try (Replayer replayer = examination.applied(replayer(configuration), files, trace -> module(trace, formats))) {
-            for (Path file : merge ? List.of(trace.toPath()) : files) {
-                ReplayResult result = merge ? replayer.replayMerged(files, formats) : replayer.replay(file, formats);
-                results.add(result);
-                if (!isGood(result, file, examination, formats)) {
+        ReplayRunner runner = new ReplayRunner(request(configuration, formats));
+        ReplayExamination examination = runner.examination();
+        List<ReplayResult> results;
+        try (runner) {
+            results = runner.replay(files, (first, result) -> {
+                Path file = merge ? trace.toPath() : first;
+                boolean good = runner.passes(result);
+                examination.story(result, again(file), formats).forEach(good ? getLog()::info : getLog()::error);
+                if (!good) {
                     bad.add(file.getFileName().toString());
                 }
                 if (minimise && !merge) {
-                    smaller.write(replayer, file, formats, result, null, null)
+                    runner.using(file, replayer -> smaller.write(replayer, file, formats, result, null, null))
                             .ifPresent(written -> written.lines("").forEach(getLog()::error));
                 }
-            }
+            });
         }
         getLog().info(Words.of(results.size(), merge ? "run" : "trace") + ": " + (results.size() - bad.size()) + " ok");
         boolean fails = examination.fails(results);
@@ -210,28 +204,12 @@ public final class ReplayMojo extends AbstractWorkMojo {
         }
     }
 
-    private Replayer replayer(SpecConfiguration configuration) {
-        Replayer replayer = (spec != null ? Replayer.ofModule(spec.toPath()) : Replayer.of(folders()))
-                .withLibrary(library()).withJava(Set.copyOf(names(allowJava)))
-                .withConfiguration(configuration).withLimits(limits())
-                .withTimeLimit(Duration.ofSeconds(timeLimit == null ? Replayer.TIME_LIMIT_SECONDS : timeLimit));
-        return by == null ? replayer : replayer.separatedBy(by);
-    }
-
-    private SpecFolders folders() {
-        return new SpecFolders(List.of(specs().toAbsolutePath()));
-    }
-
-    /** Returns the file of the module to which a trace is held; null if its header cannot be read, as the replay will say. */
-    private Path module(Path file, TraceFormats formats) {
-        if (spec != null) {
-            return spec.toPath();
-        }
-        try (TraceSource source = formats.openPart(file)) {
-            return folders().moduleFor(source.header());
-        } catch (TraceFormatException | UncheckedIOException | SpecException e) {
-            return null;
-        }
+    private ReplayRequest request(SpecConfiguration configuration, TraceFormats formats) {
+        return new ReplayRequest(existing(spec, "synod.spec", "a module (.tla)"),
+                new SpecFolders(spec == null ? List.of(specs().toAbsolutePath()) : List.of()), library(), Set.copyOf(names(allowJava)),
+                configuration, formats, limits(), timeLimit == null ? Replayer.TIME_LIMIT_SECONDS : timeLimit, by, merge,
+                new ReplayExamination.Wanted(model, names(invariant), names(property), coverage, coverageThreshold,
+                        allow == null ? null : allow.toPath(), incomplete, secondOpinion), OptionStyle.MAVEN);
     }
 
     private SpecConfiguration configuration() {
@@ -254,8 +232,7 @@ public final class ReplayMojo extends AbstractWorkMojo {
         return ReplayLimits.DEFAULT.with(candidates, choices, hiddenSteps, hiddenReach, mergeSteps);
     }
 
-    private boolean isGood(ReplayResult result, Path file, ReplayExamination examination, TraceFormats formats) {
-        boolean good = result.verdict().exitCode() == 0 && !examination.isUnfinished(result) && !result.saysNothing();
+    private String again(Path file) {
         StringBuilder command = again("verify");
         property(command, "synod.trace", file);
         property(command, "synod.spec", spec);
@@ -278,7 +255,6 @@ public final class ReplayMojo extends AbstractWorkMojo {
         property(command, "synod.hiddenReach", hiddenReach);
         property(command, "synod.mergeSteps", mergeSteps);
         property(command, "synod.timeLimit", timeLimit);
-        examination.story(result, command.toString(), formats).forEach(good ? getLog()::info : getLog()::error);
-        return good;
+        return command.toString();
     }
 }

@@ -36,7 +36,7 @@ public final class ReplayExamination {
      * @param threshold  the least share of these places that must be taken, in per cent, or null
      * @param allow      a file of known divergences, or null
      * @param incomplete whether a trace without a footer will do
-     * @param secondOpinion whether a second evaluator judges what TLC's accepts
+     * @param secondOpinion whether a second evaluator judges what the engine accepts
      */
     public record Wanted(String model, List<String> invariants, List<String> properties, boolean coverage, Double threshold,
             Path allow, boolean incomplete, boolean secondOpinion) {

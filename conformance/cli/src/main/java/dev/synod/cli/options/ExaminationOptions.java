@@ -1,6 +1,5 @@
 package dev.synod.cli.options;
 
-import dev.synod.replay.OptionStyle;
 import dev.synod.replay.ReplayExamination;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,14 +38,13 @@ public final class ExaminationOptions {
     private boolean incomplete;
 
     @Option(names = "--second-opinion",
-            description = "Cross-check with the reference evaluator, which shares no code with TLC. If they disagree, the verdict is "
-                    + "unknown.")
+            description = "Cross-check with the reference evaluator, which shares no code with the engine. If they disagree, the "
+                    + "verdict is unknown.")
     private boolean secondOpinion;
 
     /** Returns the examination that the options ask for. */
-    public ReplayExamination examination() {
-        return new ReplayExamination(new ReplayExamination.Wanted(model, invariants, properties, coverage, threshold, allow,
-                incomplete, secondOpinion), OptionStyle.COMMAND_LINE);
+    public ReplayExamination.Wanted wanted() {
+        return new ReplayExamination.Wanted(model, invariants, properties, coverage, threshold, allow, incomplete, secondOpinion);
     }
 
     /** Returns whether the properties are those of a model, which must be found beside the specification. */

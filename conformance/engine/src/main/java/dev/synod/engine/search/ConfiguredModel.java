@@ -71,7 +71,7 @@ public final class ConfiguredModel {
     }
 
     /** Returns the engine's value for one that TLC reads or prints. */
-    static Value value(TlaValue value, Atoms atoms) {
+    public static Value value(TlaValue value, Atoms atoms) {
         Function<List<TlaValue>, List<Value>> all = values -> values.stream().map(each -> value(each, atoms)).toList();
         Map<Value, Value> entries = new HashMap<>();
         if (value instanceof TlaValue.Int number) {

@@ -8,23 +8,31 @@ import dev.synod.engine.search.ModelSearch.Result;
 import dev.synod.engine.search.ModelSearch.Verdict;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.engine.value.ValueText;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.Folders;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.ResultKind;
+import dev.synod.tlc.check.RunOptions;
+import dev.synod.tlc.graph.StateGraph;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +43,18 @@ public final class CheckOpinion {
     private static final Set<ResultKind> COMPARABLE = Set.of(ResultKind.SUCCESS, ResultKind.SAFETY_FAILURE, ResultKind.DEADLOCK_FAILURE,
             ResultKind.ASSUMPTION_FAILURE);
 
+    /** The greatest number of states that TLC is asked to write out, to find one that only one side has. */
+    private static final int MOST_COMPARED = 200_000;
+
+    private final CheckSettings settings;
     private final List<Path> library;
     private final @Nullable Duration limit;
 
-    /** Takes the folders with other modules, and the longest time for one model, or null for no limit. */
-    public CheckOpinion(List<Path> library, @Nullable Duration limit) {
-        this.library = List.copyOf(library);
-        this.limit = limit;
+    /** Takes the settings with which TLC ran. */
+    public CheckOpinion(CheckSettings settings) {
+        this.settings = settings;
+        this.library = settings.library();
+        this.limit = settings.timeLimit().orElse(null);
     }
 
     /** Returns a report in which each model that TLC has decided has a note on the second opinion, or has become undecided. */
@@ -71,7 +84,7 @@ public final class CheckOpinion {
         }
     }
 
-    private static ModelReport compared(ModelReport report, Outcome tlc, Model model, Result ours) {
+    private ModelReport compared(ModelReport report, Outcome tlc, Model model, Result ours) throws InterruptedException {
         String states = Words.count(ours.distinct()) + " distinct states";
         if (ours.verdict() == Verdict.UNKNOWN) {
             return noted(report, "no second opinion: " + ours.reason());
@@ -81,15 +94,38 @@ public final class CheckOpinion {
         } else if (ours.verdict() != Verdict.SAFE) {
             State state = ours.state();
             return undecided(report, "TLC finds no violation, but the engine finds " + failure(ours) + (state == null ? ""
-                    : model.engine().variables().stream().map(variable -> variable.name() + " = " + ValueText.brief(state.get(variable)))
-                            .collect(Collectors.joining(", ", " in the state ", ""))));
+                    : " in the state " + DifferingState.shown(state, model.engine())));
         } else if (tlc.distinct() == null || tlc.distinct() == ours.distinct()) {
             return noted(report, "second opinion: no safety violation in " + states);
         }
         // Which of the states with one view is kept depends on the order of the search.
         return model.view() != null ? noted(report, "second opinion: no safety violation in " + states + "; counts under a VIEW may differ")
                 : undecided(report, "TLC finds " + Words.count(tlc.distinct()) + " distinct states, but the engine finds "
-                        + Words.count(ours.distinct()) + (model.symmetry().isEmpty() ? "" : "; is the specification symmetric?"));
+                        + Words.count(ours.distinct()) + differing(report, tlc, model).map(state -> "; " + state).orElse("")
+                        + (model.symmetry().isEmpty() ? "" : "; is the specification symmetric?"));
+    }
+
+    /** Runs TLC again to get its states. */
+    private Optional<String> differing(ModelReport report, Outcome tlc, Model model) throws InterruptedException {
+        if (tlc.distinct() == null || tlc.distinct() > MOST_COMPARED) {
+            return Optional.empty();
+        }
+        Path folder = settings.work().resolve("second-opinion");
+        try {
+            new Checker(new CheckSettings(settings.tools(), library, true, true, settings.timeLimit(), OptionalInt.of(1),
+                    settings.heapMegabytes(), 1, folder, RunOptions.DEFAULTS.withGraphs(folder)), CheckListener.NONE)
+                    .check(List.of(report.model()));
+            Optional<Path> dot;
+            try (Stream<Path> files = Files.walk(folder)) {
+                dot = files.filter(file -> file.toString().endsWith(".dot")).findFirst();
+            }
+            Optional<StateGraph> graph = dot.isEmpty() ? Optional.empty() : StateGraph.read(dot.get(), MOST_COMPARED);
+            return graph.isEmpty() ? Optional.empty() : DifferingState.find(model, graph.get(), limit);
+        } catch (IOException | EvalException | LimitException e) {
+            return Optional.empty();
+        } finally {
+            Folders.delete(folder);
+        }
     }
 
     private static String failure(Result result) {

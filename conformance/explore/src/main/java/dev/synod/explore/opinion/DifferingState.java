@@ -1,0 +1,69 @@
+package dev.synod.explore.opinion;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.search.ConfiguredModel;
+import dev.synod.engine.search.Model;
+import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.StateIdentity;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
+import dev.synod.tlc.graph.StateGraph;
+import dev.synod.tlc.result.TlaValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Finds a state that only TLC or only the engine reaches. */
+@NullMarked
+public final class DifferingState {
+    private static final Pattern VARIABLE = Pattern.compile("(?m)^(?:/\\\\ )?(\\w+) = ");
+
+    private DifferingState() {
+    }
+
+    /** Compares the states in TLC's graph with those of a search, and describes the first that one side lacks. */
+    public static Optional<String> find(Model model, StateGraph graph, @Nullable Duration limit) throws InterruptedException {
+        StateIdentity identity = new StateIdentity(model, new Evaluator(model.engine()));
+        Map<Long, State> theirs = new LinkedHashMap<>();
+        for (List<String> lines : graph.states().values()) {
+            State state = state(String.join("\n", lines), model.engine());
+            theirs.putIfAbsent(identity.of(state), state);
+        }
+        List<State> onlyOurs = new ArrayList<>();
+        ModelSearch.Result searched = ModelSearch.run(model, 1, limit, state -> {
+            if (theirs.remove(identity.of(state)) == null && onlyOurs.isEmpty()) {
+                onlyOurs.add(state);
+            }
+        });
+        return onlyOurs.stream().findFirst().map(state -> "only the engine reaches " + shown(state, model.engine()))
+                .or(() -> theirs.values().stream().findFirst().filter(state -> searched.verdict() == ModelSearch.Verdict.SAFE)
+                        .map(state -> "only TLC reaches " + shown(state, model.engine())));
+    }
+
+    /** Returns a state on one line. */
+    static String shown(State state, Engine engine) {
+        return engine.variables().stream().map(variable -> variable.name() + " = " + ValueText.brief(state.get(variable)))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static State state(String text, Engine engine) {
+        List<String> names = VARIABLE.matcher(text).results().map(found -> found.group(1)).toList();
+        String[] values = VARIABLE.split(text, -1);
+        return new State(engine.variables().stream().map(variable -> {
+            if (!names.contains(variable.name())) {
+                throw new EvalException("a state of TLC has no " + variable.name());
+            }
+            return ConfiguredModel.value(TlaValue.parse(values[names.indexOf(variable.name()) + 1].strip()), engine.atoms());
+        }).toArray(Value[]::new));
+    }
+}
