@@ -72,9 +72,10 @@ class SynodSoundnessTest {
     }
 
     @Test
-    void theRelationItselfAndAnActionInsideOfOthersMustBeEnabledToo() {
-        assertThat(TestTrace.synod().event("p2", "Next", null, "{'status':'polling'}").diverges().closest().reason()).isNotEmpty();
-        assertThat(TestTrace.synod().event("p2", "Send", null, null).diverges().closest().reason()).contains("\"idle\" = \"trying\"");
+    void aConjunctOfActionsIsNamedOnlyWithItsArgument() {
+        assertThat(TestTrace.synod().event("p2", "Send", "{'p':'p2'}", null).diverges().closest().reason()).contains("no disjunct");
+        assertThat(TestTrace.synod().event("p2", "Send", "{'m':{'type':'Success','dec':'x'}}", null).diverges().closest().reason())
+                .doesNotContain("no disjunct");
     }
 
     @ParameterizedTest

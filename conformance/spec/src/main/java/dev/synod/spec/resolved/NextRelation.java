@@ -4,6 +4,7 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Symbol.Bound;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +115,19 @@ public final class NextRelation {
         if (!expr.is(Builtin.ENABLED)) {
             (expr instanceof Expr.Let let ? List.of(let.body()) : expr.parts()).forEach(part -> actions(part, found));
         }
+    }
+
+    /** Returns whether a relation applies an action as one of several alternatives, and not only as a conjunct of other actions. */
+    public static boolean isAlternative(Expr next, Definition action) {
+        boolean[] found = {false};
+        Exprs.reach(next, new HashSet<>(), part -> found[0] |= (part.is(Builtin.OR) || part.is(Builtin.IF) || part instanceof Expr.Case
+                || isBoundedExists(part)) && part.parts().stream().anyMatch(arm -> asserts(arm, action)));
+        return found[0];
+    }
+
+    private static boolean asserts(Expr expr, Definition action) {
+        return expr instanceof Expr.Let let ? asserts(let.body(), action) : action.equals(operator(expr))
+                || expr.is(Builtin.AND) && expr.parts().stream().anyMatch(part -> asserts(part, action));
     }
 
     /** Returns whether a name is that of a definition, with or without the instances that it is in. */

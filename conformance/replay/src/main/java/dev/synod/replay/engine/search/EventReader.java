@@ -247,7 +247,9 @@ public final class EventReader {
                     "an action of " + specification.module() + ": " + String.join(", ", specification.actions()),
                     "Correct the name, or add the action to the specification");
         }
-        if (args.isEmpty()) {
+        if (action != null && specification.isMereConjunct(action, args)) {
+            return List.of();
+        } else if (args.isEmpty()) {
             return named;
         }
         List<Plan> found = withArguments(named, action, args);

@@ -26,6 +26,7 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -343,9 +344,21 @@ public final class LoadedSpecification {
         });
     }
 
+    /**
+     * Returns whether a name says nothing of a step. That is so for an operator like {@code Send(m)}, which is only a conjunct of actions
+     * and mentions fewer than half of the variables, unless one of its own arguments is given.
+     */
+    public boolean isMereConjunct(String name, Collection<String> arguments) {
+        Definition operator = byName.containsKey(name) ? null : actionDefinition(name);
+        return operator != null && named(name) != null && 2 * dependencies.of(operator.body()).cardinality() < variables.size()
+                && operator.parameters().stream().noneMatch(parameter -> arguments.contains(parameter.name()))
+                && !NextRelation.isAlternative(behaviours.next(), operator);
+    }
+
     /** Returns whether an action of this name is applied only where the relation cannot be divided, such as under a negation. */
     public boolean isUndivided(String action) {
-        return NextRelation.actions(behaviours.next()).stream().anyMatch(definition -> definition.name().equals(action));
+        return named(action) == null
+                && NextRelation.actions(behaviours.next()).stream().anyMatch(definition -> definition.name().equals(action));
     }
 
     /** Returns the definition of an action of this name, whether or not the next-state relation uses it; null if there is none. */

@@ -23,6 +23,10 @@ public final class MappedNames {
                 throw name.unknown("a variable of " + specification.module() + ": " + listed(specification.variables().keySet()));
             } else if (name.kind() == Kind.ACTION && !isAction(name.name())) {
                 throw name.unknown("an action of " + specification.module() + ": " + listed(specification.actions()));
+            } else if (name.kind() == Kind.ACTION && specification.isMereConjunct(name.name(), names.stream()
+                    .filter(other -> other.kind() == Kind.ARGUMENT).map(MappedName::name).toList())) {
+                throw name.unknown("one of its arguments, since it is only a conjunct of other actions, or one of those actions: "
+                        + listed(specification.actions()));
             } else if (name.kind() == Kind.ARGUMENT && name.action() == null && !isArgument(name.name())) {
                 throw name.unknown("an argument of an action: " + listed(arguments(specification.plans(), null)));
             } else if (name.kind() == Kind.ARGUMENT && name.action() != null && !isArgument(name.action(), name.name())) {
