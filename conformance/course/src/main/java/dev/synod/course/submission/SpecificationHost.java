@@ -16,6 +16,7 @@ import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.TraceReader;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.nio.IntBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,8 +34,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The process in which specifications of submissions are evaluated. TLA+ can neither touch files nor start programs, since the
- * replay refuses modules that could; but it can compute for ever, and without end. So this process has limits.
+ * The process in which specifications of submissions are evaluated. TLA+ can neither touch files nor start programs, since
+ * {@link AllowedModules} refuses modules that could; but it can compute for ever, and without end. So this process has limits.
  */
 public final class SpecificationHost {
 
@@ -81,9 +83,17 @@ public final class SpecificationHost {
         Path folder = Path.of(Wire.text(in));
         SpecConfiguration configuration = SpecConfiguration.read(Path.of(Wire.text(in)));
         List<ReplayResult> results = new ArrayList<>();
-        try (Replayer replayer = Replayer.of(new SpecFolders(List.of(folder))).withConfiguration(configuration).withClasses(classes)) {
+        SpecFolders specs = new SpecFolders(List.of(folder));
+        Set<String> checked = new HashSet<>();
+        try (Replayer replayer = Replayer.of(specs).withConfiguration(configuration).withClasses(classes)) {
             for (int left = in.readInt(); left > 0; left--) {
-                results.add(replayer.replay(Path.of(Wire.text(in))));
+                Path trace = Path.of(Wire.text(in));
+                try (TraceReader reader = TraceReader.of(trace)) {
+                    if (checked.add(reader.header().spec())) {
+                        AllowedModules.check(specs.module(reader.header().spec()));
+                    }
+                }
+                results.add(replayer.replay(trace));
             }
         }
         return Wire.frame(out -> {
@@ -118,6 +128,7 @@ public final class SpecificationHost {
         SpecConfiguration configuration = SpecConfiguration.read(Path.of(Wire.text(in)));
         int most = in.readInt();
         boolean steps = in.readBoolean();
+        AllowedModules.check(module);
         TraceHeader header = TraceHeader.of("").withConstants(configuration.constants());
         try (BoundedSpec spec = new BoundedSpec(module, List.of(), header, SpecBounds.NONE, classes)) {
             SpecStepper stepper = spec.stepper();

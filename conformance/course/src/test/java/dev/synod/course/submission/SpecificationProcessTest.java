@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +55,27 @@ class SpecificationProcessTest {
     void getsASentence(String attempt, String module, String sentence, @TempDir Path folder) {
         assertThatThrownBy(() -> states(folder, module)).isInstanceOf(SpecificationProcess.NoAnswerException.class)
                 .hasMessageContaining(sentence);
+    }
+
+    @Test
+    void aSpecificationReadsNeitherFilesNorTheEnvironment(@TempDir Path folder) throws Exception {
+        String secret = Files.writeString(folder.resolve("hidden.json"), "7101").toString().replace("\\", "\\\\");
+        Files.writeString(folder.resolve("Helper.tla"), "---- MODULE Helper ----\nLOCAL INSTANCE CSV\n====\n");
+        Path trace = Files.writeString(folder.resolve("run.ndjson"),
+                "{\"format\":\"synod-trace/1\",\"spec\":\"Hostile\"}\n{\"n\":1,\"node\":\"a\",\"action\":\"Next\"}\n");
+        Map<String, String> attempts = Map.of(
+                "Json", counting(", Json", "", "JsonDeserialize(\"" + secret + "\") = 7101"),
+                "IOUtils", counting("", "", "LET IO == INSTANCE IOUtils IN IO!IOEnv.PATH # \"\""),
+                "CSV", counting(", Helper", "", "TRUE"));
+
+        attempts.forEach((name, module) -> {
+            assertThatThrownBy(() -> states(folder, module)).hasMessageContaining("it uses the module").hasMessageContaining(name);
+            assertThatThrownBy(() -> PROCESS.replay(folder, folder.resolve("Hostile.cfg"), List.of(trace)))
+                    .hasMessageContaining("it uses the module").hasMessageContaining(name);
+        });
+        assertThatThrownBy(() -> states(folder, counting("", "", "y"))).hasMessageContaining("Unknown operator")
+                .hasMessageNotContaining(folder.toString());
+        assertThat(states(folder, counting(", SequencesExt, FiniteSetsExt, BagsExt, Graphs", "", "TRUE"))).isEqualTo(4);
     }
 
     @Test

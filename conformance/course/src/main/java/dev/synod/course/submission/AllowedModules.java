@@ -1,0 +1,48 @@
+package dev.synod.course.submission;
+
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.spec.sany.ResolvedReader;
+import dev.synod.tlc.SharedModules;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** The library modules that a submitted specification may use: those whose operators only compute. */
+@NullMarked
+final class AllowedModules {
+
+    private static final Set<String> PURE = Set.of("Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "Bags", "TLC", "TLAPS",
+            "Folds", "Functions", "FiniteSetsExt", "SequencesExt", "BagsExt", "Relation", "Graphs", "Bitwise", "Combinatorics");
+
+    private AllowedModules() {
+    }
+
+    /**
+     * Parses a module without evaluating anything, and refuses it if it uses another library module, however indirectly.
+     *
+     * @throws IllegalArgumentException if it does, or if it does not parse
+     */
+    static void check(Path module) {
+        Path own = Objects.requireNonNull(module.toAbsolutePath().getParent());
+        List<Path> folders = new ArrayList<>(List.of(own));
+        SharedModules.library(module, List.of()).stream().filter(Files::isDirectory).forEach(folders::add);
+        Set<String> used;
+        try {
+            used = ResolvedReader.read(module, folders, Overrides.NONE, false).sources().keySet();
+        } catch (ResolutionException e) {
+            throw new IllegalArgumentException(String.valueOf(e.getMessage()).replace(own + File.separator, ""), e);
+        }
+        List<String> refused = used.stream().filter(name -> !PURE.contains(name))
+                .filter(name -> folders.stream().noneMatch(folder -> Files.isRegularFile(folder.resolve(name + ".tla")))).toList();
+        if (!refused.isEmpty()) {
+            throw new IllegalArgumentException("it uses the module " + String.join(", ", refused) + "; a submission may use only the lab's"
+                    + " modules and library modules that read no files, such as Integers, Sequences, FiniteSets and TLC");
+        }
+    }
+}
