@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -121,6 +122,24 @@ public interface AlgorithmProvider<S extends Record, M> {
      */
     default int mostTraitors(List<NodeId> nodes, Options options) {
         return Integer.MAX_VALUE;
+    }
+
+    /**
+     * Returns how many nodes may be down for good while the others still make progress, once all other faults have ended; empty if the
+     * algorithm does not promise that. Where only some nodes can be traitors, only those are taken down. The audit tests the promise.
+     *
+     * @throws IllegalArgumentException if an option's value is not usable; the message says what is
+     */
+    default OptionalInt mostDown(List<NodeId> nodes, Options options) {
+        return OptionalInt.empty();
+    }
+
+    /**
+     * Returns the actions of which the code offers, on purpose, only some of the steps that the specification allows. For any other
+     * action the audit reports a step that the specification enables and the code refuses.
+     */
+    default Set<String> refined() {
+        return Set.of();
     }
 
     /**

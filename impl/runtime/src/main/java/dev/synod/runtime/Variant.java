@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -222,6 +223,16 @@ public final class Variant<S extends Record, M> implements AlgorithmProvider<S, 
     @Override
     public int mostTraitors(List<NodeId> nodes, Options options) {
         return original.mostTraitors(nodes, options);
+    }
+
+    @Override
+    public OptionalInt mostDown(List<NodeId> nodes, Options options) {
+        return original.mostDown(nodes, options);
+    }
+
+    @Override
+    public Set<String> refined() {
+        return original.refined();
     }
 
     @Override

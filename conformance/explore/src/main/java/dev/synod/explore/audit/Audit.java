@@ -15,6 +15,7 @@ import dev.synod.explore.explorer.ExplorerModel;
 import dev.synod.explore.explorer.LoadedSpecs;
 import dev.synod.explore.explorer.PinnedCount;
 import dev.synod.explore.mutation.LivenessRecord;
+import dev.synod.explore.steps.StepCheck;
 import dev.synod.files.OutputFile;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.StepNames;
@@ -39,6 +40,7 @@ import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.process.SharedMachines;
 import dev.synod.tlc.report.ModelStory;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,6 +48,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,6 +59,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -70,6 +74,11 @@ public class Audit {
      * The fewest different runs that so many schedules must have; with fewer, the same runs have been repeated again and again.
      */
     private static final int DIFFERENT = 20;
+    /** The number of schedules from which on enabled steps and progress are checked even without exploration. */
+    private static final int ENOUGH_FOR_DEEP_STATES = 500;
+    /** How many of the schedules supply states in which steps are compared, without and with exploration. */
+    private static final int FEW_COMPARED = 3;
+    private static final int MANY_COMPARED = 40;
     /** So wide is the table: a terminal of 80 columns has room for what Maven puts before each line. */
     private static final int WIDTH = 73;
     /** What has a longer name has its result on the next line. */
@@ -268,12 +277,19 @@ public class Audit {
                 () -> passedOver(Mistakes.passedOver(algorithm, specs), rows, stories));
         liveness(folder, algorithm.name(), rows, stories);
         Duration before = Costs.threadTime();
+        Map<Path, Long> valid = new LinkedHashMap<>();
         replaying(replayer -> {
             examine("simulated schedules", rows, stories, () -> schedules(algorithm,
-                    Schedule.sweep(algorithm, schedules, seed, steps), replayer, rows, stories, progress));
+                    Sizes.schedules(algorithm, schedules, seed, steps), replayer, rows, stories, progress));
             examine("mutants", rows, stories, () -> mutants(algorithm, replayer, rows, stories, progress));
-            recordedBeside(folder, replayer, rows, stories);
+            recordedBeside(folder, replayer, rows, stories).stream().filter(Audit::isFollowed)
+                    .forEach(outcome -> valid.put(outcome.trace(), outcome.result().events()));
         });
+        if (explored || schedules >= ENOUGH_FOR_DEEP_STATES) {
+            examine("enabled steps", rows, stories, () -> enabledSteps(algorithm, valid,
+                    compared(algorithm, Math.max(schedules, ENOUGH_FOR_EVERY_ACTION), seed, steps), rows, stories));
+            examine("progress", rows, stories, () -> progress(algorithm, seed, rows, stories));
+        }
         costs().record(algorithm.name(), modelling, Costs.threadTime().minus(before));
         examine("explorer", rows, stories, () -> explorer(algorithm, rows, stories, progress, loaded));
         Report report = new Report(algorithm.name(), rows, stories);
@@ -446,6 +462,50 @@ public class Audit {
         }
     }
 
+    /** Returns whether the events that a replay has counted are steps of the specification. */
+    private static boolean isFollowed(Outcome outcome) {
+        return outcome.asExpected() && Set.of("ok", "diverged").contains(outcome.result().verdict().word());
+    }
+
+    /** Returns the runs in whose states steps are compared: some of all schedules, beginning with the last, which is of the largest size. */
+    private List<Schedule> compared(AlgorithmProvider<?, ?> algorithm, int schedules, long seed, long steps) {
+        List<Schedule> all = Sizes.schedules(algorithm, schedules, seed, steps);
+        int count = explored ? MANY_COMPARED : FEW_COMPARED;
+        return Stream.concat(IntStream.range(0, count).mapToObj(i -> all.get(schedules - 1 - i * (schedules - 1) / count)),
+                explored ? Sizes.more(algorithm, seed + schedules, steps).stream() : Stream.empty()).toList();
+    }
+
+    private void enabledSteps(AlgorithmProvider<?, ?> algorithm, Map<Path, Long> recorded, List<Schedule> schedules, List<Row> rows,
+            List<String> stories) {
+        StepCheck.Result result = StepCheck.run(algorithm, folders().module(algorithm.spec()), recorded, schedules, explored ? 1 : 0);
+        stories.addAll(result.difference());
+        if (result.unsupported().isPresent()) {
+            rows.add(new Row("enabled steps", "not run: " + result.unsupported().get(), Standing.NOT_RUN));
+        } else if (!result.difference().isEmpty()) {
+            rows.add(new Row("enabled steps", "FAILED: code and specification differ", Standing.WRONG));
+        } else {
+            rows.add(new Row("enabled steps", "ok: the same along " + Words.of(result.traces(), "recorded trace") + " and "
+                    + Words.of(schedules.size(), "run") + (explored ? ", and on walks from them" : "")
+                    + (result.notCompared().isEmpty() ? "" : "; not compared: " + String.join(", ", result.notCompared())),
+                    Standing.GOOD, result.states(), null, null, null));
+        }
+    }
+
+    private void progress(AlgorithmProvider<?, ?> algorithm, long seed, List<Row> rows, List<String> stories) {
+        ProgressCheck.Result result = ProgressCheck.of(algorithm, explored ? MANY_COMPARED / 2 : FEW_COMPARED, seed);
+        if (result.stuck().isPresent()) {
+            ByteArrayOutputStream trace = new ByteArrayOutputStream();
+            result.stuck().get().run().record(trace);
+            Path file = failures.resolve(algorithm.name() + "-no-progress.ndjson");
+            write(file, trace.toByteArray());
+            rows.add(new Row("progress", "FAILED: none after the faults have ended", Standing.WRONG));
+            stories.add(algorithm.name() + ": " + result.stuck().get().story() + "; see synod report " + Words.shell(file));
+        } else if (result.runs() > 0) {
+            rows.add(new Row("progress", "ok: in " + Words.of(result.runs(), "run") + " after the faults have ended, with up to "
+                    + Words.of(result.mostDown(), "node") + " down", Standing.GOOD));
+        }
+    }
+
     private void mutants(AlgorithmProvider<?, ?> algorithm, Replayer replayer, List<Row> rows, List<String> stories,
             Consumer<String> progress) {
         List<Mutant> all = mutants == null ? Mutants.of(algorithm.name()) : mutants;
@@ -468,23 +528,25 @@ public class Audit {
                 standing(killed == all.size())));
     }
 
-    private void recordedBeside(Path own, Replayer replayer, List<Row> rows, List<String> stories) {
+    private List<Outcome> recordedBeside(Path own, Replayer replayer, List<Row> rows, List<String> stories) {
         Path folder = RecordedTraces.folder(traces, specs, own);
-        int before = rows.size();
+        List<Outcome> outcomes = List.of();
         if (Files.isDirectory(folder) && brief) {
-            recorded(folder, replayer, rows, stories);
+            outcomes = recorded(folder, replayer, rows, stories);
         } else if (Files.isDirectory(folder)) {
             try (Replayer twice = replayer.withSecondOpinion()) {
-                recorded(folder, twice, rows, stories);
+                outcomes = recorded(folder, twice, rows, stories);
             }
         }
-        if (rows.size() == before) {
+        if (outcomes.isEmpty()) {
             rows.add(Row.none("recorded traces"));
         }
+        return outcomes;
     }
 
-    private void recorded(Path folder, Replayer replayer, List<Row> rows, List<String> stories) {
-        for (Outcome outcome : RecordedTraces.check(folder, replayer)) {
+    private List<Outcome> recorded(Path folder, Replayer replayer, List<Row> rows, List<String> stories) {
+        List<Outcome> outcomes = RecordedTraces.check(folder, replayer);
+        for (Outcome outcome : outcomes) {
             rows.add(new Row("trace " + outcome.trace().getFileName(),
                     (outcome.asExpected() ? "ok: " : "FAILED: ") + outcome.result().verdict().word()
                             + (outcome.result().complete() || !outcome.asExpected()
@@ -497,6 +559,7 @@ public class Audit {
                 stories.addAll(ReplayStory.of(outcome.result(), "synod replay " + Words.shell(outcome.trace())));
             }
         }
+        return outcomes;
     }
 
     /** Returns what only one of the two evaluators judged, as the end of a verdict; mostly nothing. */
@@ -529,6 +592,7 @@ public class Audit {
                         + (e.model().possible().isEmpty() ? "" : "; always possible: " + String.join(", ", e.model().possible()))
                 : (standing == Standing.WRONG ? "FAILED: " : "UNDECIDED: ") + outcome,
                 standing, e.specStates(), e.transitions(), null, null));
+        rows.add(new Row("what it covered", Coverage.of(algorithm, e.model()), Standing.GOOD));
         if (standing != Standing.GOOD) {
             Path file = failures.resolve(algorithm.name() + "-explored.ndjson");
             e.departure().ifPresent(d -> write(file, d.trace()));

@@ -3,9 +3,12 @@ package dev.synod.explore.audit;
 import dev.synod.explore.Schedule;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.system.Options.Option;
+import dev.synod.runtime.system.SmallModel;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -32,6 +35,18 @@ final class Coverage {
                 + counted(count(schedules, Schedule::faults), "fault plan") + ", "
                 + counted(count(schedules, Schedule::policy), "polic", "y", "ies")
                 + (never.isEmpty() ? "" : "; never varied: " + never);
+    }
+
+    /** Returns the size of the explorer's model, and what it leaves out. */
+    static String of(AlgorithmProvider<?, ?> algorithm, SmallModel model) {
+        return counted(algorithm.nodes(model.nodes()).size(), "node") + listed("; ", model.options()) + listed("; bounds ", model.bounds())
+                + listed("; at most ", model.atMost()) + (model.constraint() == null ? "" : "; only states with " + model.constraint())
+                + (model.without().isEmpty() ? "" : "; without " + String.join(", ", model.without()));
+    }
+
+    private static String listed(String before, Map<String, ?> values) {
+        return values.isEmpty() ? "" : new TreeMap<>(values).entrySet().stream().map(entry -> entry.getKey() + " = " + entry.getValue())
+                .collect(Collectors.joining(", ", before, ""));
     }
 
     private static int count(List<Schedule> schedules, Function<Schedule, Object> what) {

@@ -81,7 +81,8 @@ class AuditTest {
                 "what they covered: ok: 2 different runs of 2 combinations: 3, 5 nodes; 1 setting, 2 lengths, 2 fault plans, "
                         + "1 policy",
                 "mutants: none",
-                "recorded traces: none", "explorer: ok: equal, not pinned");
+                "recorded traces: none", "enabled steps: ok: the same along 0 recorded traces and 46 runs, and on walks from them",
+                "explorer: ok: equal, not pinned", "what it covered: 3 nodes");
         assertThat(report.standing()).isEqualTo(Standing.GOOD);
         assertThat(Audit.table(report)).last().asString()
                 .endsWith("all checks that ran passed; not run: 1; it has none of these: mutants, recorded traces");

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 
 /** One run of a {@link Simulation}: a queue of what happens when, and the nodes it happens to. */
 final class Run<S extends Record, M> {
@@ -84,6 +85,8 @@ final class Run<S extends Record, M> {
     /** For each message under way in a reliable network its senders' clocks: of equal messages the first sent arrives first. */
     private final Map<Letter, Deque<VectorClock>> carried = new HashMap<>();
     private long now;
+    private long faultsEnd;
+    private Set<NodeId> down;
     private long planned;
     /** The number of planned events that could lead to a step. */
     private int lively;
@@ -149,7 +152,10 @@ final class Run<S extends Record, M> {
         ensemble.actions().forEach(action -> taken.put(action.name(), new long[1]));
     }
 
-    SimulationResult<S> run() {
+    SimulationResult<S> run(long end, Set<NodeId> absent) {
+        faultsEnd = end;
+        down = absent;
+        nodes.forEach(node -> node.stopped = down.contains(node.machine.self()));
         try {
             planCut();
             for (Node node : nodes) {
@@ -195,7 +201,8 @@ final class Run<S extends Record, M> {
     }
 
     private boolean done() {
-        return ensemble.algorithm().done(nodes.stream().filter(node -> !node.traitor).map(node -> node.state).toList());
+        return ensemble.algorithm().done(nodes.stream().filter(node -> !node.traitor && !down.contains(node.machine.self()))
+                .map(node -> node.state).toList());
     }
 
     private void plan(long time, What what, int node) {
@@ -217,6 +224,9 @@ final class Run<S extends Record, M> {
         now = happening.time;
         if (isLively(happening)) {
             lively--;
+        }
+        if (now >= faultsEnd && (happening.what == What.CRASH || happening.what == What.CUT)) {
+            return;
         }
         switch (happening.what) {
             case ARRIVAL -> arrive(happening);
@@ -339,14 +349,15 @@ final class Run<S extends Record, M> {
 
     private void send(Node from, Letter letter) {
         sent++;
-        if (!reliable && travels.happens(faults.loss())) {
+        boolean faulty = !reliable && now < faultsEnd;
+        if (faulty && travels.happens(faults.loss())) {
             lost++;
             return;
         }
         boolean onItsWay = false;
         do {
             onItsWay |= travels(from, letter, now + faults.delay().draw(travels));
-        } while (!reliable && travels.happens(faults.duplication()));
+        } while (faulty && travels.happens(faults.duplication()));
         if (!onItsWay) {
             lost++;
         }

@@ -7,6 +7,8 @@ import dev.synod.runtime.Synchronizer;
 import dev.synod.runtime.synchronizer.SynchronizedRounds;
 import dev.synod.runtime.trace.EventSink;
 import dev.synod.runtime.trace.TraceSink;
+import dev.synod.runtime.values.NodeId;
+import dev.synod.runtime.values.Sets;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.Value;
@@ -15,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -44,6 +47,8 @@ public final class Simulation<S extends Record, M> {
     private long seed;
     private long steps = 1000;
     private boolean untilDone;
+    private long faultsEnd = Long.MAX_VALUE;
+    private Set<NodeId> down = Set.of();
     private Map<String, Value> constants = Map.of();
     private final Map<String, String> notes = new LinkedHashMap<>();
 
@@ -79,6 +84,18 @@ public final class Simulation<S extends Record, M> {
     public Simulation<S, M> faults(FaultPlan plan) {
         faults = Objects.requireNonNull(plan, "plan");
         return this;
+    }
+
+    /** Ends loss, duplication, crashes and partitions at a time, in ticks; delays and traitors stay. No effect in synchronous rounds. */
+    public Simulation<S, M> faultsEndAt(long time) {
+        faultsEnd = time;
+        return note("faults end", Long.toString(time));
+    }
+
+    /** Keeps some nodes down from the start; {@link #untilDone} does not wait for them. No effect in synchronous rounds. */
+    public Simulation<S, M> down(Set<NodeId> those) {
+        down = Sets.copyOf(those);
+        return note("down", down.toString());
     }
 
     /** Draws everything random from a given seed. */
@@ -171,7 +188,7 @@ public final class Simulation<S extends Record, M> {
             ensemble.policy(policy, 0);
             return new RoundsRun<>(ensemble, faults, seed, steps, untilDone, sink).run();
         }
-        return new Run<>(ensemble, policy, faults, seed, steps, untilDone, sink).run();
+        return new Run<>(ensemble, policy, faults, seed, steps, untilDone, sink).run(faultsEnd, down);
     }
 
     /** Runs the simulation. */

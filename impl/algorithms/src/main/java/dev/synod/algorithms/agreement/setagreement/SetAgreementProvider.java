@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -66,6 +67,12 @@ public final class SetAgreementProvider implements AlgorithmProvider<Participant
     @Override
     public Topology topology(List<NodeId> nodes, Options options) {
         return Topology.mesh(nodes);
+    }
+
+    /** Returns f. */
+    @Override
+    public OptionalInt mostDown(List<NodeId> nodes, Options options) {
+        return OptionalInt.of(Math.min(nodes.size() - 1, options.integer("f", 0, Options.MOST)));
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** Practical Byzantine fault tolerance, for the runtimes to find. The last nodes are the clients, the others the replicas. */
@@ -83,6 +84,13 @@ public final class PbftProvider implements AlgorithmProvider<Record, Message> {
     @Override
     public Set<String> optional() {
         return Set.of("Ask", "AskAgain", "ChangeView", "Retransmit");
+    }
+
+    /** Returns how many replicas a quorum can do without. */
+    @Override
+    public OptionalInt mostDown(List<NodeId> nodes, Options options) {
+        Group group = group(nodes, options);
+        return OptionalInt.of(group.replicas().size() - group.quorum());
     }
 
     @Override

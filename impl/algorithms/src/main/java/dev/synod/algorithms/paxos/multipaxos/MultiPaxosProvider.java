@@ -13,6 +13,7 @@ import dev.synod.runtime.values.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -90,6 +91,12 @@ public class MultiPaxosProvider implements AlgorithmProvider<Replica, Message> {
 
     private static int commands(Options options) {
         return options.integer("commands", 0, Integer.MAX_VALUE);
+    }
+
+    /** Returns the size of the largest minority. */
+    @Override
+    public OptionalInt mostDown(List<NodeId> nodes, Options options) {
+        return OptionalInt.of((nodes.size() - 1) / 2);
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** Basic Paxos, for the runtimes to find. */
@@ -57,6 +58,12 @@ public class PaxosProvider implements AlgorithmProvider<Member, Message> {
     @Override
     public Set<String> optional() {
         return Set.of("Prepare", "Retransmit", "Ask");
+    }
+
+    /** Returns the size of the largest minority if every node has every role. */
+    @Override
+    public OptionalInt mostDown(List<NodeId> nodes, Options options) {
+        return Roles.of(nodes, options).equals(Roles.all(nodes)) ? OptionalInt.of((nodes.size() - 1) / 2) : OptionalInt.empty();
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -80,6 +81,12 @@ public class SynodProvider implements AlgorithmProvider<Priest, Message> {
                     .toList();
         }
         return options.distinct("decrees", "olive,wine");
+    }
+
+    /** Returns the size of the largest minority if every priest tries ballots. */
+    @Override
+    public OptionalInt mostDown(List<NodeId> nodes, Options options) {
+        return options.text("proposers").equals("all") ? OptionalInt.of((nodes.size() - 1) / 2) : OptionalInt.empty();
     }
 
     @Override

@@ -1,0 +1,102 @@
+package dev.synod.explore.audit;
+
+import dev.synod.explore.Schedule;
+import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.runtime.Ensemble;
+import dev.synod.runtime.simulation.FaultPlan;
+import dev.synod.runtime.values.InvalidMachineException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Chooses the audit's schedules: a sweep, of which a part goes to sizes that follow from the algorithm's own parameters. */
+@NullMarked
+final class Sizes {
+
+    /** At most one schedule in so many has the derived size. */
+    private static final int SHARE = 15;
+    private static final int MORE = 6;
+    private static final int MORE_IN_ROUNDS = 300;
+    private static final int MOST_NODES = 12;
+    /** Enough for four levels in algorithms that halve their candidates. */
+    private static final int LARGE = 9;
+    private static final List<FaultPlan> FAULTS = List.of(FaultPlan.parse("delay=1..20"), FaultPlan.ALL,
+            FaultPlan.parse("crash=0.05,delay=1..5"));
+
+    private Sizes() {
+    }
+
+    /** Returns as many schedules as {@link Schedule#sweep}, with the same seeds. */
+    static List<Schedule> schedules(AlgorithmProvider<?, ?> algorithm, int count, long seed, long steps) {
+        Ensemble<?, ?> derived = count < SHARE ? null : derived(algorithm).orElse(null);
+        if (derived == null) {
+            return Schedule.sweep(algorithm, count, seed, steps);
+        }
+        // Runs in rounds are short. Others cost much more with many nodes, so there are fewer.
+        int own = Math.max(1, count / (derived.network().inRounds() ? SHARE : 3 * SHARE));
+        List<Schedule> schedules = new ArrayList<>(Schedule.sweep(algorithm, count - own, seed, steps));
+        schedules.addAll(of(derived, own, seed + count - own, steps));
+        return schedules;
+    }
+
+    /** Returns further schedules of the derived size alone, for an audit that may take long. */
+    static List<Schedule> more(AlgorithmProvider<?, ?> algorithm, long seed, long steps) {
+        return derived(algorithm).map(derived -> of(derived, derived.network().inRounds() ? MORE_IN_ROUNDS : MORE, seed, steps))
+                .orElse(List.of());
+    }
+
+    private static List<Schedule> of(Ensemble<?, ?> derived, int count, long seed, long steps) {
+        List<String> policies = derived.algorithm().policies();
+        return IntStream.range(0, count).mapToObj(i -> new Schedule(derived.nodes().size(),
+                FAULTS.get(i % FAULTS.size()).withTraitors(MOST_NODES).possible(derived), policies.get(i % policies.size()), seed + i,
+                steps, changed(derived))).toList();
+    }
+
+    /** Returns the smallest ensemble that tolerates two traitors, with the first setting that allows it; or else a large one. */
+    private static Optional<Ensemble<?, ?>> derived(AlgorithmProvider<?, ?> algorithm) {
+        Optional<Ensemble<?, ?>> large = ensemble(algorithm, LARGE, Map.of());
+        if (large.isPresent() && large.get().possibleTraitors().isEmpty()) {
+            return large;
+        }
+        return IntStream.rangeClosed(1, MOST_NODES).boxed()
+                .flatMap(nodes -> Stream.concat(Stream.of(Map.<String, String>of()), algorithm.settings(algorithm.nodes(nodes)).stream())
+                        .flatMap(options -> ensemble(algorithm, nodes, options).stream()))
+                .filter(Sizes::toleratesTwo).findFirst().<Ensemble<?, ?>>map(Sizes::withFewestOptions).or(() -> large);
+    }
+
+    /** Resets the options that two traitors do not need, because a setting may also narrow the inputs. */
+    private static Ensemble<?, ?> withFewestOptions(Ensemble<?, ?> ensemble) {
+        Ensemble<?, ?> fewest = ensemble;
+        for (String option : changed(ensemble).keySet()) {
+            Map<String, String> without = changed(fewest);
+            without.remove(option);
+            fewest = ensemble(ensemble.algorithm(), ensemble.nodes().size(), without).filter(Sizes::toleratesTwo).orElse(fewest);
+        }
+        return fewest;
+    }
+
+    /** Returns the options that do not have their default values. */
+    private static Map<String, String> changed(Ensemble<?, ?> ensemble) {
+        Map<String, String> options = new TreeMap<>(ensemble.options().values());
+        ensemble.algorithm().options().forEach(option -> options.remove(option.name(), option.defaultValue()));
+        return options;
+    }
+
+    private static boolean toleratesTwo(Ensemble<?, ?> ensemble) {
+        return ensemble.mostTraitors() >= 2 && ensemble.possibleTraitors().size() > 3 * 2;
+    }
+
+    /** Returns the machines, unless the algorithm refuses that size or those options. */
+    static Optional<Ensemble<?, ?>> ensemble(AlgorithmProvider<?, ?> algorithm, int nodes, Map<String, String> options) {
+        try {
+            return Optional.of(Ensemble.of(algorithm, nodes, options));
+        } catch (IllegalArgumentException | InvalidMachineException e) {
+            return Optional.empty();
+        }
+    }
+}

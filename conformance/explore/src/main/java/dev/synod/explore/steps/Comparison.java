@@ -1,0 +1,345 @@
+package dev.synod.explore.steps;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
+import dev.synod.explore.steps.Translation.UnsupportedException;
+import dev.synod.runtime.Ensemble;
+import dev.synod.runtime.Machine;
+import dev.synod.runtime.MachineAction;
+import dev.synod.runtime.MachineAction.Transition;
+import dev.synod.runtime.Parameter;
+import dev.synod.runtime.Rounds;
+import dev.synod.runtime.network.Letter;
+import dev.synod.runtime.system.Chance;
+import dev.synod.runtime.trace.TraceSink;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.ResolvedSpec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the steps of one node in one state, for the machines of one ensemble. */
+@NullMarked
+final class Comparison<S extends Record> {
+
+    /** Of a range with more elements only a sample is tried, besides the code's own candidates. */
+    private static final int WHOLE = 12;
+    private static final int SAMPLED = 6;
+    /** The size of the sample of all messages, most of which are of another type or for another node. */
+    private static final int FOREIGN = 3;
+    private static final int SUPPLIED = 8;
+    private static final int MOST_SUCCESSORS = 32;
+    /** Added to the code's candidates for an integer: the neighbours, and enough to leave the ranges of a byte and a short. */
+    private static final List<Integer> OFFSETS = List.of(-1, 1, 420, 55_440);
+
+    private final Ensemble<S, ?> ensemble;
+    private final Engine engine;
+    private final Evaluator evaluator;
+    private final EngineValues values;
+    private final Translation<S> translation;
+    private final List<Disjunct> disjuncts;
+    private final Map<String, Expr> bodies = new HashMap<>();
+    private final Tally tally;
+    /** The messages under way to the node that is being compared. */
+    private List<Record> arriving = List.of();
+
+    /** What all comparisons of an algorithm have come to. */
+    static final class Tally {
+        long states;
+        long steps;
+        /** The actions in which code and specification took the same step. */
+        final Set<String> agreed = new LinkedHashSet<>();
+        /** The actions that could not be evaluated in some state, with the first reason. */
+        final Map<String, String> skipped = new LinkedHashMap<>();
+    }
+
+    /** Says that code and specification differ. */
+    static final class DifferenceException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        final transient World<?> world;
+        final transient List<String> lines;
+
+        DifferenceException(World<?> world, List<String> lines) {
+            super(lines.get(0), null, false, false);
+            this.world = world;
+            this.lines = lines;
+        }
+    }
+
+    Comparison(ResolvedSpec spec, Ensemble<S, ?> ensemble, Tally tally) {
+        this.ensemble = ensemble;
+        this.tally = tally;
+        Machine<S, ?> machine = ensemble.machines().get(0);
+        // This order decides a CHOOSE among strings, and is that of trace validation.
+        List<String> words = new ArrayList<>(spec.words());
+        TraceSink.header(ensemble, Map.of()).constants().values().forEach(value -> EngineValues.strings(value, words));
+        Atoms atoms = new Atoms(words);
+        values = new EngineValues(atoms, machine);
+        Map<String, Value> constants = new HashMap<>();
+        machine.constants().forEach((name, value) -> constants.put(name, values.of(value)));
+        if (machine.nullConstant() != null) {
+            constants.put(machine.nullConstant(), values.of(null));
+        }
+        engine = new Engine(spec, constants, atoms, definition -> null);
+        evaluator = new Evaluator(engine);
+        translation = new Translation<>(engine, ensemble, values, body(spec, "Init"));
+        disjuncts = Disjunct.of(engine, body(spec, "Next"),
+                ensemble.actions().stream().map(MachineAction::name).collect(Collectors.toSet()));
+        disjuncts.forEach(disjunct -> bodies.put(disjunct.action(), WithoutHistory.of(engine,
+                ((Definition) disjunct.call().symbol()).body(), ensemble.algorithm().history())));
+    }
+
+    private static Expr body(ResolvedSpec spec, String name) {
+        return spec.definition(name).orElseThrow(() -> new UnsupportedException("the specification does not define " + name)).body();
+    }
+
+    Ensemble<S, ?> ensemble() {
+        return ensemble;
+    }
+
+    /**
+     * Compares the steps of a node.
+     *
+     * @param whole whether every element of an explicit range is tried, however many there are
+     * @return for each action that can change the state, the worlds to which both sides lead
+     * @throws DifferenceException if they differ
+     */
+    List<List<World<S>>> compare(World<S> world, int node, boolean whole, Chance chance) {
+        List<List<World<S>>> next = new ArrayList<>();
+        if (!world.isCorrect(node)) {
+            return next;
+        }
+        tally.states++;
+        State state = translation.of(world);
+        arriving = world.network().underWayTo(node).map(Letter::message).filter(Objects::nonNull).toList();
+        Machine<S, ?> machine = ensemble.machines().get(node);
+        for (Disjunct disjunct : disjuncts) {
+            for (MachineAction<S> action : machine.actions()) {
+                // What traitors say, and whom the last messages of a crashing node reach, is the runtime's choice and not the code's.
+                if (action.name().equals(disjunct.action()) && (!action.isEnvironment() || action.parameters().size() == 1)) {
+                    List<World<S>> reached = new Trial(world, node, state, action, whole, chance).run(disjunct);
+                    if (!reached.isEmpty()) {
+                        next.add(reached);
+                    }
+                }
+            }
+        }
+        return next;
+    }
+
+    /** One action of one node in one state. */
+    private final class Trial {
+        private final World<S> world;
+        private final int node;
+        private final State state;
+        private final MachineAction<S> action;
+        private final List<Parameter> parameters;
+        private final boolean whole;
+        private final Chance chance;
+        private final Map<Integer, Map<Value, @Nullable Object>> offered = new HashMap<>();
+        private final List<World<S>> reached = new ArrayList<>();
+        private @Nullable List<Value> enabled;
+
+        Trial(World<S> world, int node, State state, MachineAction<S> action, boolean whole, Chance chance) {
+            this.world = world;
+            this.node = node;
+            this.state = state;
+            this.action = action;
+            this.parameters = action.parameters().stream().filter(parameter -> parameter.kind() != Parameter.Kind.MEMORY).toList();
+            this.whole = whole;
+            this.chance = chance;
+        }
+
+        List<World<S>> run(Disjunct disjunct) {
+            Expr body = Objects.requireNonNull(bodies.get(action.name()));
+            try {
+                disjunct.instances(engine, evaluator, state, this::choose, (arguments, context) -> {
+                    if (arguments.size() == parameters.size() && arguments.get(0).equals(translation.node(node))) {
+                        compare(arguments, new Context.Item(body, context.enter(disjunct.call())));
+                    }
+                });
+            } catch (EvalException | LimitException e) {
+                tally.skipped.putIfAbsent(action.name(), String.valueOf(e.getMessage()));
+            }
+            if (enabled != null && !action.receives() && !action.isEnvironment() && !isRefined()
+                    && !action.enabledWith(world.states().get(node), world.network().memory()).iterator().hasNext()) {
+                throw difference(enabled, "the specification allows this step, and the code has no candidate for its arguments", List.of());
+            }
+            return reached;
+        }
+
+        private boolean isRefined() {
+            return ensemble.algorithm().refined().contains(action.name());
+        }
+
+        /** Returns whether no other node has this one's role, so that what it tells its peers goes to nobody. */
+        private boolean isAlone() {
+            Class<?> role = world.states().get(node).getClass();
+            return world.states().stream().filter(role::isInstance).count() == 1;
+        }
+
+        /** Returns what the code can get as an argument, by its value. */
+        private Map<Value, @Nullable Object> offered(int position) {
+            return offered.computeIfAbsent(position, key -> {
+                Map<Value, @Nullable Object> all = new LinkedHashMap<>();
+                Parameter parameter = parameters.get(position);
+                if (parameter.kind() == Parameter.Kind.CHOSEN) {
+                    Iterator<?> candidates = action.candidates(parameter, world.states().get(node));
+                    for (int i = 0; i < SUPPLIED && candidates.hasNext(); i++) {
+                        Object candidate = candidates.next();
+                        all.put(values.of(candidate), candidate);
+                    }
+                } else if (parameter.kind() == Parameter.Kind.MESSAGE) {
+                    arriving.stream().filter(action::receives).forEach(message -> all.put(values.ofMessage(message), message));
+                } else if (parameter.kind() == Parameter.Kind.SENDER) {
+                    ensemble.nodes().forEach(sender -> all.put(values.of(sender), sender));
+                }
+                return all;
+            });
+        }
+
+        private List<Value> choose(int position, SetValue range) {
+            if (position == 0) {
+                return range.contains(translation.node(node)) ? List.of(translation.node(node)) : List.of();
+            }
+            Set<Value> chosen = new LinkedHashSet<>();
+            boolean explicit = range instanceof ArraySet || (range.isEnumerable() && range.bound() <= WHOLE);
+            boolean message = position > 0 && parameters.get(position).kind() == Parameter.Kind.MESSAGE;
+            if (explicit) {
+                sample(range.explicit(), message ? FOREIGN : SAMPLED, chosen);
+            }
+            if (message && explicit) {
+                sample(ArraySet.of(offered(position).keySet()).filter(range::contains), SAMPLED, chosen);
+            } else if (position > 0) {
+                for (Value own : offered(position).keySet()) {
+                    chosen.add(own);
+                    if (own instanceof IntValue number && chosen.size() <= OFFSETS.size() * 2) {
+                        OFFSETS.forEach(offset -> chosen.add(number.plus(IntValue.of(offset))));
+                    }
+                }
+                chosen.removeIf(value -> !range.contains(value));
+            }
+            return List.copyOf(chosen);
+        }
+
+        private void sample(ArraySet all, int count, Set<Value> chosen) {
+            boolean every = whole || all.size() <= WHOLE;
+            for (int i = 0; i < (every ? all.size() : count); i++) {
+                chosen.add(all.get(every ? i : chance.below(all.size())));
+            }
+        }
+
+        private void compare(List<Value> arguments, Context.Item call) {
+            tally.steps++;
+            List<State> allowed = new ArrayList<>();
+            boolean cut = evaluator.nextStates(List.of(call), state, engine.unknown(),
+                    next -> allowed.add(next) && allowed.size() == MOST_SUCCESSORS);
+            if (cut || !allowed.stream().allMatch(next -> translation.compared().stream().allMatch(each -> next.find(each) != null))) {
+                throw new LimitException("the action does not determine a few next states");
+            }
+            boolean moves = allowed.stream().anyMatch(next -> !translation.agree(state, next));
+            List<@Nullable Object> objects = new ArrayList<>(List.of(ensemble.nodes().get(node)));
+            for (int i = 1; i < arguments.size(); i++) {
+                Parameter.Kind kind = parameters.get(i).kind();
+                if (kind == Parameter.Kind.INBOX || offered(i).containsKey(arguments.get(i))) {
+                    objects.add(offered(i).get(arguments.get(i)));
+                } else if (!moves) {
+                    // The code never gets this argument, so its guard need not reject it.
+                    return;
+                } else if (kind == Parameter.Kind.MESSAGE) {
+                    unsent(arguments, allowed);
+                    return;
+                } else if (!decoded(i, arguments.get(i), objects)) {
+                    return;
+                }
+            }
+            enabled = moves ? arguments : enabled;
+            List<List<Letter>> ways = world.letters(node, action, objects);
+            if (!ways.isEmpty()) {
+                compare(arguments, attempt(objects, ways.get(0)), ways, allowed, moves);
+            }
+        }
+
+        /** The specification's network may not know receivers. A traitor, though, is free to leave a node out. */
+        private void unsent(List<Value> arguments, List<State> allowed) {
+            if (world.traitors().nodes().isEmpty() && !isRefined()) {
+                throw difference(arguments, "the specification allows this step, and the code has not sent the message to this node",
+                        allowed);
+            }
+        }
+
+        private boolean decoded(int position, Value value, List<@Nullable Object> objects) {
+            try {
+                return objects.add(values.argument(parameters.get(position), value));
+            } catch (IllegalArgumentException e) {
+                return false;
+            }
+        }
+
+        private @Nullable Transition<S> attempt(List<@Nullable Object> objects, List<Letter> taken) {
+            S own = world.states().get(node);
+            if (action.isEnvironment()) {
+                return ensemble.machines().get(node).crash(own).orElse(null);
+            } else if (action.receivesRound()) {
+                objects.set(World.position(action, Parameter.Kind.INBOX), new Rounds<>(ensemble).received(taken));
+            }
+            return action.attemptWith(own, world.network().memory(), objects.subList(1, objects.size()).toArray());
+        }
+
+        private void compare(List<Value> arguments, @Nullable Transition<S> step, List<List<Letter>> ways, List<State> allowed,
+                boolean moves) {
+            if (step == null) {
+                if (moves && !isRefined()) {
+                    throw difference(arguments, "the specification allows this step, and the code refuses it", allowed);
+                }
+                return;
+            }
+            List<Letter> sent = ensemble.letters(node, step);
+            State own = state;
+            for (List<Letter> taken : ways) {
+                World<S> after = world.after(node, step, taken);
+                State next = translation.after(after, sent);
+                if (allowed.stream().anyMatch(other -> translation.agree(next, other, isAlone()))) {
+                    tally.agreed.add(action.name());
+                    if (!translation.agree(state, next)) {
+                        reached.add(after);
+                    }
+                    return;
+                }
+                own = next;
+            }
+            DifferenceException difference = difference(arguments, allowed.isEmpty()
+                    ? "the code offers this step, and the specification forbids it" : "the step has another effect in the code", allowed);
+            difference.lines.add("  code      " + translation.change(state, own));
+            throw difference;
+        }
+
+        private DifferenceException difference(List<Value> arguments, String what, List<State> allowed) {
+            List<String> lines = new ArrayList<>(List.of(what,
+                    "  step      " + action.name() + arguments.stream().map(Value::toString).collect(Collectors.joining(", ", "(", ")")),
+                    "  state     " + world.states().get(node)));
+            allowed.stream().limit(1).forEach(next -> lines.add("  spec      " + translation.change(state, next)));
+            return new DifferenceException(world, lines);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dev.synod.explore.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.explore.Schedule;
+import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.runtime.Algorithms;
+import dev.synod.runtime.Step;
+import dev.synod.runtime.Variant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The sizes that the audit derives, and its check of progress. */
+class DeepChecksTest {
+
+    @Test
+    void someSchedulesHaveTwoTraitorsAndEnoughNodesForThem() {
+        for (String name : List.of("oral-messages", "signed-messages", "pbft", "zyzzyva")) {
+            List<Schedule> schedules = Sizes.schedules(Algorithms.named(name), 200, 1, 100);
+
+            assertThat(schedules).extracting(Schedule::seed).hasSize(200).doesNotHaveDuplicates();
+            assertThat(schedules).as(name).filteredOn(schedule -> schedule.faults().traitors() == 2).hasSizeBetween(4, 13)
+                    .allMatch(schedule -> schedule.nodes() >= 7);
+        }
+        assertThat(Sizes.schedules(Algorithms.named("peterson"), 200, 1, 100)).anyMatch(schedule -> schedule.nodes() == 9);
+    }
+
+    @Test
+    void anAlgorithmThatWaitsForAllNodesMakesNoProgress() {
+        AlgorithmProvider<?, ?> synod = Algorithms.named("synod");
+        ProgressCheck.Result right = ProgressCheck.of(synod, 2, 1);
+
+        assertThat(right.stuck()).isEmpty();
+        assertThat(right.runs()).isEqualTo(6);
+        assertThat(right.mostDown()).isEqualTo(3);
+        assertThat(ProgressCheck.of(unanimous(synod), 2, 1).stuck().orElseThrow().story()).contains("[p1] are down", "it is not done");
+        assertThat(ProgressCheck.of(Algorithms.named("peterson"), 2, 1).runs()).isZero();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <S extends Record, M> AlgorithmProvider<S, M> unanimous(AlgorithmProvider<S, M> synod) {
+        return Variant.performed(synod, "StartPollingMajoritySet"::equals, (machine, options, action, arguments) ->
+                ((Set<?>) arguments.get(1)).size() < machine.nodes().size() ? Step.disabled()
+                        : action.take((S) arguments.get(0), arguments.get(1), arguments.get(2)));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.synod.explore.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.explore.Schedule;
+import dev.synod.replay.source.SpecFolders;
+import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.runtime.Algorithms;
+import dev.synod.runtime.MachineAction;
+import dev.synod.runtime.Step;
+import dev.synod.runtime.Variant;
+import dev.synod.runtime.simulation.FaultPlan;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.Test;
+
+/** Bugs that trace validation cannot see, because every step that is taken is allowed. */
+class StepCheckTest {
+
+    private static final SpecFolders SPECS = SpecFolders.near(Path.of("").toAbsolutePath());
+    private static final AlgorithmProvider<?, ?> SYNOD = Algorithms.named("synod");
+
+    private static StepCheck.Result check(AlgorithmProvider<?, ?> algorithm, Map<Path, Long> traces, int runs, int walks) {
+        Schedule schedule = new Schedule(3, FaultPlan.parse("delay=1..20"), algorithm.policies().get(0), 1, 100);
+        return StepCheck.run(algorithm, SPECS.module(algorithm.spec()), traces, runs == 0 ? List.of() : List.of(schedule), walks);
+    }
+
+    private static String difference(AlgorithmProvider<?, ?> algorithm, int walks) {
+        return String.join("\n", check(algorithm, Map.of(), 1, walks).difference());
+    }
+
+    /** Returns an algorithm in which the enabled steps of one action are changed, given the arguments. */
+    @SuppressWarnings("unchecked")
+    private static <S extends Record, M> AlgorithmProvider<S, M> seeded(AlgorithmProvider<S, M> algorithm, String name,
+            BiFunction<Step<?>, List<Object>, Step<?>> change) {
+        return Variant.performed(algorithm, name::equals, (machine, options, action, arguments) -> {
+            Step<S> step = take(action, arguments);
+            return step.enabled() ? (Step<S>) change.apply(step, arguments) : step;
+        });
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <S extends Record> Step<S> take(MachineAction<S> action, List<Object> arguments) {
+        return action.take((S) arguments.get(0), arguments.subList(1, arguments.size()).toArray());
+    }
+
+    @Test
+    void theShippedMachinesAgreeAlsoWhereTheSpecificationKeepsHistory() {
+        for (String name : List.of("synod", "vector-clock", "flood-set", "two-locks")) {
+            StepCheck.Result result = check(Algorithms.named(name), Map.of(), 1, 1);
+
+            assertThat(result.difference()).as(name).isEmpty();
+            assertThat(result.unsupported()).as(name).isEmpty();
+            assertThat(result.notCompared()).as(name).noneMatch(action -> !action.endsWith("(never enabled)"));
+            assertThat(result.states()).as(name).isGreaterThan(5);
+        }
+    }
+
+    @Test
+    void aGuardThatIsTooStrongIsFoundUnlessItIsDeclared() {
+        AlgorithmProvider<?, ?> small = seeded(SYNOD, "StartPollingMajoritySet",
+                (step, arguments) -> arguments.get(2).equals("honey") ? Step.disabled() : step);
+        AlgorithmProvider<?, ?> declared = (AlgorithmProvider<?, ?>) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {AlgorithmProvider.class}, (proxy, method, arguments) ->
+                        method.getName().equals("refined") ? Set.of("StartPollingMajoritySet") : method.invoke(small, arguments));
+
+        assertThat(difference(small, 0)).contains("the specification allows this step, and the code refuses it",
+                "StartPollingMajoritySet(", "\"honey\")", "synod run synod --nodes 3", "ReceiveLastVote(");
+        assertThat(difference(declared, 0)).isEmpty();
+    }
+
+    @Test
+    void aMessageThatIsNotSentOrReachesTooFewIsFound() {
+        assertThat(difference(seeded(SYNOD, "SendSuccess", (step, arguments) -> Step.to(step.next())), 0))
+                .contains("another effect", "msgs gains {[", "code      changes nothing");
+        assertThat(difference(seeded(SYNOD, "SendNextBallot", (step, arguments) ->
+                Step.to(step.next()).send(SYNOD.nodes(2), step.sends().get(0).message())), 0))
+                .contains("has not sent the message to this node", "ReceiveNextBallot(\"p3\"");
+    }
+
+    @Test
+    void largeNumbersAreTriedThatNoRunReaches() {
+        assertThat(difference(seeded(SYNOD, "TryNewBallot",
+                (step, arguments) -> (Integer) arguments.get(1) > Short.MAX_VALUE ? Step.disabled() : step), 0)).contains("refuses it");
+    }
+
+    @Test
+    void aRecordedTraceLeadsToAStateThatSimulationsMiss() {
+        Path trace = Path.of("../../traces/byzantine/zyzzyva/begins-with-what-is-certified.ndjson");
+        AlgorithmProvider<?, ?> zyzzyva = Algorithms.named("zyzzyva");
+        StepCheck.Result right = check(zyzzyva, Map.of(trace, 12L), 0, 0);
+
+        assertThat(right.traces()).isEqualTo(1);
+        assertThat(right.difference()).isEmpty();
+        assertThat(check(seeded(zyzzyva, "BeginView", (step, arguments) -> Step.to(step.next())), Map.of(trace, 100L), 0, 0).difference())
+                .anyMatch(line -> line.contains("begins-with-what-is-certified"));
+    }
+}
