@@ -38,23 +38,6 @@ final class ClassroomWorkflow {
                       java-version: "17"
                       cache: maven
             """;
-    private static final String CRITERION = """
-            - name: %1$s
-              id: %2$s
-              uses: classroom-resources/autograding-command-grader@v1
-              with:
-                test-name: %1$s
-                command: mvn --batch-mode --quiet test -D%3$s=%4$d
-                timeout: 10
-                max-score: %5$d
-            """;
-    private static final String REPORT = """
-            - name: Autograding Reporter
-              uses: classroom-resources/autograding-grading-reporter@v1
-              env:
-            %s  with:
-                runners: %s
-            """;
     private static final int STEP_INDENT = 6;
 
     private ClassroomWorkflow() {
@@ -70,11 +53,25 @@ final class ClassroomWorkflow {
             String id = "criterion-" + number;
             runners.add(id);
             String title = TextNode.valueOf(criterion.title().replace("${{", "$ {{")).toString();
-            steps.append(String.format(Locale.ROOT, CRITERION, title, id, OpenCriterion.ONLY, number, criterion.points()));
+            steps.append(String.format(Locale.ROOT, """
+                    - name: %1$s
+                      id: %2$s
+                      uses: classroom-resources/autograding-command-grader@v1
+                      with:
+                        test-name: %1$s
+                        command: mvn --batch-mode --quiet test -D%3$s=%4$d
+                        timeout: 10
+                        max-score: %5$d
+                    """, title, id, OpenCriterion.ONLY, number, criterion.points()));
             results.append("    " + id.toUpperCase(Locale.ROOT) + "_RESULTS: \"${{steps." + id + ".outputs.result}}\"\n");
         }
-        steps.append(runners.isEmpty() ? "- run: mvn --batch-mode --quiet compile\n"
-                : String.format(Locale.ROOT, REPORT, results, String.join(",", runners)));
+        steps.append(runners.isEmpty() ? "- run: mvn --batch-mode --quiet compile\n" : String.format(Locale.ROOT, """
+                - name: Autograding Reporter
+                  uses: classroom-resources/autograding-grading-reporter@v1
+                  env:
+                %s  with:
+                    runners: %s
+                """, results, String.join(",", runners)));
         return START + steps.toString().indent(STEP_INDENT);
     }
 }

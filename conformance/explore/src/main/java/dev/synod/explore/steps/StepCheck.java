@@ -214,8 +214,8 @@ public final class StepCheck<S extends Record, M> {
                     : world.after(node, treason.any(world.traitors(), node, state, List.of(), List.of(), null, chance), List.of());
         }
         return world.network().offered(node, Network.NONE_WAITS).stream().findFirst().flatMap(taken -> RecordedRun.round(world, node)
-                .map(honest -> world.after(node, treason.any(world.traitors(), node, state, taken, List.of(honest), honest, chance), taken)))
-                .orElse(world);
+                .map(honest -> treason.any(world.traitors(), node, state, taken, List.of(honest), honest, chance))
+                .map(lie -> world.after(node, lie, taken))).orElse(world);
     }
 
     private List<String> story(DifferenceException difference) {
