@@ -130,13 +130,20 @@ TakesPart(p, i, n, q, c) ==
   /\ waited'  = [waited EXCEPT ![p][i] = TRUE]
   /\ chan'    = SentToAll(c, p, awaits[p], Query(i, n))
 
+\* The largest deadlock within D.  DeadlockIn(Process) is Deadlocked, computed without
+\* trying every set of processes.
+RECURSIVE DeadlockIn(_)
+DeadlockIn(D) ==
+  LET E == {p \in D : Cardinality({q \in awaits[p] : q \notin D \/ IsWhite(p, q)}) < need[p]}
+  IN  IF E = D THEN D ELSE DeadlockIn(E)
+
 \* p, which waits, asks with its n-th computation whether it is deadlocked.
 Initiate(p, n) ==
   /\ p \in Initiator
   /\ need[p] > 0
   /\ n = latest[p][p] + 1
   /\ TakesPart(p, p, n, NONE, chan)
-  /\ due' = IF p \in Deadlocked THEN due \cup {p} ELSE due
+  /\ due' = IF p \in DeadlockIn(Process) THEN due \cup {p} ELSE due
   /\ UNCHANGED <<need, awaits, owes, declared>>
 
 \* p takes part in the computation of m, and has waited ever since.

@@ -12,12 +12,15 @@ import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.replay.engine.values.Partial;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.NextRelation.Condition;
 import dev.synod.spec.resolved.NextRelation.Conjunction;
 import dev.synod.spec.resolved.NextRelation.Exists;
 import dev.synod.spec.resolved.NextRelation.Node;
+import dev.synod.spec.resolved.Symbol;
 import dev.synod.spec.resolved.Symbol.Bound;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +75,9 @@ public final class Binding {
             return value -> true;
         }
     }
+
+    /** A set with at most so many elements is simply enumerated. */
+    private static final int FEW = 64;
 
     private final LoadedSpecification specification;
     private final Evaluator evaluator;
@@ -236,7 +243,14 @@ public final class Binding {
                 return;
             }
             SetValue whole = guarded(before, context, () -> SetValue.cast(evaluator.value(exists.bound(), context, from, to)));
-            if (whole != null) {
+            Value domain = whole == null || wanted != null || whole.bound() <= FEW ? null : domainOfNext(exists, depth);
+            if (whole != null && domain != null) {
+                if (whole.contains(domain)) {
+                    descend(depth + 1, bound(context, exists, domain), before, after);
+                } else {
+                    visitor.notMember(exists, domain, context);
+                }
+            } else if (whole != null) {
                 visitor.enumerated(exists);
                 enumerate(exists, depth, wanted == null ? whole : Partial.narrowed(whole, wanted), wanted, context, value -> {
                     List<Value> outer = chosen;
@@ -245,6 +259,23 @@ public final class Binding {
                     chosen = outer;
                 });
             }
+        }
+
+        /** Returns the only possible Q of {@code \E Q \in S : \E f \in [Q -> T]} where f is given; null for other quantifiers. */
+        private @Nullable Value domainOfNext(Exists exists, int depth) {
+            return !exists.tuple() && depth + 1 < path.size() && path.get(depth + 1) instanceof Exists next && !next.tuple()
+                    && given(next.ids().get(0)) instanceof FunctionValue function && isFunctionsOn(next.bound(), exists.ids())
+                    ? function.keys() : null;
+        }
+
+        private boolean isFunctionsOn(Expr set, List<? extends Symbol> names) {
+            Predicate<Expr> isDomain = part -> part instanceof Expr.Call name && names.contains(name.symbol());
+            Definition definition = specification.engine().definition(set);
+            if (definition == null || definition.kind() != Definition.Kind.OPERATOR) {
+                return set.is(Builtin.FUNCTIONS) && isDomain.test(set.parts().get(0));
+            }
+            return isFunctionsOn(definition.body(), IntStream.range(0, definition.arity()).filter(i -> isDomain.test(set.parts().get(i)))
+                    .mapToObj(definition.parameters()::get).toList());
         }
 
         private void enumerate(Exists exists, int depth, SetValue set, @Nullable Value wanted, Context context, Consumer<Value> choose) {
