@@ -1,5 +1,6 @@
 package dev.synod.engine;
 
+import dev.synod.engine.compile.CompiledAction;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Goal;
 import dev.synod.engine.compile.Context.Item;
@@ -13,6 +14,7 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -100,6 +102,11 @@ public final class Evaluator {
     public boolean nextStates(List<Item> conjuncts, State from, State given, List<? extends @Nullable Predicate<Value>> filters,
             @Nullable Probes probes, Sink sink) {
         return enumerate(conjuncts, new Context.Run(Goal.NEXT_STATES, from.values, given.toArray(), filters, probes, watch), sink);
+    }
+
+    /** Enumerates the ways in which a compiled action leads from a state, as {@link CompiledAction#enumerate} does. */
+    public boolean enumerate(CompiledAction action, Value[] arguments, State from, Value[] next, BooleanSupplier found) {
+        return action.enumerate(arguments, from.values, next, watch, found);
     }
 
     private static boolean enumerate(List<Item> conjuncts, Context.Run run, Sink sink) {

@@ -417,10 +417,10 @@ public final class Replayer implements Closeable {
                     opinion.expect(event);
                 }
                 verdict = session.accept(event, reader.line());
-                watchdog.start();
                 if (verdict == null) {
                     events++;
                     if (opinion != null && opinion.hasInvariants()) {
+                        watchdog.start();
                         opinion.explained(session.states());
                     }
                     watchdog.stop();

@@ -42,7 +42,12 @@ final class Watchdog {
 
     /** Starts the clock. Called by the replay before it evaluates something. */
     void start() {
-        advance(++started);
+        if (evaluation.get() == IDLE) {
+            // Nobody else writes while the clock is stopped.
+            evaluation.lazySet(++started);
+        } else {
+            advance(++started);
+        }
     }
 
     /** Stops the clock. When this returns, the replay has not been given up, and will not be before the next {@link #start}. */

@@ -134,6 +134,11 @@ public final class Context {
         return null;
     }
 
+    /** Compiles an action in which only some parameters are free. */
+    public CompiledAction compiled(List<Bound> parameters, Expr action) {
+        return new CompiledAction(shape.globals, parameters, action);
+    }
+
     private Program program(Expr expr, Goal goal, @Nullable Probes probes) {
         Key key = new Key(expr, probes == null ? goal : probes);
         Object known = shape.derived.get(key);

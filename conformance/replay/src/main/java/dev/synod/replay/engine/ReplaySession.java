@@ -106,7 +106,7 @@ public final class ReplaySession implements SpecChecker.Session {
 
     private Verdict take(TraceEvent event, long line, boolean explain) {
         mayComeFirst = false;
-        specification.progress().incrementAndGet();
+        specification.progress().lazySet(specification.progress().get() + 1);
         try {
             TraceSearch.Outcome outcome = search.take(event, line);
             if (outcome instanceof TraceSearch.Undecided undecided) {

@@ -37,7 +37,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Reads the events of one trace: which disjuncts of the next-state relation each may be, with which arguments, and what it says of
@@ -396,7 +395,7 @@ public final class EventReader {
     /** Returns what an event says of a step besides the whole values of a state that {@link #given} has returned. */
     public Successors.Demands demands(DecodedEvent decoded, State from, State given, long line) {
         TraceEvent event = decoded.event();
-        if (event.details().checks().isEmpty() && (given.isComplete() || !header.leavesOthersOpen(event) && event.state().isEmpty())) {
+        if (event.details().checks().isEmpty() && (given.isComplete() || !header.leavesOthersOpen(event) && !hasPartial(event.state()))) {
             return Successors.Demands.NONE;
         }
         List<Predicate<Value>> filters = Arrays.stream(logged(from, event, decoded.node(), line))
@@ -579,7 +578,15 @@ public final class EventReader {
 
     /** Returns whether an event has a partial value. */
     public static boolean isPartial(TraceEvent event) {
-        return Stream.concat(event.state().values().stream(), event.args() == null ? Stream.empty() : event.args().values().stream())
-                .anyMatch(dev.synod.trace.Value.Partial.class::isInstance);
+        return hasPartial(event.state()) || event.args() != null && hasPartial(event.args());
+    }
+
+    private static boolean hasPartial(Map<String, dev.synod.trace.Value> values) {
+        for (dev.synod.trace.Value value : values.values()) {
+            if (value instanceof dev.synod.trace.Value.Partial) {
+                return true;
+            }
+        }
+        return false;
     }
 }

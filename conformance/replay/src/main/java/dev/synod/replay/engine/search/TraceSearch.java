@@ -93,6 +93,8 @@ public final class TraceSearch {
     private final SymmetryWatch symmetry;
     private final EventSteps eventSteps;
     private final HiddenSteps hiddenSteps;
+    /** Takes the steps that need no search; null where every step needs one. */
+    private final DirectSteps direct;
     /** How many events each action explained, each count in an array of its own. */
     private final Map<String, long[]> explained = new HashMap<>();
     /** The disjuncts whose steps nobody logs. */
@@ -158,6 +160,8 @@ public final class TraceSearch {
         allLogged = logged.containsAll(specification.variables().keySet());
         eventSteps = new EventSteps(successors, reader, symmetry, histories, assignment.independence());
         hiddenSteps = new HiddenSteps(specification, hidden, limits, reader, successors, symmetry);
+        direct = !hidden.isEmpty() || histories != null || specification.isConstrained() || assignment.second().isThere()
+                || assignment.independence() != null ? null : new DirectSteps(specification, reader);
         reduction = assignment.footprints() == null ? null
                 : new HiddenReduction(specification, assignment.footprints(), reader, successors, limits, hidden);
     }
@@ -301,6 +305,16 @@ public final class TraceSearch {
     }
 
     private Outcome advance(TraceEvent event, long line) {
+        DecodedEvent read = null;
+        if (direct != null && candidates.states().size() == 1 && candidates.plain() && !EventReader.isDetailed(event)) {
+            read = reader.read(event, line, candidates.states().get(0));
+            State next = direct.take(read, candidates.states().get(0), line);
+            if (next != null) {
+                explained.computeIfAbsent(read.plans().get(0).disjunct().name(), action -> new long[1])[0]++;
+                candidates = ReducedStates.of(List.of(next));
+                return EXPLAINED;
+            }
+        }
         if (EventReader.isDetailed(event)) {
             if (!hiddenArguments.isEmpty() && !event.details().checks().isEmpty()) {
                 throw new SpecException("a logged expression, which may tie together the parts that --by looks at apart");
@@ -319,7 +333,7 @@ public final class TraceSearch {
             }
             candidates = fewer;
         }
-        DecodedEvent decoded = reader.read(event, line, candidates.states().get(0));
+        DecodedEvent decoded = read != null ? read : reader.read(event, line, candidates.states().get(0));
         if (decoded.plans().isEmpty()) {
             if (event.details().optional()) {
                 return EXPLAINED;

@@ -4,6 +4,7 @@ import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
+import dev.synod.engine.compile.CompiledAction;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.EvalException;
@@ -33,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,6 +70,7 @@ public final class LoadedSpecification {
     private final Map<String, List<Plan>> byName = new LinkedHashMap<>();
     /** The disjuncts that were divided further, by the action and the identifiers that they were divided for. */
     private final Map<List<Object>, List<Plan>> divided = new ConcurrentHashMap<>();
+    private final Map<List<Object>, Optional<CompiledAction>> bound = new HashMap<>();
     private final Map<String, Boolean> producible = new HashMap<>();
     private final AtomicLong progress = new AtomicLong();
     private final List<Expr> constraints;
@@ -342,6 +345,12 @@ public final class LoadedSpecification {
             return !whole.isEmpty() ? whole : NextRelation.divide(behaviours.next(), behaviours.nextName(),
                     action.equals(behaviours.nextName()) ? null : action, identifiers).stream().map(Plan::new).filter(fits).toList();
         });
+    }
+
+    /** Returns a disjunct as an action of an event's arguments; null if they do not give all of its identifiers. */
+    public @Nullable CompiledAction bound(Plan plan, String action, List<String> arguments) {
+        return bound.computeIfAbsent(List.of(plan, action, arguments),
+                key -> Optional.ofNullable(BoundAction.of(engine, plan, action, arguments))).orElse(null);
     }
 
     /**
