@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,6 +70,8 @@ public final class Replayer implements Closeable {
     private String by;
     private SpecConfiguration configuration = SpecConfiguration.NONE;
     private final Map<Key, SpecChecker> loaded = new LinkedHashMap<>(8, 0.75f, true);
+    /** The modules that were found, by the names in a header, which select the version. */
+    private final Map<List<Object>, Path> modules = new HashMap<>();
     private final Map<Key, SecondOpinion> opinions = new HashMap<>();
     /** Who else judges the trace at hand; null for nobody. */
     private SecondOpinion opinion;
@@ -345,6 +348,7 @@ public final class Replayer implements Closeable {
             header = configuration.applied(header);
             checker = checker(header, watchdog);
             checker.checkNames(reader.names());
+            checker.expect(reader.expressions());
             reader = UntypedStates.restored(given, checker, header);
             header = reader == given ? header : reader.header();
             session = session(checker, reader.name(), header, reader instanceof ReadAhead ahead ? ahead.coming() : List.of());
@@ -555,7 +559,9 @@ public final class Replayer implements Closeable {
     }
 
     private SpecChecker checker(TraceHeader header, Watchdog watchdog) {
-        Path file = module != null ? module : folders.moduleFor(header);
+        Path file = module != null ? module
+                : modules.computeIfAbsent(Arrays.asList(header.spec(), header.constants().keySet(), header.nullConstant(), header.observed(),
+                        header.shared(), header.initial().keySet()), names -> folders.moduleFor(header));
         earlier = module == null && file.resolve("../..").normalize().endsWith("earlier") ? file : null;
         Key key = new Key(file, header.constants().entrySet().stream().map(e -> Map.entry(e.getKey(), e.getValue())).toList(),
                 header.nullConstant());
@@ -589,6 +595,7 @@ public final class Replayer implements Closeable {
     @Override
     public void close() {
         loaded.clear();
+        modules.clear();
         opinions.clear();
     }
 

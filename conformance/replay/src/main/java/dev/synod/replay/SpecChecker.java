@@ -23,6 +23,10 @@ public interface SpecChecker {
         return 0;
     }
 
+    /** Announces TLA+ expressions that events may log, so that they can be parsed together. */
+    default void expect(List<String> expressions) {
+    }
+
     /** Returns whether the logs that were merged last have events for which no order may be left out. The next merge leaves out none. */
     default boolean hasRevokedOrders() {
         return false;

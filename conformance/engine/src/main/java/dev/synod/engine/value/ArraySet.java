@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A finite set whose elements are in an array, ordered by hash. Small integers are therefore in their natural order. */
 @NullMarked
@@ -16,6 +17,9 @@ public final class ArraySet extends SetValue {
 
     /** Each has its hash computed. */
     final Value[] elements;
+    /** A hash table of the indices plus one, for a set that is searched often. Threads that race to set it write the same. */
+    private volatile int @Nullable [] table;
+    private int searches;
 
     ArraySet(Value[] sorted) {
         elements = sorted;
@@ -83,6 +87,16 @@ public final class ArraySet extends SetValue {
             }
         }
         long wanted = value.hash();
+        int[] known = all.length <= FEW ? null : table();
+        if (known != null) {
+            int mask = known.length - 1;
+            for (int at = spread(wanted) & mask; known[at] != 0; at = at + 1 & mask) {
+                Value element = all[known[at] - 1];
+                if (element.hash == wanted && element.equals(value)) {
+                    return known[at] - 1;
+                }
+            }
+        }
         int low = 0;
         int high = all.length;
         while (low < high) {
@@ -99,6 +113,26 @@ public final class ArraySet extends SetValue {
             }
         }
         return ~low;
+    }
+
+    private int @Nullable [] table() {
+        int[] known = table;
+        if (known == null && ++searches > 4 * elements.length) {
+            known = new int[Integer.highestOneBit(elements.length) << 2];
+            for (int i = 0; i < elements.length; i++) {
+                int at = spread(elements[i].hash) & known.length - 1;
+                while (known[at] != 0) {
+                    at = at + 1 & known.length - 1;
+                }
+                known[at] = i + 1;
+            }
+            table = known;
+        }
+        return known;
+    }
+
+    private static int spread(long hash) {
+        return (int) (hash * 0x9E3779B97F4A7C15L >>> Integer.SIZE);
     }
 
     /** Returns the set with one more element. */
@@ -221,8 +255,11 @@ public final class ArraySet extends SetValue {
 
     @Override
     void requireComparable(Value outsider) {
+        // Only the first element is compared in depth, because most tests of membership end here.
         for (int i = 0; i < Math.min(elements.length, FEW); i++) {
-            Comparisons.requireComparable(outsider, elements[i]);
+            if (i == 0 || elements[i].kind() != outsider.kind()) {
+                Comparisons.requireComparable(outsider, elements[i]);
+            }
         }
     }
 

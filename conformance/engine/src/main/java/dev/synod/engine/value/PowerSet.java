@@ -8,9 +8,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PowerSet extends LazySet {
     final SetValue base;
+    private final double bound;
 
     PowerSet(SetValue base) {
         this.base = base;
+        bound = base.isEnumerable() ? Math.min(Double.MAX_VALUE, Math.scalb(1.0, (int) base.bound())) : Double.POSITIVE_INFINITY;
     }
 
     @Override
@@ -44,7 +46,7 @@ final class PowerSet extends LazySet {
 
     @Override
     public double bound() {
-        return base.isEnumerable() ? Math.min(Double.MAX_VALUE, Math.pow(2, base.bound())) : Double.POSITIVE_INFINITY;
+        return bound;
     }
 
     @Override

@@ -9,9 +9,16 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class UnionSet extends LazySet {
     private final List<SetValue> operands;
+    private final double bound;
 
     UnionSet(List<SetValue> operands) {
         this.operands = operands;
+        double sum = 0;
+        for (SetValue operand : operands) {
+            sum = operand.isEnumerable() && sum < Double.POSITIVE_INFINITY ? Math.min(Double.MAX_VALUE, sum + operand.bound())
+                    : Double.POSITIVE_INFINITY;
+        }
+        bound = sum;
     }
 
     /** Returns the sets that are united. */
@@ -42,9 +49,7 @@ public final class UnionSet extends LazySet {
 
     @Override
     public double bound() {
-        return operands.stream().allMatch(SetValue::isEnumerable)
-                ? Math.min(Double.MAX_VALUE, operands.stream().mapToDouble(SetValue::bound).reduce(0, Double::sum))
-                : Double.POSITIVE_INFINITY;
+        return bound;
     }
 
     @Override

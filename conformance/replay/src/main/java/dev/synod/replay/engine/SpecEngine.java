@@ -120,6 +120,11 @@ public final class SpecEngine implements SpecChecker {
     }
 
     @Override
+    public void expect(List<String> expressions) {
+        specification.expect(expressions);
+    }
+
+    @Override
     public long progress() {
         return specification.progress().get();
     }

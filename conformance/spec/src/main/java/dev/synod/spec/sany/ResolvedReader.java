@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -54,12 +55,34 @@ public final class ResolvedReader {
 
     /** Resolves modules that were just parsed. */
     public static ResolvedSpec resolve(SanyParser.Parsed parsed, ModuleFiles files, Overrides overrides, boolean proofs) {
+        return resolver(parsed, files, proofs).apply(overrides);
+    }
+
+    /** Parses a module, and returns a function that resolves it for any overrides, also after the files are closed. */
+    public static Function<Overrides, ResolvedSpec> parse(String name, ModuleFiles files) {
+        return SanyParser.parse(name, files, parsed -> resolver(parsed, files, false));
+    }
+
+    private static Function<Overrides, ResolvedSpec> resolver(SanyParser.Parsed parsed, ModuleFiles files, boolean proofs) {
         ModuleNode root = parsed.root();
         if (root == null) {
             throw new ResolutionException(parsed.errors(), true);
         }
-        Modules modules = new Modules(root, parsed.modules(),
-                module -> module.isStandard() || files.isBundled(Nodes.position(module).module()), overrides);
+        Map<String, List<String>> sources = new LinkedHashMap<>();
+        files.contents().forEach((file, content) -> sources.put(file.replaceFirst("\\.tla$", ""),
+                new String(content, StandardCharsets.UTF_8).lines().toList()));
+        Set<String> bundled = sources.keySet().stream().filter(files::isBundled).collect(Collectors.toSet());
+        return overrides -> {
+            // The parser's table of names is static.
+            synchronized (SanyParser.class) {
+                return resolve(root, parsed.modules(), sources, new Modules(root, parsed.modules(),
+                        module -> module.isStandard() || bundled.contains(Nodes.position(module).module()), overrides), proofs);
+            }
+        };
+    }
+
+    private static ResolvedSpec resolve(ModuleNode root, List<ModuleNode> all, Map<String, List<String>> sources, Modules modules,
+            boolean proofs) {
         Resolver resolver = new Resolver(modules);
         Map<String, Symbol> names = new LinkedHashMap<>();
         SymbolNode[] visible = Stream.of(root.getConstantDecls(), root.getVariableDecls(), root.getOpDefs(),
@@ -68,11 +91,8 @@ public final class ResolvedReader {
                 .forEach(symbol -> names.put(symbol.getName().toString(), resolver.visible(symbol)));
         List<Step> statements = new ProofResolver(resolver).statements(root, proofs);
         resolver.finish();
-        Map<String, List<String>> sources = new LinkedHashMap<>();
-        files.contents().forEach((file, content) ->
-                sources.put(file.replaceFirst("\\.tla$", ""), new String(content, StandardCharsets.UTF_8).lines().toList()));
         return new ResolvedSpec(root.getName().toString(), modules.constants(), modules.variables(), Collections.unmodifiableMap(names),
-                statements, Collections.unmodifiableMap(sources), words(parsed.modules(), sources.keySet()),
+                statements, Collections.unmodifiableMap(sources), words(all, sources.keySet()),
                 Stream.concat(Stream.of(root), root.getExtendedModuleSet().stream()).map(module -> module.getName().toString())
                         .collect(Collectors.toUnmodifiableSet()));
     }

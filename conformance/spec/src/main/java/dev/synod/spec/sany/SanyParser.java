@@ -2,6 +2,7 @@ package dev.synod.spec.sany;
 
 import dev.synod.tlc.library.BundledModules;
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -44,7 +45,10 @@ public final class SanyParser {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream before = ToolIO.out;
         PrintStream sink = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        PrintStream errorsBefore = ToolIO.err;
         ToolIO.out = sink;
+        // What it prints there about a missing file is among its errors too.
+        ToolIO.err = new PrintStream(OutputStream.nullOutputStream());
         try {
             Parsed parsed = parse(name, files, sink, printed);
             if (BundledModules.isClash(parsed.errors()) && files instanceof ModuleFiles ours && ours.hideImports()) {
@@ -54,6 +58,7 @@ public final class SanyParser {
             return use.apply(parsed);
         } finally {
             ToolIO.out = before;
+            ToolIO.err = errorsBefore;
         }
     }
 

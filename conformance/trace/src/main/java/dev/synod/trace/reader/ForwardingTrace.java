@@ -69,6 +69,11 @@ public abstract class ForwardingTrace implements TraceSource {
     }
 
     @Override
+    public List<String> expressions() {
+        return source.expressions();
+    }
+
+    @Override
     public String headerError(String error) {
         return source.headerError(error);
     }

@@ -178,6 +178,11 @@ public final class MappedReader implements TraceSource {
     }
 
     @Override
+    public List<String> expressions() {
+        return mapping.expressions();
+    }
+
+    @Override
     public String headerError(String error) {
         return mapping.headerError(error);
     }

@@ -143,6 +143,13 @@ public final class Mapping implements dev.synod.trace.Mapping {
         return keys.states;
     }
 
+    /** Returns the TLA+ expressions of all checks. */
+    List<String> expressions() {
+        return Stream.concat(Stream.of(keys.expressions),
+                keys.allRules().flatMap(rule -> rule.steps().stream()).map(Rule.Step::expressions))
+                .flatMap(all -> all.checks().stream()).map(Rule.Check::expression).distinct().toList();
+    }
+
     /** Returns all names that the specification must have. */
     List<MappedName> names() {
         List<MappedName> names = new ArrayList<>();

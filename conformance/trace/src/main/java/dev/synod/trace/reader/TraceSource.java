@@ -64,6 +64,11 @@ public interface TraceSource extends Closeable {
         return List.of();
     }
 
+    /** Returns the TLA+ expressions that events may log, as far as they are known in advance. */
+    default List<String> expressions() {
+        return List.of();
+    }
+
     /**
      * Returns an error in the header together with where that stands. A log that is read by a mapping has its header there.
      *

@@ -18,12 +18,16 @@ import dev.synod.spec.resolved.Symbol;
 import dev.synod.trace.EventDetails.Check;
 import dev.synod.trace.TraceEvent;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +43,12 @@ public final class Checks {
     private static final Pattern WORD = Pattern.compile(
             "\"(?:\\\\.|[^\"\\\\])*\"|\\\\[A-Za-z]+|(?<!\\.)\\.\\w+|\\w+\\s*\\|->|([A-Za-z_]\\w*)");
 
+    private static final Pattern QUANTIFIED = Pattern.compile("(?:\\\\[AE]|CHOOSE|[,{\\[])\\s*(\\w+)\\s*\\\\in\\b");
+
     private final LoadedSpecification specification;
     private final Map<String, List<String>> words = new HashMap<>();
     private final Map<String, Parsed> parsed = new HashMap<>();
+    private final Set<String> mentioned = new HashSet<>();
 
     private record Parsed(Engine engine, Evaluator evaluator, Definition definition, List<String> variables) {
     }
@@ -55,63 +62,83 @@ public final class Checks {
         this.specification = specification;
     }
 
-    private List<String> words(Check check) {
-        return words.computeIfAbsent(check.expression(), text -> WORD.matcher(text).results().map(found -> found.group(1))
+    private List<String> words(String expression) {
+        return words.computeIfAbsent(expression, text -> WORD.matcher(text).results().map(found -> found.group(1))
                 .filter(word -> word != null && !specification.engine().spec().names().containsKey(word)).distinct().toList());
     }
 
     /** Returns the names in an event's checks that may be arguments of its action. */
     List<String> candidates(TraceEvent event) {
-        return event.details().checks().stream().flatMap(check -> words(check).stream())
+        return event.details().checks().stream().flatMap(check -> words(check.expression()).stream())
                 .filter(word -> !word.equals(NODE) && !event.details().bindings().containsKey(word)).distinct().toList();
     }
 
     private String definition(Check check, TraceEvent event, Plan plan) {
-        List<String> parameters = words(check).stream().filter(word -> word.equals(NODE) || event.details().bindings().containsKey(word)
-                || plan.target(event.action(), word) != null).toList();
-        return (parameters.isEmpty() ? "" : "(" + String.join(", ", parameters) + ")") + " ==\n" + check.expression() + "\n";
+        return definition(check.expression(), word -> word.equals(NODE) || event.details().bindings().containsKey(word)
+                || plan.target(event.action(), word) != null);
+    }
+
+    private String definition(String expression, Predicate<String> isParameter) {
+        List<String> parameters = words(expression).stream().filter(isParameter).toList();
+        return (parameters.isEmpty() ? "" : "(" + String.join(", ", parameters) + ")") + " ==\n" + expression + "\n";
     }
 
     /** Parses an event's checks, or throws a {@link SpecException}. */
     void prepare(TraceEvent event, Plan plan) {
-        List<Check> fresh = event.details().checks().stream().filter(check -> !parsed.containsKey(definition(check, event, plan))).toList();
-        if (fresh.size() > 1) {
-            try {
-                parse(fresh, event, plan);
-                return;
-            } catch (ResolutionException expected) {
-                // One of them is wrong, and parsing each alone finds which.
-            }
+        if (parsed.isEmpty()) {
+            // Each parse reads the whole specification again, so the parameters of the expected expressions are guessed.
+            tryToParse(Stream.concat(event.details().checks().stream().map(check -> definition(check, event, plan)),
+                    specification.expected().stream().map(this::guessed)));
         }
-        for (Check check : fresh) {
+        tryToParse(event.details().checks().stream().map(check -> definition(check, event, plan)));
+        for (Check check : event.details().checks()) {
+            String text = definition(check, event, plan);
             try {
-                parse(List.of(check), event, plan);
+                parse(parsed.containsKey(text) ? List.of() : List.of(text));
             } catch (ResolutionException e) {
                 throw new SpecException("the expression " + check.expression() + ", which does not parse: "
                         + Evaluation.message(e).replaceAll("line \\d+, col \\d+ to line \\d+, col \\d+ of module \\w+ ", ""));
             }
+            Parsed own = Objects.requireNonNull(parsed.get(text));
+            if (!own.definition().level().atMost(check.before() ? Level.ACTION : Level.STATE)) {
+                throw new SpecException("the expression " + check.expression() + ", which is not about one state. Mark one with "
+                        + "primes as \"before\"");
+            }
+            mentioned.addAll(own.variables());
         }
     }
 
-    private void parse(List<Check> checks, TraceEvent event, Plan plan) {
-        List<String> texts = checks.stream().map(check -> definition(check, event, plan)).toList();
-        Engine engine = specification.extended(IntStream.range(0, texts.size()).mapToObj(i -> NAME + i
-                + texts.get(i)).collect(Collectors.joining()));
+    private String guessed(String expression) {
+        List<String> bound = QUANTIFIED.matcher(expression).results().map(found -> found.group(1)).toList();
+        return definition(expression, word -> Character.isLowerCase(word.charAt(0)) && !bound.contains(word));
+    }
+
+    private void tryToParse(Stream<String> texts) {
+        List<String> fresh = texts.filter(text -> !parsed.containsKey(text)).distinct().toList();
+        try {
+            parse(fresh.size() > 1 ? fresh : List.of());
+        } catch (ResolutionException expected) {
+            // One of them is wrong, and parsing each alone finds which.
+        }
+    }
+
+    private void parse(List<String> texts) {
+        if (texts.isEmpty()) {
+            return;
+        }
+        Engine engine = specification.extended(IntStream.range(0, texts.size()).mapToObj(i -> NAME + i + texts.get(i))
+                .collect(Collectors.joining()));
         Evaluator evaluator = new Evaluator(engine);
         for (int i = 0; i < texts.size(); i++) {
             Definition definition = engine.spec().definition(NAME + i).orElseThrow();
-            if (!definition.level().atMost(checks.get(i).before() ? Level.ACTION : Level.STATE)) {
-                throw new SpecException("the expression " + checks.get(i).expression() + ", which is not about one state. Mark one with "
-                        + "primes as \"before\"");
-            }
             parsed.put(texts.get(i), new Parsed(engine, evaluator, definition,
                     Exprs.declared(definition.body()).stream().filter(Symbol.Declared::isVariable).map(Symbol::name).toList()));
         }
     }
 
-    /** Returns whether a check that was prepared depends on a variable. */
+    /** Returns whether a check of an event so far depends on a variable. */
     boolean mention(String variable) {
-        return parsed.values().stream().anyMatch(check -> check.variables().contains(variable));
+        return mentioned.contains(variable);
     }
 
     /** Returns the first check of an event that a step does not pass; null if it passes all. */

@@ -78,6 +78,7 @@ public final class LoadedSpecification {
     private @Nullable List<State> initial;
     private @Nullable Symmetry symmetry;
     private long questions;
+    private List<String> expected = List.of();
 
     /**
      * Loads a specification.
@@ -379,6 +380,16 @@ public final class LoadedSpecification {
     /** Returns the definition with a given name in the module, or null. */
     public @Nullable Definition definition(String name) {
         return engine.spec().definition(name).orElse(null);
+    }
+
+    /** Notes the expressions that the events of the next trace may log. */
+    public void expect(List<String> expressions) {
+        expected = expressions;
+    }
+
+    /** Returns those expressions. */
+    public List<String> expected() {
+        return expected;
     }
 
     /** Counts that a disjunct was evaluated from a state. */

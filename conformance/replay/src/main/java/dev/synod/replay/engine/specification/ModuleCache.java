@@ -8,9 +8,11 @@ import dev.synod.spec.sany.ModuleFiles;
 import dev.synod.spec.sany.ResolvedReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads modules, and remembers the last few: one is loaded with many choices of constants, and parsing is most of what that takes. */
@@ -29,10 +31,20 @@ final class ModuleCache {
 
     private final List<Path> places;
     private final Library library;
+    /** The modules that this object has parsed, by their names and texts. Other overrides need no second parse. */
+    private final Map<List<String>, Function<Overrides, Read>> parsed = new HashMap<>();
 
     ModuleCache(List<Path> places, Library library) {
         this.places = places;
         this.library = library;
+    }
+
+    private static Function<Overrides, Read> parse(String name, ModuleFiles files) {
+        Function<Overrides, ResolvedSpec> resolver = ResolvedReader.parse(name, files);
+        Map<String, byte[]> contents = files.contents();
+        List<String> standard = contents.keySet().stream().map(file -> file.replaceFirst("\\.tla$", "")).filter(files::isStandardModule)
+                .toList();
+        return overrides -> new Read(resolver.apply(overrides), contents, standard);
     }
 
     /**
@@ -53,8 +65,8 @@ final class ModuleCache {
             if (known != null && files.have(known.contents())) {
                 return known;
             }
-            ResolvedSpec spec = ResolvedReader.read(name, files, overrides, false);
-            Read read = new Read(spec, files.contents(), spec.sources().keySet().stream().filter(files::isStandardModule).toList());
+            Read read = parsed.computeIfAbsent(List.of(name, text), absent -> parse(name, files)).apply(overrides);
+            parsed.remove(text.isEmpty() ? List.of() : List.of(name, text));
             synchronized (KNOWN) {
                 KNOWN.put(key, read);
                 if (KNOWN.size() > MOST) {
