@@ -39,6 +39,7 @@ final class PlannedStep {
     final List<Condition> conditions = new ArrayList<>();
     ValuePath node = new ValuePath('"' + TraceEvent.NOBODY + '"');
     Inner inner = Inner.AUTO;
+    private volatile @Nullable Boolean needsResult;
 
     PlannedStep(String action, String type, String method) {
         this.action = action;
@@ -48,14 +49,25 @@ final class PlannedStep {
 
     /** Returns whether the step can be logged only when its method has returned. */
     boolean needsResult() {
+        Boolean known = needsResult;
+        if (known == null) {
+            known = usesResult();
+            needsResult = known;
+        }
+        return known;
+    }
+
+    private boolean usesResult() {
         return Stream.of(arguments.values().stream(), changes.values().stream(), checks.values().stream(), Stream.of(node),
                 conditions.stream().flatMap(c -> Stream.of(c.left(), c.right()))).flatMap(paths -> paths).anyMatch(ValuePath::needsResult);
     }
 
     /** Returns the values that the step logs of the state. */
     List<Value> state(@Nullable Object self, Object[] given) {
-        return Stream.concat(changes.values().stream(), checks.values().stream()).map(path -> ObjectValues.of(path.of(self, given, null)))
-                .toList();
+        List<Value> values = new ArrayList<>();
+        changes.values().forEach(path -> values.add(ObjectValues.of(path.of(self, given, null))));
+        checks.values().forEach(path -> values.add(ObjectValues.of(path.of(self, given, null))));
+        return values;
     }
 
     /** Logs the step, if its conditions hold. */

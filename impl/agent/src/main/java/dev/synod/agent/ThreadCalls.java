@@ -50,10 +50,14 @@ final class ThreadCalls {
     /** Notes the entry into a method that stands for these steps, and logs first the steps of its callers that have taken effect. */
     void enter(Tracer tracer, List<PlannedStep> steps, @Nullable Object self, Object[] arguments) {
         List<Call> calls = new ArrayList<>();
-        List<Call> callers = stack.stream().flatMap(List::stream).toList();
+        List<Call> parent = stack.isEmpty() ? List.of() : stack.getLast();
+        List<Call> callers = new ArrayList<>();
+        stack.forEach(callers::addAll);
         stack.addLast(calls);
-        if (callers.stream().anyMatch(caller -> caller.step.inner == Inner.SKIP)) {
-            return;
+        for (Call caller : callers) {
+            if (caller.step.inner == Inner.SKIP) {
+                return;
+            }
         }
         for (Call caller : callers) {
             current = caller.step;
@@ -63,7 +67,7 @@ final class ThreadCalls {
                 caller.state = null;
             }
         }
-        requireUnchanged(stack.size() < 2 ? List.of() : List.copyOf(stack).get(stack.size() - 2));
+        requireUnchanged(parent);
         for (PlannedStep step : steps) {
             Call call = new Call(step, self, arguments);
             call.state = step.inner == Inner.AUTO && !step.needsResult() ? call.now() : null;

@@ -60,7 +60,11 @@ final class ValuePath {
      */
     Object of(Object self, Object[] arguments, Object result) {
         if (projection != null) {
-            return projection.apply(self, operands.stream().map(operand -> operand.of(self, arguments, result)).toArray());
+            Object[] values = new Object[operands.size()];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = operands.get(i).of(self, arguments, result);
+            }
+            return projection.apply(self, values);
         } else if (parts.isEmpty()) {
             return switch (text.charAt(0)) {
                 case '"' -> text.substring(1, text.length() - 1);

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +49,7 @@ public final class Tracer implements Closeable {
 
     /** What an event has survived when {@link Step#log} returns. */
     public enum Durability {
-        /** Nothing yet; the event is written as soon as the tracer's thread comes to it, mostly within a millisecond. */
+        /** Nothing yet; the event is written as soon as the tracer's thread comes to it, mostly within ten milliseconds. */
         SOON,
         /** The end of the program, also by a signal that it cannot catch. */
         PROCESS,
@@ -61,6 +60,7 @@ public final class Tracer implements Closeable {
     /** More events than that are not kept in memory: the program waits for the writing then. */
     private static final int MOST_WAITING = 100_000;
     private static final int BUFFER = 1 << 16;
+    private static final long LINGER_NANOS = 5_000_000;
     /** How many milliseconds to wait at the end for steps that other threads have begun. */
     private static final int GRACE = 1_000;
 
@@ -406,7 +406,7 @@ public final class Tracer implements Closeable {
         TreeMap<String, Long> clock = clocks.computeIfAbsent(node, n -> new TreeMap<>());
         before.forEach(stamp -> stamp.clock().forEach((other, count) -> clock.merge(other, count, Math::max)));
         clock.merge(node, 1L, Long::sum);
-        Stamp stamp = new Stamp(Collections.unmodifiableMap(new LinkedHashMap<>(clock)));
+        Stamp stamp = new Stamp(clock);
         long n = ++logged;
         if (failure == null) {
             waiting.add(new Pending(n, node, stamp.json(), action, args, state, details));
@@ -447,6 +447,10 @@ public final class Tracer implements Closeable {
                 synchronized (this) {
                     written = writer.events();
                     notifyAll();
+                }
+                if (durability == Durability.SOON) {
+                    // Otherwise a busy program pays for a wake-up and a write with nearly every event.
+                    LockSupport.parkNanos(LINGER_NANOS);
                 }
             }
         } catch (IOException | RuntimeException e) {
@@ -506,6 +510,7 @@ public final class Tracer implements Closeable {
             closed = true;
             notifyAll();
         }
+        LockSupport.unpark(thread);
         boolean interrupted = false;
         while (thread.isAlive()) {
             try {
