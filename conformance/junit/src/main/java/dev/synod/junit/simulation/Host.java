@@ -1,0 +1,44 @@
+package dev.synod.junit.simulation;
+
+import dev.synod.trace.Tracer;
+import java.time.Clock;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the simulator provides to one node. Using it from another thread fails the run.
+ *
+ * @param <M> the messages
+ */
+@NullMarked
+public interface Host<M> extends Executor {
+    /** Returns the node's name. */
+    String name();
+
+    /** Returns the names of all nodes, including this one. */
+    List<String> nodes();
+
+    /** Sends a message, which is subject to the run's faults. */
+    void send(String to, M message);
+
+    /** Runs a task one millisecond later, unless the node crashes first. Tasks run in the order of their submission. */
+    @Override
+    default void execute(Runnable task) {
+        schedule(task, 0, TimeUnit.MILLISECONDS);
+    }
+
+    /** Runs a task after a delay of at least one millisecond, unless the node crashes first. */
+    void schedule(Runnable task, long delay, TimeUnit unit);
+
+    /** Returns the virtual clock, which starts at 2000-01-01T00:00:00Z. */
+    Clock clock();
+
+    /** Returns the node's seeded generator. */
+    Random random();
+
+    /** Starts to log a step of this node. */
+    Tracer.Step step(String action);
+}

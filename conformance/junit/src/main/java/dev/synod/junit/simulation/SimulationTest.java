@@ -1,0 +1,294 @@
+package dev.synod.junit.simulation;
+
+import dev.synod.files.OutputFile;
+import dev.synod.junit.TraceReplay;
+import dev.synod.junit.simulation.Schedule.Event;
+import dev.synod.junit.simulation.Simulator.Run;
+import dev.synod.replay.Replayer;
+import dev.synod.replay.result.Attempt;
+import dev.synod.replay.result.Coverage;
+import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.result.ReplayStory;
+import dev.synod.replay.result.Verdict;
+import dev.synod.runtime.simulation.FaultPlan;
+import dev.synod.runtime.system.Chance;
+import dev.synod.tlc.Words;
+import dev.synod.trace.Tracer;
+import dev.synod.trace.reader.TraceReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.opentest4j.AssertionFailedError;
+
+/**
+ * Simulates a system under random faults, and validates the trace of each run. It is a mutable builder, for one thread.
+ *
+ * @param <M> the messages
+ */
+@NullMarked
+public final class SimulationTest<M> implements AutoCloseable {
+    private static final String TRACE = "run.ndjson";
+    private static final int MAX_SHRINKS = 500;
+
+    private final Replayer replayer;
+    private final Tracer.Description description;
+    private final List<String> nodes;
+    private final Function<Host<M>, ? extends SimulatedNode<M>> factory;
+    private FaultPlan faults = FaultPlan.NONE;
+    private long duration = 10_000;
+    private double requestRate;
+    private boolean fifo;
+    private boolean steered;
+    private Set<String> unseen = Set.of();
+
+    /**
+     * What a search has done.
+     *
+     * @param runs     the number of runs, including the failing one
+     * @param steps    the number of validated steps
+     * @param coverage the branches of the specification that passing runs took; null if none passed
+     */
+    public record Result(long seed, int runs, long steps, @Nullable Coverage coverage, Optional<Finding> finding) {
+        @Override
+        public String toString() {
+            return "from seed " + seed + ": " + Words.of(runs, "run") + ", " + Words.of(steps, "step") + (coverage == null ? ""
+                    : ", " + coverage.taken() + " of " + coverage.places().size() + " coverage points")
+                    + finding.map(found -> ", " + found.reason()).orElse("");
+        }
+    }
+
+    private record Judged(ReplayResult replay, @Nullable Finding finding) {
+    }
+
+    private SimulationTest(Replayer replayer, Tracer.Description description, List<String> nodes,
+            Function<Host<M>, ? extends SimulatedNode<M>> factory) {
+        if (nodes.isEmpty() || Set.copyOf(nodes).size() < nodes.size() || !nodes.stream().allMatch(name -> name.matches("[^\\s(),]+"))) {
+            throw new IllegalArgumentException("Nodes need distinct names without spaces, commas or parentheses; found " + nodes + ".");
+        }
+        this.replayer = replayer.withCoverage();
+        this.description = description;
+        this.nodes = List.copyOf(nodes);
+        this.factory = factory;
+    }
+
+    /**
+     * Returns a test without faults or requests.
+     *
+     * @param replayer    validates the traces
+     * @param description the header of the traces
+     * @param factory     creates the adapter of a node, once in each run
+     */
+    public static <M> SimulationTest<M> of(Replayer replayer, Tracer.Description description, List<String> nodes,
+            Function<Host<M>, ? extends SimulatedNode<M>> factory) {
+        return new SimulationTest<>(replayer, description, nodes, factory);
+    }
+
+    /** Sets the faults and the latency. A tick is a millisecond. */
+    public SimulationTest<M> faults(FaultPlan plan) {
+        if (plan.traitors() > 0 || plan.stops() > nodes.size()) {
+            throw new IllegalArgumentException("Expected no traitors and at most " + nodes.size() + " stops; found " + plan + ".");
+        }
+        faults = plan;
+        return this;
+    }
+
+    /** Sets the virtual time of a run; ten seconds by default. */
+    public SimulationTest<M> duration(Duration time) {
+        duration = milliseconds(time);
+        return this;
+    }
+
+    /** Sends clients' requests to random nodes, with this mean interval. */
+    public SimulationTest<M> requestsEvery(Duration mean) {
+        requestRate = 1.0 / milliseconds(mean);
+        return this;
+    }
+
+    private static long milliseconds(Duration time) {
+        if (time.toMillis() < 1 || time.toMillis() >= Integer.MAX_VALUE) {
+            throw new IllegalArgumentException("Expected a time from one millisecond to 24 days; found " + time + ".");
+        }
+        return time.toMillis();
+    }
+
+    /** Keeps the messages of each link in order. Duplicates may still be late. */
+    public SimulationTest<M> fifo() {
+        fifo = true;
+        return this;
+    }
+
+    /** Makes every second run a variation of one that took a rare branch of the specification: the same prefix, then new faults. */
+    public SimulationTest<M> steered() {
+        steered = true;
+        return this;
+    }
+
+    /** Names actions that {@link #check} does not require to occur. */
+    public SimulationTest<M> unseen(String... actions) {
+        unseen = Set.copyOf(Arrays.asList(actions));
+        return this;
+    }
+
+    /**
+     * Makes runs with consecutive seeds.
+     *
+     * @throws AssertionFailedError with a shrunk schedule if a run fails, or if some action never occurs
+     */
+    public Result check(long seed, int runs) {
+        Result result = search(seed, runs);
+        if (result.finding().isPresent()) {
+            throw failure(shrink(result.finding().get()), "run " + result.runs() + " from seed " + seed);
+        }
+        List<String> never = Objects.requireNonNull(result.coverage()).never().stream()
+                .filter(place -> place.kind() == Coverage.Kind.ACTION && !unseen.contains(place.action())).map(Coverage.Place::action)
+                .distinct().toList();
+        if (!never.isEmpty()) {
+            throw new AssertionFailedError("No run takes " + String.join(", ", never) + " (" + result
+                    + "). Add faults, requests or runs, or list the actions in unseen.");
+        }
+        return result;
+    }
+
+    /**
+     * Makes the run of a schedule, as a failure prints it.
+     *
+     * @throws AssertionFailedError if it fails
+     */
+    public void check(String schedule) {
+        Optional<Finding> finding = run(Schedule.parse(schedule));
+        if (finding.isPresent()) {
+            throw failure(finding.get(), "the given schedule");
+        }
+    }
+
+    /** Makes the run of a schedule, and returns why it fails, if it does. */
+    public Optional<Finding> run(Schedule schedule) {
+        Run run = simulate(schedule, RandomFaults.none());
+        return difference(run).or(() -> Optional.ofNullable(judge(run).finding()));
+    }
+
+    /** Makes runs with consecutive seeds until one fails. Each is repeated from its schedule, and must give the same trace. */
+    public Result search(long seed, int runs) {
+        if (runs < 1) {
+            throw new IllegalArgumentException("Expected at least one run; found " + runs + ".");
+        }
+        Steering steering = new Steering();
+        Coverage coverage = null;
+        long steps = 0;
+        for (int i = 0; i < runs; i++) {
+            Chance chance = new Chance(seed + i);
+            Schedule parent = steered && i % 2 == 1 ? steering.parent(chance.split("parent")) : null;
+            long fork = parent == null ? 0 : chance.split("fork").between(1, (int) duration);
+            Run run = simulate(parent == null ? new Schedule(seed + i, duration, List.of())
+                    : new Schedule(parent.seed(), duration, parent.events().stream().filter(event -> event.time() < fork).toList()),
+                    new RandomFaults(faults, requestRate, chance.split("faults"), fork));
+            Judged judged = judge(run);
+            steps += judged.replay().events();
+            Optional<Finding> finding = difference(run).or(() -> Optional.ofNullable(judged.finding()));
+            if (finding.isPresent()) {
+                return new Result(seed, i + 1, steps, coverage, finding);
+            }
+            Coverage taken = Objects.requireNonNull(judged.replay().coverage());
+            steering.add(run.schedule(), taken);
+            coverage = coverage == null ? taken : coverage.plus(taken);
+        }
+        return new Result(seed, runs, steps, coverage, Optional.empty());
+    }
+
+    /** Removes events from a schedule for as long as its run fails for the same reason, in at most 500 runs. */
+    public Finding shrink(Finding finding) {
+        if (finding.reason().equals(Finding.NONDETERMINISTIC) || finding.reason().equals(Finding.UNDECIDED)) {
+            return finding;
+        }
+        Finding smallest = finding;
+        int attempts = 0;
+        for (int block = finding.schedule().events().size(); block > 0 && attempts < MAX_SHRINKS;) {
+            Finding before = smallest;
+            // Late events go first, because removing them leaves the earlier part of the run as it is.
+            for (int to = smallest.schedule().events().size(); to > 0 && attempts++ < MAX_SHRINKS;
+                    to = Math.min(to - block, smallest.schedule().events().size())) {
+                List<Event> rest = new ArrayList<>(smallest.schedule().events());
+                rest.subList(Math.max(0, to - block), to).clear();
+                Schedule shorter = new Schedule(finding.schedule().seed(), finding.schedule().end(), rest);
+                Finding found = judge(simulate(shorter, RandomFaults.none())).finding();
+                smallest = found != null && found.reason().equals(finding.reason()) ? found : smallest;
+            }
+            block = block > 1 ? (block + 1) / 2 : smallest.equals(before) ? 0 : 1;
+        }
+        return run(smallest.schedule()).orElse(smallest);
+    }
+
+    private Run simulate(Schedule schedule, RandomFaults random) {
+        return new Simulator<>(new Simulator.Setup<>(description, nodes, factory, faults.delay(), fifo), schedule, random).run();
+    }
+
+    private Optional<Finding> difference(Run run) {
+        String again = simulate(run.schedule(), RandomFaults.none()).trace();
+        if (again.equals(run.trace())) {
+            return Optional.empty();
+        }
+        String[] first = (run.trace() + "(the end)").split("\n");
+        String[] second = (again + "(the end)").split("\n");
+        int line = Arrays.mismatch(first, second);
+        return Optional.of(new Finding(Finding.NONDETERMINISTIC, run.schedule(), "  line      " + (line + 1) + "\n  first     " + first[line]
+                + "\n  second    " + second[line] + "\n  remedy    look for threads, the system clock, unseeded generators, static state"
+                + " and identity hash codes", run.trace(), run.thrown()));
+    }
+
+    private Judged judge(Run run) {
+        ReplayResult result = replayer.replay(TraceReader.of(new ByteArrayInputStream(run.trace().getBytes(StandardCharsets.UTF_8)), TRACE));
+        Schedule schedule = run.schedule();
+        Throwable thrown = run.thrown();
+        String reason;
+        if (result.verdict() instanceof Verdict.Diverged diverged) {
+            Attempt closest = diverged.divergence().closest();
+            reason = closest.action() + ": " + closest.conjunct();
+            if (result.events() < run.times().size()) {
+                schedule = new Schedule(schedule.seed(), run.times().get((int) result.events()), schedule.events());
+            }
+        } else if (result.verdict() instanceof Verdict.Violated violated) {
+            reason = violated.violations().get(0).property() + " is violated";
+        } else if (thrown != null) {
+            return new Judged(result, new Finding(thrown.getClass().getName(), schedule, "  threw     " + thrown, run.trace(), thrown));
+        } else if (result.exitCode() != 0 || !result.complete()) {
+            reason = Finding.UNDECIDED;
+        } else {
+            return new Judged(result, null);
+        }
+        String details = String.join("\n", ReplayStory.of(result, "synod replay " + TRACE));
+        return new Judged(result, new Finding(reason, schedule, details, run.trace(), null));
+    }
+
+    private static AssertionFailedError failure(Finding finding, String origin) {
+        Path file = TraceReplay.traces().resolve("simulation-" + Integer.toHexString(finding.trace().hashCode()) + ".ndjson");
+        String kept;
+        try {
+            kept = Words.path(OutputFile.writeString(file, finding.trace()));
+        } catch (IOException e) {
+            kept = "not written: " + Words.why(e);
+        }
+        String details = finding.details().replace("replay " + TRACE, "replay " + Words.shell(Words.path(file)));
+        AssertionFailedError error = new AssertionFailedError(finding.reason() + "\n" + details
+                + "\n  found by  " + origin + "\n  trace     " + kept + "\n  repeat    check(\"" + finding.schedule() + "\")",
+                finding.thrown());
+        error.setStackTrace(new StackTraceElement[0]);
+        return error;
+    }
+
+    /** Releases the specification. */
+    @Override
+    public void close() {
+        replayer.close();
+    }
+}

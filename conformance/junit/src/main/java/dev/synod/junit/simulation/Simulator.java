@@ -1,0 +1,244 @@
+package dev.synod.junit.simulation;
+
+import dev.synod.junit.simulation.Schedule.Event;
+import dev.synod.junit.simulation.Schedule.Kind;
+import dev.synod.runtime.simulation.Ticks;
+import dev.synod.runtime.system.Chance;
+import dev.synod.trace.Tracer;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** One run: a queue of tasks in virtual time. */
+@NullMarked
+final class Simulator<M> {
+    private static final Instant EPOCH = Instant.parse("2000-01-01T00:00:00Z");
+    private static final long MAX_TASKS = 10_000_000;
+
+    /** The system under test, and what the network guarantees. */
+    record Setup<M>(Tracer.Description trace, List<String> nodes, Function<Host<M>, ? extends SimulatedNode<M>> factory, Ticks latency,
+            boolean fifo) {
+    }
+
+    /**
+     * A finished run.
+     *
+     * @param schedule repeats it without drawing anything
+     * @param times    the time of each step of the trace
+     * @param thrown   what ended it early
+     */
+    record Run(Schedule schedule, String trace, List<Long> times, @Nullable Throwable thrown) {
+    }
+
+    private record Task(long time, long number, Runnable work) {
+    }
+
+    private record Sending(List<String> link, long time) {
+    }
+
+    private final Setup<M> setup;
+    private final Schedule given;
+    private final RandomFaults random;
+    private final Thread thread = Thread.currentThread();
+    private final PriorityQueue<Task> queue = new PriorityQueue<>(Comparator.comparingLong(Task::time).thenComparingLong(Task::number));
+    private final Map<String, Node> nodes = new LinkedHashMap<>();
+    private final List<Event> happened = new ArrayList<>();
+    private final List<Event> partitions = new ArrayList<>();
+    private final Map<Sending, List<Event>> planned = new HashMap<>();
+    private final Map<Sending, List<Event>> applied = new HashMap<>();
+    private final Map<List<String>, Long> lastArrival = new HashMap<>();
+    private final List<Long> times = new ArrayList<>();
+    private final ByteArrayOutputStream trace = new ByteArrayOutputStream();
+    private final Tracer tracer;
+    private volatile @Nullable RuntimeException misuse;
+    private long now;
+    private long tasks;
+    private int requests;
+
+    Simulator(Setup<M> setup, Schedule given, RandomFaults random) {
+        for (Event event : given.events()) {
+            if (!setup.nodes().containsAll(event.nodes())) {
+                throw new IllegalArgumentException("The schedule has " + event + ", but the nodes are " + setup.nodes() + ".");
+            }
+        }
+        this.setup = setup;
+        this.given = given;
+        this.random = random;
+        this.tracer = setup.trace().to(trace);
+    }
+
+    Run run() {
+        Throwable thrown = null;
+        try (tracer) {
+            setup.nodes().forEach(name -> nodes.put(name, new Node(name)));
+            nodes.values().forEach(Node::boot);
+            List<Event> events = new ArrayList<>(given.events());
+            events.addAll(random.ofNodes(setup.nodes(), given.end()));
+            events.forEach(this::plan);
+            while (!queue.isEmpty() && queue.element().time() <= given.end() && misuse == null) {
+                Task task = queue.remove();
+                now = task.time();
+                task.work().run();
+            }
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            thrown = e;
+        }
+        return new Run(new Schedule(given.seed(), thrown == null ? given.end() : now, happened), trace.toString(StandardCharsets.UTF_8),
+                times, misuse != null ? misuse : thrown);
+    }
+
+    private void at(long time, Runnable work) {
+        if (++tasks > MAX_TASKS) {
+            throw misused("The run has more than " + MAX_TASKS + " tasks. Shorten it, or look for messages that multiply.");
+        }
+        queue.add(new Task(time, tasks, work));
+    }
+
+    /** Remembers the exception, because libraries often swallow those of their transport. */
+    private RuntimeException misused(String message) {
+        RuntimeException exception = new IllegalStateException(message);
+        misuse = exception;
+        return exception;
+    }
+
+    private void plan(Event event) {
+        if (event.kind() == Kind.LOSE || event.kind() == Kind.DUPLICATE) {
+            planned.computeIfAbsent(new Sending(event.nodes(), event.time()), key -> new ArrayList<>()).add(event);
+            return;
+        }
+        at(event.time(), () -> {
+            Node node = Objects.requireNonNull(nodes.get(event.nodes().get(0)));
+            happened.add(event);
+            if (event.kind() == Kind.PARTITION) {
+                partitions.add(event);
+                at(now + event.duration(), () -> partitions.remove(event));
+            } else if (event.kind() == Kind.CRASH) {
+                node.crashes++;
+                node.outages++;
+                at(now + event.duration(), node::recover);
+            } else if (node.outages == 0) {
+                node.adapter().request(++requests);
+            }
+        });
+    }
+
+    private void transmit(Node from, Node to, M message) {
+        List<String> link = List.of(from.name, to.name);
+        // The fate of a message depends on its link and time alone, so that removing one fault moves as little else as possible.
+        List<Event> faults = applied.computeIfAbsent(new Sending(link, now), key -> {
+            List<Event> found = planned.containsKey(key) ? planned.get(key) : from.equals(to) ? List.of() : random.ofLink(link, now);
+            happened.addAll(found);
+            return found;
+        });
+        Runnable delivery = () -> {
+            if (to.outages == 0 && partitions.stream().allMatch(cut -> cut.nodes().contains(from.name) == cut.nodes().contains(to.name))) {
+                to.adapter().receive(from.name, message);
+            }
+        };
+        if (faults.stream().noneMatch(fault -> fault.kind() == Kind.LOSE)) {
+            long arrival = now + new Chance(given.seed()).split(link + "@" + now).between(setup.latency().least(), setup.latency().most());
+            at(setup.fifo() ? lastArrival.merge(link, arrival, Math::max) : arrival, delivery);
+        }
+        faults.stream().filter(fault -> fault.kind() == Kind.DUPLICATE).forEach(fault -> at(now + Math.max(1, fault.duration()), delivery));
+    }
+
+    private final class Node implements Host<M> {
+        private final String name;
+        private final Random generator;
+        private @Nullable SimulatedNode<M> adapter;
+        private int crashes;
+        private int outages;
+
+        Node(String name) {
+            this.name = name;
+            this.generator = new Random(new Chance(given.seed()).split(name).below(Integer.MAX_VALUE));
+        }
+
+        SimulatedNode<M> adapter() {
+            return Objects.requireNonNull(adapter);
+        }
+
+        void boot() {
+            adapter = setup.factory().apply(this);
+            adapter().start();
+        }
+
+        void recover() {
+            if (--outages == 0) {
+                adapter().start();
+            }
+        }
+
+        private void requireOwnThread() {
+            if (!Thread.currentThread().equals(thread)) {
+                throw misused("The thread " + Thread.currentThread().getName() + " uses the host of " + name
+                        + ", so the run is not deterministic. Let the code run its tasks through Host.execute and Host.schedule.");
+            }
+        }
+
+        @Override
+        public String name() {
+            return name;
+        }
+
+        @Override
+        public List<String> nodes() {
+            return setup.nodes();
+        }
+
+        @Override
+        public void send(String to, M message) {
+            requireOwnThread();
+            Node receiver = nodes.get(to);
+            if (receiver == null) {
+                throw misused(name + " sends to " + to + ", but the nodes are " + setup.nodes() + ".");
+            }
+            transmit(this, receiver, message);
+        }
+
+        @Override
+        public void schedule(Runnable task, long delay, TimeUnit unit) {
+            requireOwnThread();
+            int incarnation = crashes;
+            at(now + Math.max(1, Math.min(unit.toMillis(delay), given.end() + 1)), () -> {
+                if (incarnation == crashes) {
+                    task.run();
+                }
+            });
+        }
+
+        @Override
+        public Clock clock() {
+            InstantSource virtual = () -> EPOCH.plusMillis(now);
+            return virtual.withZone(ZoneOffset.UTC);
+        }
+
+        @Override
+        public Random random() {
+            return generator;
+        }
+
+        @Override
+        public Tracer.Step step(String action) {
+            requireOwnThread();
+            times.add(now);
+            return tracer.step(action).at(name);
+        }
+    }
+}
