@@ -90,6 +90,9 @@
     <archunit.version>1.5.1</archunit.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
+    <!-- The subjects of the case studies. The seeded bugs and the traced methods depend on these exact versions. -->
+    <microraft.version>0.7</microraft.version>
+    <jgroups-raft.version>1.0.14.Final</jgroups-raft.version>
 
     <!-- Also for the projects that `synod new` makes. -->
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>

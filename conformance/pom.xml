@@ -23,6 +23,7 @@
     <module>prove</module>
     <module>explore</module>
     <module>junit</module>
+    <module>case-studies</module>
     <module>report</module>
     <module>course</module>
     <module>maven-plugin</module>
