@@ -45,6 +45,7 @@ View == <<term, role, votedFor, log, durable, commit,
           {m \in messages : (\E s \in Server : term[s] <= m.term) /\ ~(m.type = "Ack" /\ m.index = 0)}>>
 
 Unconditionally(s) == TRUE
+NoVariants == {}
 
 OnlyA == <<{a}>>
 Rivals == <<{a, b}>>

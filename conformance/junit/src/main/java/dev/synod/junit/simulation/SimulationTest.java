@@ -241,13 +241,15 @@ public final class SimulationTest<M> implements AutoCloseable {
         String[] first = (run.trace() + "(the end)").split("\n");
         String[] second = (again + "(the end)").split("\n");
         int line = Arrays.mismatch(first, second);
-        return Optional.of(new Finding(Finding.NONDETERMINISTIC, run.schedule(), "  line      " + (line + 1) + "\n  first     " + first[line]
-                + "\n  second    " + second[line] + "\n  remedy    look for threads, the system clock, unseeded generators, static state"
-                + " and identity hash codes", run.trace(), run.thrown()));
+        return Optional.of(new Finding(Finding.NONDETERMINISTIC, run.schedule(), "  line      " + (line + 1)
+                + "\n  first     " + first[line] + "\n  second    " + second[line]
+                + "\n  remedy    look for threads, the system clock, unseeded generators, static state and identity hash codes",
+                run.trace(), run.thrown()));
     }
 
     private Judged judge(Run run) {
-        ReplayResult result = replayer.replay(TraceReader.of(new ByteArrayInputStream(run.trace().getBytes(StandardCharsets.UTF_8)), TRACE));
+        byte[] trace = run.trace().getBytes(StandardCharsets.UTF_8);
+        ReplayResult result = replayer.replay(TraceReader.of(new ByteArrayInputStream(trace), TRACE));
         Schedule schedule = run.schedule();
         Throwable thrown = run.thrown();
         String reason;
