@@ -20,7 +20,13 @@
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-agent</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.microraft</groupId><artifactId>microraft</artifactId><version>${microraft.version}</version><scope>test</scope></dependency>
+    <dependency>
+      <groupId>io.microraft</groupId><artifactId>microraft</artifactId><version>${microraft.version}</version><scope>test</scope>
+      <exclusions>
+        <!-- A build plugin that is declared as a dependency. It brings JUnit 3, which stops the discovery of tests. -->
+        <exclusion><groupId>net.ju-n.maven.plugins</groupId><artifactId>checksum-maven-plugin</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId><version>${jgroups-raft.version}</version><scope>test</scope>
       <exclusions>

@@ -13,6 +13,7 @@
   <description>Checks specifications, programs and planted mistakes in JUnit tests.</description>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-explore</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-engine</artifactId></dependency>
     <!-- Whoever tests brings an engine: Jupiter, jqwik, or both. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik-api</artifactId><scope>provided</scope></dependency>
