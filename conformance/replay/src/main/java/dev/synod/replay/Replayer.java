@@ -349,8 +349,10 @@ public final class Replayer implements Closeable {
             checker = checker(header, watchdog);
             checker.checkNames(reader.names());
             checker.expect(reader.expressions());
-            reader = UntypedStates.restored(given, checker, header);
-            header = reader == given ? header : reader.header();
+            TraceSource plain = AliasedStates.plain(given, checker);
+            header = plain == given ? header : configuration.applied(plain.header());
+            reader = UntypedStates.restored(plain, checker, header);
+            header = reader == plain ? header : reader.header();
             session = session(checker, reader.name(), header, reader instanceof ReadAhead ahead ? ahead.coming() : List.of());
         } catch (SpecException e) {
             return ReplayResult.unusable(reader.name(), header, reader.headerError(e.getMessage()));

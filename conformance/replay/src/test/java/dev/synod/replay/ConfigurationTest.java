@@ -213,6 +213,17 @@ class ConfigurationTest {
     }
 
     @Test
+    void aModelValueMayTakeThePlaceOfADefinitionInOneModule() throws IOException {
+        Files.writeString(folder.resolve("Inner.tla"), "---- MODULE Inner ----\nEXTENDS Naturals\nVARIABLE x\n"
+                + "None == CHOOSE v : v \\notin Nat\nUp == x = None /\\ x' = 1\n====\n");
+        Files.writeString(folder.resolve("Outer.tla"), "---- MODULE Outer ----\nCONSTANT Nil\nVARIABLE x\nI == INSTANCE Inner\n"
+                + "Init == x = Nil\nNext == I!Up\n====\n");
+        String config = "CONSTANTS Nil = Nil None = [Inner]Nil";
+        assertThat(result("Outer.tla", config, "{\"v\":1}\n").verdict()).isInstanceOf(Verdict.Ok.class);
+        assertThat(result("Outer.tla", config, "{\"v\":2}\n").verdict()).isInstanceOf(Verdict.Diverged.class);
+    }
+
+    @Test
     void aModuleMayCallItsPartsAsItLikes() throws IOException {
         Files.writeString(folder.resolve("Two.tla"), """
                 ---- MODULE Two ----

@@ -117,6 +117,9 @@ class RealLogsTest {
         expect(replay(null, text.replace("State ", "@!@!@STARTMSG 2217:4 @!@!@\n")), 0);
         expect(replay(null, text.replace("loans = 1", "loans = 2")), 1);
         expect(replay(null, text + "Back to state 1: <Return>\n"), 1);
+        String aliased = text.replace("/\\ loans", "/\\ size = 7\n/\\ loans");
+        expect(replay(null, aliased), 0);
+        expect(replay(null, aliased.replace("loans = 1", "loans = 2")), 1);
         String dump = "{'counterexample':{'action':[],'state':[[2,{'holders':['bob'],'loans':1,'last':{'by':['bob']}}],"
                 + "[1,{'holders':[],'loans':0,'last':{'1..2':[]}}]]},'vars':['loans','holders','last']}";
         expect(replay(null, dump), 0);

@@ -120,7 +120,7 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
         List<Within> within = new ArrayList<>();
         for (Statements.Assignment constant : read.constants()) {
             String name = constant.name().text();
-            if (!constant.replaces()) {
+            if (!constant.replaces() && !isModelValueInModule(constant, read)) {
                 values.put(name, value(file, constant));
             } else if (constant.module().isEmpty()) {
                 substitutions.put(name, constant.valueText());
@@ -129,6 +129,12 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
             }
         }
         return new Configuration(file, values, substitutions, within, names(file, read));
+    }
+
+    /** In {@code A = [M]v} beside {@code v = v}, the constant v has the value, so that it can take the place of A. */
+    private static boolean isModelValueInModule(Statements.Assignment constant, Statements read) {
+        return !constant.module().isEmpty() && constant.arguments().isEmpty() && read.constants().stream().anyMatch(other ->
+                !other.replaces() && other.target().equals(constant.valueText()) && other.valueText().equals(constant.valueText()));
     }
 
     private static TlaValue value(String file, Statements.Assignment constant) {

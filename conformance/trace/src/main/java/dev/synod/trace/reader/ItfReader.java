@@ -105,8 +105,9 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
         }
         Map<String, Value> initial = mapper.events(1, states.get(0), 1, null).get(0).state();
         TraceHeader said = mapping.header(values, initial);
-        if (given == null && root.path("#meta").has(TlcCounterexample.UNTYPED)) {
-            said = said.withSource(Map.of("values", Value.of("untyped")));
+        if (given == null && root.path("#meta").has(TlcCounterexample.FROM_TLC)) {
+            said = said.withSource(root.path("#meta").has(TlcCounterexample.UNTYPED)
+                    ? Map.of("tool", Value.of("TLC"), "values", Value.of("untyped")) : Map.of("tool", Value.of("TLC")));
         }
         this.header = modelValues.isEmpty() ? said : Models.in(said, modelValues);
     }

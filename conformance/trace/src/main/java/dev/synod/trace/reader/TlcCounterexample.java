@@ -19,6 +19,8 @@ final class TlcCounterexample {
     static final String LINE = "synod-line";
     /** The key of the file's {@code #meta} that says that its JSON does not show the types of values. */
     static final String UNTYPED = "synod-untyped";
+    /** The key of the file's {@code #meta} that says that TLC wrote the states. */
+    static final String FROM_TLC = "synod-tlc";
 
     private static final Pattern STATE = Pattern.compile(
             "(?:State )?(\\d{1,9}): <.*|STATE_(\\d{1,9}) ==\\s*+|Error: .* by the initial state:.*|.* is violated by the initial state:");
@@ -41,6 +43,7 @@ final class TlcCounterexample {
     static JsonNode ofText(String text, String name) {
         List<String> lines = text.lines().toList();
         ObjectNode root = JsonTrees.NODES.objectNode();
+        root.putObject("#meta").put(FROM_TLC, true);
         ArrayNode states = root.putArray("states");
         for (int i = 0; i < lines.size(); i++) {
             Matcher loop = LOOP.matcher(lines.get(i));
@@ -86,7 +89,7 @@ final class TlcCounterexample {
             ordered[number - 1] = pair.get(1);
         }
         ObjectNode root = JsonTrees.NODES.objectNode();
-        root.putObject("#meta").put(UNTYPED, true);
+        root.putObject("#meta").put(FROM_TLC, true).put(UNTYPED, true);
         root.putArray("states").addAll(Arrays.asList(ordered));
         for (JsonNode edge : graph.path("action")) {
             if (edge.at("/0/0").asInt() == ordered.length && edge.at("/2/0").asInt() <= ordered.length) {

@@ -41,7 +41,8 @@ record ConfigurationChecks(Path module, ResolvedSpec root, TraceHeader header, S
             }
             replacement(name, definition, Objects.requireNonNull(root.names().get(name)).arity());
         });
-        configuration.within().forEach(w -> replacement(w.name() + " of " + w.module(), w.definition(), -1));
+        configuration.within().stream().filter(w -> !declared.contains(w.definition()))
+                .forEach(w -> replacement(w.name() + " of " + w.module(), w.definition(), -1));
         String nothing = header.nullConstant();
         if (nothing != null && !declared.contains(nothing) && !(configuration.gives(nothing) && root.definition(nothing).isPresent())) {
             throw new SpecException("the header says that null stands for " + nothing + ", which is no constant of " + module
