@@ -62,7 +62,8 @@ class SpecificationProcessTest {
         String secret = Files.writeString(folder.resolve("hidden.json"), "7101").toString().replace("\\", "\\\\");
         Files.writeString(folder.resolve("Helper.tla"), "---- MODULE Helper ----\nLOCAL INSTANCE CSV\n====\n");
         Path trace = Files.writeString(folder.resolve("run.ndjson"),
-                "{\"format\":\"synod-trace/1\",\"spec\":\"Hostile\"}\n{\"n\":1,\"node\":\"a\",\"action\":\"Next\"}\n");
+                "{\"format\":\"synod-trace/1\",\"spec\":\"Hostile\",\"observed\":[]}\n"
+                        + "{\"n\":1,\"node\":\"a\",\"action\":\"Next\"}\n");
         Map<String, String> attempts = Map.of(
                 "Json", counting(", Json", "", "JsonDeserialize(\"" + secret + "\") = 7101"),
                 "IOUtils", counting("", "", "LET IO == INSTANCE IOUtils IN IO!IOEnv.PATH # \"\""),
