@@ -74,8 +74,6 @@ public class Audit {
      * The fewest different runs that so many schedules must have; with fewer, the same runs have been repeated again and again.
      */
     private static final int DIFFERENT = 20;
-    /** The number of schedules from which on enabled steps and progress are checked even without exploration. */
-    private static final int ENOUGH_FOR_DEEP_STATES = 500;
     /** How many of the schedules supply states in which steps are compared, without and with exploration. */
     private static final int FEW_COMPARED = 3;
     private static final int MANY_COMPARED = 40;
@@ -285,9 +283,9 @@ public class Audit {
             recordedBeside(folder, replayer, rows, stories).stream().filter(Audit::isFollowed)
                     .forEach(outcome -> valid.put(outcome.trace(), outcome.result().events()));
         });
-        if (explored || schedules >= ENOUGH_FOR_DEEP_STATES) {
+        if (explored || schedules >= Sizes.FULL) {
             examine("enabled steps", rows, stories, () -> enabledSteps(algorithm, valid,
-                    compared(algorithm, Math.max(schedules, ENOUGH_FOR_EVERY_ACTION), seed, steps), rows, stories));
+                    compared(algorithm, Math.max(schedules, Sizes.FULL), seed, steps), rows, stories));
             examine("progress", rows, stories, () -> progress(algorithm, seed, rows, stories));
         }
         costs().record(algorithm.name(), modelling, Costs.threadTime().minus(before));

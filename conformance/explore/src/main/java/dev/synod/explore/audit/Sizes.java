@@ -18,8 +18,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Sizes {
 
+    /** The number of schedules from which on an audit is a full one, with derived sizes and the checks of deep states. */
+    static final int FULL = 500;
+
     /** At most one schedule in so many has the derived size. */
     private static final int SHARE = 15;
+    /** The other schedules are shorter by one part in so many, which pays for the checks of a full audit. */
+    private static final int SAVED = 8;
     private static final int MORE = 6;
     private static final int MORE_IN_ROUNDS = 300;
     private static final int MOST_NODES = 12;
@@ -33,21 +38,21 @@ final class Sizes {
 
     /** Returns as many schedules as {@link Schedule#sweep}, with the same seeds. */
     static List<Schedule> schedules(AlgorithmProvider<?, ?> algorithm, int count, long seed, long steps) {
-        Ensemble<?, ?> derived = count < SHARE ? null : derived(algorithm).orElse(null);
+        Ensemble<?, ?> derived = count < FULL ? null : derived(algorithm).orElse(null);
         if (derived == null) {
             return Schedule.sweep(algorithm, count, seed, steps);
         }
         // Runs in rounds are short. Others cost much more with many nodes, so there are fewer.
         int own = Math.max(1, count / (derived.network().inRounds() ? SHARE : 3 * SHARE));
-        List<Schedule> schedules = new ArrayList<>(Schedule.sweep(algorithm, count - own, seed, steps));
+        List<Schedule> schedules = new ArrayList<>(Schedule.sweep(algorithm, count - own, seed, steps - steps / SAVED));
         schedules.addAll(of(derived, own, seed + count - own, steps));
         return schedules;
     }
 
     /** Returns further schedules of the derived size alone, for an audit that may take long. */
     static List<Schedule> more(AlgorithmProvider<?, ?> algorithm, long seed, long steps) {
-        return derived(algorithm).map(derived -> of(derived, derived.network().inRounds() ? MORE_IN_ROUNDS : MORE, seed, steps))
-                .orElse(List.of());
+        return derived(algorithm).map(derived -> of(derived,
+                derived.network().inRounds() && derived.mostTraitors() > 0 ? MORE_IN_ROUNDS : MORE, seed, steps)).orElse(List.of());
     }
 
     private static List<Schedule> of(Ensemble<?, ?> derived, int count, long seed, long steps) {

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,7 @@ final class Comparison<S extends Record> {
     /** The size of the sample of all messages, most of which are of another type or for another node. */
     private static final int FOREIGN = 3;
     private static final int SUPPLIED = 8;
+    private static final int MOST_UNDER_WAY = 80;
     private static final int MOST_SUCCESSORS = 32;
     /** Added to the code's candidates for an integer: the neighbours, and enough to leave the ranges of a byte and a short. */
     private static final List<Integer> OFFSETS = List.of(-1, 1, 420, 55_440);
@@ -126,7 +128,7 @@ final class Comparison<S extends Record> {
      */
     List<List<World<S>>> compare(World<S> world, int node, boolean whole, Chance chance) {
         List<List<World<S>>> next = new ArrayList<>();
-        if (!world.isCorrect(node)) {
+        if (!world.isCorrect(node) || isCrowded(world)) {
             return next;
         }
         tally.states++;
@@ -145,6 +147,12 @@ final class Comparison<S extends Record> {
             }
         }
         return next;
+    }
+
+    /** Returns whether a reliable network holds so many messages that translating it after every step would take too long. */
+    private boolean isCrowded(World<S> world) {
+        return ensemble.network().isReliable() && !ensemble.network().inRounds() && IntStream.range(0, world.states().size())
+                .mapToLong(node -> world.network().underWayTo(node).count()).sum() > MOST_UNDER_WAY;
     }
 
     /** One action of one node in one state. */

@@ -17,13 +17,13 @@ class DeepChecksTest {
     @Test
     void someSchedulesHaveTwoTraitorsAndEnoughNodesForThem() {
         for (String name : List.of("oral-messages", "signed-messages", "pbft", "zyzzyva")) {
-            List<Schedule> schedules = Sizes.schedules(Algorithms.named(name), 200, 1, 100);
+            List<Schedule> schedules = Sizes.schedules(Algorithms.named(name), 500, 1, 100);
 
-            assertThat(schedules).extracting(Schedule::seed).hasSize(200).doesNotHaveDuplicates();
-            assertThat(schedules).as(name).filteredOn(schedule -> schedule.faults().traitors() == 2).hasSizeBetween(4, 13)
+            assertThat(schedules).extracting(Schedule::seed).hasSize(500).doesNotHaveDuplicates();
+            assertThat(schedules).as(name).filteredOn(schedule -> schedule.faults().traitors() == 2).hasSizeBetween(11, 33)
                     .allMatch(schedule -> schedule.nodes() >= 7);
         }
-        assertThat(Sizes.schedules(Algorithms.named("peterson"), 200, 1, 100)).anyMatch(schedule -> schedule.nodes() == 9);
+        assertThat(Sizes.schedules(Algorithms.named("peterson"), 500, 1, 100)).anyMatch(schedule -> schedule.nodes() == 9);
     }
 
     @Test
