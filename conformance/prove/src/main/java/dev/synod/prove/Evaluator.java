@@ -40,6 +40,8 @@ import java.util.stream.Collectors;
  */
 final class Evaluator implements StandardModules.Operands {
     private static final int DEEPEST = 12;
+    private static final int RECURSIVE_DEPTH = 3;
+    private static final int MOST_UNFOLDINGS = 300;
     private static final int ENDLESS = 600;
     private static final Set<Builtin> OF_SETS = EnumSet.of(Builtin.SUBSET_OF, Builtin.CUP, Builtin.CAP, Builtin.DIFFERENCE, Builtin.SUBSETS,
             Builtin.UNION, Builtin.FUNCTIONS, Builtin.PRODUCT, Builtin.DOMAIN);
@@ -55,6 +57,9 @@ final class Evaluator implements StandardModules.Operands {
     /** The variables in the state, and as far as they are known already in the next one. */
     Map<String, Val> state = Map.of();
     Map<String, Val> next = Map.of();
+    /** How many definitions are being unfolded within themselves, and how many bodies of sets and functions that has evaluated. */
+    private int recursing;
+    private int unfoldings;
 
     /** What variables are after the step if nothing says it. */
     Map<String, Val> unsaid = Map.of();
@@ -147,6 +152,22 @@ final class Evaluator implements StandardModules.Operands {
             return something.get();
         } finally {
             needs = before;
+        }
+    }
+
+    /** Evaluates the body of a function or set quietly, in the next state that was known where it was written. */
+    private <T> T later(Map<String, Val> then, Supplier<T> body, Origin at) {
+        // Each level of a recursion may evaluate the sets of the level above several times, which takes exponential time.
+        unfoldings = recursing == 0 ? 0 : unfoldings + 1;
+        if (unfoldings > MOST_UNFOLDINGS) {
+            throw new UntranslatableException("is defined by itself", at);
+        }
+        Map<String, Val> before = next;
+        next = then;
+        try {
+            return quietly(body);
+        } finally {
+            next = before;
         }
     }
 
@@ -786,16 +807,17 @@ final class Evaluator implements StandardModules.Operands {
             }
             return inner;
         };
+        Map<String, Val> then = next;
         if (bind.binder() == Binder.FUNCTION) {
             Kind result = kinds(slots, scope, at, inner -> value(bind.body(), inner));
             // A function on nothing has no values, whatever stands there: it goes together with every other function.
             return new Val.Map(whole.element(), result, whole,
-                    x -> result == Kind.Simple.NOTHING ? Val.NOWHERE : quietly(() -> value(bind.body(), bound.apply(x))), null);
+                    x -> result == Kind.Simple.NOTHING ? Val.NOWHERE : later(then, () -> value(bind.body(), bound.apply(x)), at), null);
         }
         if (needs != null) {
             kinds(slots, scope, at, inner -> new Val.Truth(truth(bind.body(), inner)));
         }
-        Val.Group filtered = filtered(whole, x -> quietly(() -> truth(bind.body(), bound.apply(x))));
+        Val.Group filtered = filtered(whole, x -> later(then, () -> truth(bind.body(), bound.apply(x)), at));
         return bind.binder() == Binder.FILTER ? filtered : chosen(filtered, at);
     }
 
@@ -813,7 +835,8 @@ final class Evaluator implements StandardModules.Operands {
     private Val.Group image(Formula.Bind bind, List<Slot> slots, Scope scope) {
         Origin at = bind.origin();
         Kind element = kinds(slots, scope, at, inner -> value(bind.body(), inner));
-        Val.Draw draw = maker -> quietly(() -> draw(slots, scope, maker, at, inner -> value(bind.body(), inner))).stream()
+        Map<String, Val> then = next;
+        Val.Draw draw = maker -> later(then, () -> draw(slots, scope, maker, at, inner -> value(bind.body(), inner)), at).stream()
                 .map(d -> new Val.Choice(d.over(), d.when(), d.result())).toList();
         return new Val.Group(element, v -> logic.binding(maker -> logic.or(draw.choices(maker).stream()
                 .map(c -> logic.some(c.over(), logic.and(c.when(), values.equal(v, c.value())))).toList())), draw, null);
@@ -1085,8 +1108,10 @@ final class Evaluator implements StandardModules.Operands {
         Optional<Called> called = unfold(operator, operands, scope, at);
         if (called.isPresent()) {
             Called found = called.get();
+            int depth = unfolding.merge(found.body(), 1, Integer::sum);
+            recursing += depth == RECURSIVE_DEPTH ? 1 : 0;
             try {
-                if (unfolding.merge(found.body(), 1, Integer::sum) > DEEPEST) {
+                if (depth > DEEPEST) {
                     throw new UntranslatableException("is defined by itself", at);
                 }
                 return operands.isEmpty() && bound == null && scope.within == null && found.scope().within == null
@@ -1095,6 +1120,7 @@ final class Evaluator implements StandardModules.Operands {
                                 : value(found.body(), found.scope());
             } finally {
                 unfolding.merge(found.body(), -1, Integer::sum);
+                recursing -= depth == RECURSIVE_DEPTH ? 1 : 0;
             }
         }
         Specification.Meaning meaning = meaning(operator, scope, at);

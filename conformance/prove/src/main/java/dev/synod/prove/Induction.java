@@ -388,7 +388,7 @@ final class Induction {
                 if (!need.is().isTrue() && !settled.contains(need.is())) {
                     // What is about constants alone follows from what is assumed of them, if at all.
                     Logic.Opened opened = logic.opened(need.is());
-                    List<Obligation.Known> known = new ArrayList<>(isOfState(need.is()) ? all : assumptions);
+                    List<Obligation.Known> known = new ArrayList<>(dependsOnState(need.is()) ? all : assumptions);
                     opened.given().forEach(g -> known.add(new Obligation.Known("", g)));
                     tasks.add(new Obligation.Task(known, opened.goal(), need.at() + " " + need.what()));
                     // What is needed later may rely on this, which is shown by itself.
@@ -404,6 +404,13 @@ final class Induction {
         private boolean isChoice(BoolExpr need) {
             return need instanceof com.microsoft.z3.Quantifier some && some.isExistential()
                     && logic.names(need).stream().noneMatch(n -> n.startsWith("one#")) && isOfState(need);
+        }
+
+        /** Returns whether a formula mentions the state or a set defined by it, or can hold only because its context is impossible. */
+        private boolean dependsOnState(BoolExpr formula) {
+            Set<String> names = logic.names(formula);
+            return formula.isFalse() || isOfState(formula) || names.stream().anyMatch(n -> n.startsWith("size:")) && logic.facts(names)
+                    .stream().anyMatch(fact -> fact.about().startsWith("some!") && names.contains(fact.about()) && isOfState(fact.is()));
         }
 
         private boolean isOfState(BoolExpr formula) {
@@ -610,6 +617,11 @@ final class Induction {
     /** Returns what is known of the kinds of variables after a translation. */
     Map<String, Kind> variables() {
         return known.variables();
+    }
+
+    /** Returns what a translation has taken for granted of the kinds of constants. */
+    Map<String, Kind> constants() {
+        return known.constants();
     }
 
     /** Returns the functions of the state whose domain no step changes, after a translation; {@code f[]} stands for the values of f. */

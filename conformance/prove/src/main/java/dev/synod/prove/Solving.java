@@ -91,6 +91,18 @@ final class Solving {
         }
 
         private Answer ask(List<Part> known, boolean all, int milliseconds) {
+            return ask(known, all, z3.mkSolver(), limit(z3, milliseconds));
+        }
+
+        /** Asks without triggers, which may never stop firing where quantifiers alternate. */
+        private Answer askByModels(int milliseconds) {
+            Params params = limit(z3, milliseconds);
+            params.add("auto_config", false);
+            params.add("ematching", false);
+            return ask(given, false, z3.mkSimpleSolver(), params);
+        }
+
+        private Answer ask(List<Part> known, boolean all, Solver solver, Params params) {
             List<Part> formulas = new ArrayList<>(known);
             formulas.add(goal);
             List<Part> everywhere = new ArrayList<>(facts);
@@ -98,8 +110,7 @@ final class Solving {
                 everywhere.addAll(dear);
             }
             formulas.addAll(about(everywhere, formulas));
-            Solver solver = z3.mkSolver();
-            solver.setParameters(limit(z3, milliseconds));
+            solver.setParameters(params);
             solver.add(formulas.stream().map(Part::is).toArray(BoolExpr[]::new));
             Status status = Z3.check(z3, solver);
             // A question costs something even if the solver gives up at once: else there would be no end of them.
@@ -138,6 +149,8 @@ final class Solving {
             }
             if (all != Answer.UNKNOWN) {
                 return all;
+            } else if (askByModels(Math.min(MOMENT, milliseconds)) == Answer.PROVED) {
+                return Answer.PROVED;
             }
             List<Part> others = new ArrayList<>(given);
             others.removeAll(start);

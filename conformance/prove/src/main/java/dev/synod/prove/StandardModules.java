@@ -76,6 +76,8 @@ final class StandardModules {
                 if (name.equals("Assert")) {
                     operands.need(operands.truth(arguments.get(0), at), at, "may assert what is false" + words(arguments.get(1)));
                     return new Val.Truth(logic.yes);
+                } else if (name.equals("TLCEval")) {
+                    return arguments.get(0);
                 }
                 break;
             default:

@@ -693,7 +693,8 @@ final class Values {
 
     private Val.Group numbers(Expr<IntSort> from, Expr<IntSort> to) {
         return group(Kind.Simple.INT, v -> v instanceof Val.Number n
-                ? logic.and(logic.atMost(from, n.is()), logic.atMost(n.is(), to)) : differ(v, Kind.Simple.INT));
+                ? logic.and(logic.atMost(from, n.is()), logic.atMost(n.is(), to))
+                : v == Val.NOWHERE ? logic.no : differ(v, Kind.Simple.INT));
     }
 
     BoolExpr subset(Val.Group a, Val.Group b) {
