@@ -67,7 +67,8 @@ final class Backends {
         }, false);
     }
 
-    private boolean attempt(Leaf leaf, Duration time, @Nullable Consumer<List<String>> scripts) {
+    private boolean attempt(Leaf cited, Duration time, @Nullable Consumer<List<String>> scripts) {
+        Leaf leaf = ModalLemmas.instantiated(cited);
         if (isTemporal(leaf) && Deadline.within(time.dividedBy(2), () -> Temporal.proves(leaf), false)) {
             return true;
         }

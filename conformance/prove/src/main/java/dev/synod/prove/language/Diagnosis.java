@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +39,8 @@ final class Diagnosis {
     private final Sorted sorted;
     private final Duration limit;
     private final Leaf leaf;
+    /** Which of the uncited facts may be recommended. */
+    private final Predicate<Fact> reliable;
     private final List<Fact> missing = new ArrayList<>();
     private Entailment.@Nullable Structure counterexample;
     private boolean excluded = true;
@@ -46,7 +49,8 @@ final class Diagnosis {
     record Result(Standing standing, List<String> lines) {
     }
 
-    Diagnosis(ResolvedSpec spec, Sorted sorted, Duration limit, Leaf leaf) {
+    Diagnosis(ResolvedSpec spec, Sorted sorted, Duration limit, Leaf leaf, Predicate<Fact> reliable) {
+        this.reliable = reliable;
         this.spec = spec;
         this.sorted = sorted;
         this.limit = limit;
@@ -83,7 +87,8 @@ final class Diagnosis {
         if (counterexample != null) {
             lines.addAll(lines(counterexample));
             lines.add(!help.isEmpty() ? help : excluded && !names.isEmpty() ? "It would be excluded by " + names
-                    : "No fact in scope excludes it" + (names.isEmpty() ? "" : ", not even " + names));
+                    : (inScope().allMatch(reliable) ? "No fact" : "No proved fact") + " in scope excludes it"
+                            + (names.isEmpty() ? "" : ", not even " + names));
             return new Result(Standing.WRONG, lines);
         }
         List<String> present = leaf.facts().stream().filter(fact -> !fact.isAlways()).map(this::called).distinct().toList();
@@ -120,6 +125,10 @@ final class Diagnosis {
     }
 
     private Stream<Fact> uncited() {
+        return inScope().filter(reliable);
+    }
+
+    private Stream<Fact> inScope() {
         return leaf.scope().facts().stream().filter(fact -> fact.formula() != null && !leaf.allFacts().contains(fact)
                 && (fact.source() == null || fact.position().module().equals(spec.name()) || fact.source().kind() == Fact.Kind.ASSUMPTION));
     }

@@ -25,8 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +46,8 @@ final class ModuleProofs {
     private final ExecutorService pool;
     private final Map<Position, Walk.Theorem> theorems = new LinkedHashMap<>();
     private final Map<Position, List<Future<CheckedLeaf>>> started = new HashMap<>();
+    /** The leaves that have been started, by their positions. */
+    private final Map<Position, List<Future<CheckedLeaf>>> leaves = new ConcurrentHashMap<>();
 
     /**
      * How to check.
@@ -69,16 +75,69 @@ final class ModuleProofs {
 
     /** Starts to check a theorem's leaves, unless that has been done. */
     List<Future<CheckedLeaf>> start(Walk.Theorem theorem) {
-        return started.computeIfAbsent(theorem.source().position(),
-                key -> theorem.leaves().stream().map(leaf -> pool.submit(() -> checked(theorem.source().name(), leaf))).toList());
+        List<Future<CheckedLeaf>> futures = started.get(theorem.source().position());
+        if (futures == null) {
+            Map<Position, List<Future<CheckedLeaf>>> earlier = Map.copyOf(started);
+            futures = theorem.leaves().stream().map(leaf -> start(theorem.source().name(), leaf, earlier)).toList();
+            started.put(theorem.source().position(), futures);
+        }
+        return futures;
+    }
+
+    /** A leaf may wait for those that were started before it. The pool takes tasks in order, so this cannot deadlock. */
+    private Future<CheckedLeaf> start(String theorem, Leaf leaf, Map<Position, List<Future<CheckedLeaf>>> earlier) {
+        Map<Position, Boolean> known = new HashMap<>();
+        Future<CheckedLeaf> future = pool.submit(() -> checked(theorem, leaf, fact -> isReliable(fact, earlier, known)));
+        leaves.merge(leaf.position(), List.of(future), (old, more) -> Stream.concat(old.stream(), more.stream()).toList());
+        return future;
+    }
+
+    /**
+     * Returns whether a hint may recommend a fact: a step whose proof has not failed, or a theorem that is proved together with all
+     * theorems that it uses. Anything follows from a false one.
+     */
+    private boolean isReliable(Fact fact, Map<Position, List<Future<CheckedLeaf>>> earlier, Map<Position, Boolean> known) {
+        Fact.Source source = fact.source();
+        if (source == null) {
+            return fact.proof().stream().flatMap(place -> leaves.getOrDefault(place, List.of()).stream()).map(ModuleProofs::result)
+                    .allMatch(leaf -> leaf.standing() == Standing.PROVED || leaf.standing() == Standing.OMITTED);
+        } else if (source.kind() != Fact.Kind.THEOREM) {
+            return true;
+        }
+        Walk.Theorem theorem = theorems.get(source.position());
+        List<Future<CheckedLeaf>> results = earlier.get(source.position());
+        if (theorem != null && results != null && known.putIfAbsent(source.position(), false) == null) {
+            known.put(source.position(), results.stream().allMatch(leaf -> result(leaf).standing() == Standing.PROVED)
+                    && theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream())
+                            .allMatch(used -> used.source() == null || isReliable(used, earlier, known)));
+        }
+        return known.getOrDefault(source.position(), false);
+    }
+
+    static CheckedLeaf result(Future<CheckedLeaf> leaf) {
+        try {
+            return leaf.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while a proof was checked", e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof RuntimeException cause) {
+                throw cause;
+            }
+            throw new IllegalStateException("a leaf could not be checked", e);
+        }
+    }
+
+    ResolvedSpec spec() {
+        return spec;
     }
 
     static Origin origin(Position at) {
         return new Origin(at.module(), at.line(), at.column(), at.endLine(), at.endColumn(), Origin.Level.UNKNOWN, null);
     }
 
-    private CheckedLeaf checked(String theorem, Leaf leaf) {
-        Diagnosis diagnosis = new Diagnosis(spec, sorted, settings.diagnosis(), leaf);
+    private CheckedLeaf checked(String theorem, Leaf leaf, Predicate<Fact> reliable) {
+        Diagnosis diagnosis = new Diagnosis(spec, sorted, settings.diagnosis(), leaf, reliable);
         Diagnosis.Result result;
         try {
             if (!leaf.obstacle().isEmpty()) {

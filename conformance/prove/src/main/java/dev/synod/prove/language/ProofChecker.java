@@ -1,11 +1,6 @@
 package dev.synod.prove.language;
 
 import dev.synod.prove.solver.Search;
-import dev.synod.spec.Builtin;
-import dev.synod.spec.Formula;
-import dev.synod.spec.Proof;
-import dev.synod.spec.Specification;
-import dev.synod.spec.Unit;
 import dev.synod.spec.sany.SpecificationReader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,17 +53,7 @@ public final class ProofChecker {
      * @param library folders with other modules
      */
     public static boolean isFor(Path module, List<Path> library) {
-        Specification specification = SpecificationReader.read(module, library);
-        List<Proof> proofs = specification.module().units(Unit.Theorem.class).flatMap(t -> t.proof().stream()).toList();
-        return proofs.stream().anyMatch(p -> !(p instanceof Proof.By by) || !by.evidence().definitions().isEmpty()
-                || !by.evidence().definitionModules().isEmpty())
-                || !proofs.isEmpty() && specification.modules().values().stream().flatMap(m -> m.units(Unit.Theorem.class))
-                        .noneMatch(ProofChecker::statesInvariance);
-    }
-
-    private static boolean statesInvariance(Unit.Theorem theorem) {
-        return theorem.statement() instanceof Formula.Apply implies && implies.operator() == Builtin.IMPLIES
-                && implies.arguments().get(1).all().anyMatch(f -> f instanceof Formula.Apply box && box.operator() == Builtin.ALWAYS);
+        return ProofModules.hasWrittenProofs(SpecificationReader.read(module, library));
     }
 
     /**

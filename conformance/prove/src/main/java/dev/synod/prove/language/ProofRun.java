@@ -1,6 +1,14 @@
 package dev.synod.prove.language;
 
+import dev.synod.prove.ProofResult;
+import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.Prover;
+import dev.synod.prove.instance.SafetyClaim;
+import dev.synod.prove.instance.SpotCheck;
 import dev.synod.prove.language.CheckedLeaf.Standing;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Walk;
 import dev.synod.spec.Origin;
@@ -22,9 +30,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -41,15 +49,18 @@ final class ProofRun {
     private final Consumer<CheckedLeaf> each;
     private final Map<String, ModuleProofs> modules = new HashMap<>();
     private final Map<Position, CheckedTheorem> checked = new HashMap<>();
+    private final Map<String, Boolean> inductions = new HashMap<>();
     private final Set<String> rests = new TreeSet<>();
     private final Map<ModuleProofs, Set<Fact>> assumptions = new LinkedHashMap<>();
     private final Specification syntax;
     private final ModuleProofs root;
+    private final Path rootFile;
 
     ProofRun(Path module, List<Path> library, ModuleProofs.Settings settings, ExecutorService pool, Consumer<CheckedLeaf> each) {
         this.settings = settings;
         this.pool = pool;
         this.each = each;
+        rootFile = module;
         folders.add(Objects.requireNonNull(module.toAbsolutePath().normalize().getParent()));
         SharedModules.library(module, library).stream().filter(Files::isDirectory).forEach(folders::add);
         syntax = SpecificationReader.read(module, library);
@@ -69,7 +80,7 @@ final class ProofRun {
     CheckedProof check() {
         root.theorems().values().forEach(root::start);
         List<CheckedTheorem> all = new ArrayList<>();
-        root.theorems().values().forEach(theorem -> all.add(checked(root, theorem)));
+        root.theorems().values().forEach(theorem -> all.add(tested(theorem, checked(root, theorem))));
         syntax.module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems)
                 .forEach(theorem -> all.add(unchecked(theorem.named().orElse(syntax.root() + ":" + theorem.origin().beginLine()),
                         theorem.origin(), INNER)));
@@ -80,6 +91,22 @@ final class ProofRun {
             }
         });
         return new CheckedProof(syntax.root(), all, List.copyOf(rests));
+    }
+
+    /** Returns a theorem with one more leaf if it is a proved invariant that a small instance violates. */
+    private CheckedTheorem tested(Walk.Theorem theorem, CheckedTheorem result) {
+        if (!result.isProved() || !result.upTo().isEmpty()) {
+            return result;
+        }
+        Position place = theorem.source().position();
+        List<SafetyClaim> claims = SafetyClaim.of(root.spec()).stream().filter(claim -> claim.position().equals(place)).toList();
+        return SpotCheck.violation(root.spec(), claims, rootFile, folders, (constant, value) -> true).map(why -> {
+            List<CheckedLeaf> leaves = new ArrayList<>(result.leaves());
+            leaves.addAll(unchecked(result.name(), ModuleProofs.origin(place), why).leaves());
+            CheckedTheorem doubted = new CheckedTheorem(result.name(), leaves, Set.of());
+            checked.put(place, doubted);
+            return doubted;
+        }).orElse(result);
     }
 
     private CheckedTheorem unchecked(String name, Origin place, String why) {
@@ -95,7 +122,7 @@ final class ProofRun {
         }
         List<CheckedLeaf> leaves = new ArrayList<>();
         for (Future<CheckedLeaf> leaf : module.start(theorem)) {
-            leaves.add(result(leaf));
+            leaves.add(ModuleProofs.result(leaf));
             if (module.equals(root)) {
                 each.accept(leaves.get(leaves.size() - 1));
             }
@@ -104,7 +131,7 @@ final class ProofRun {
         for (Fact fact : theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream()).distinct().toList()) {
             Fact.Source source = fact.source();
             if (source != null && source.kind() == Fact.Kind.THEOREM) {
-                upTo.addAll(unproved(source, module));
+                upTo.addAll(isProvedByInduction(fact, source, module) ? Set.of() : unproved(source, module));
             } else if (source != null && source.kind() == Fact.Kind.LIBRARY) {
                 rests.add(source.name() + " of " + source.position().module() + " (trusted)");
             } else if (source != null) {
@@ -117,31 +144,53 @@ final class ProofRun {
         return result;
     }
 
+    /**
+     * Returns whether a fact is a theorem {@code Spec => []P} of an extended module that has no written proofs, and automatic induction
+     * proves that module. An instance does not count: it may substitute values of other kinds than that proof takes for granted.
+     */
+    private boolean isProvedByInduction(Fact fact, Fact.Source source, ModuleProofs user) {
+        String name = source.position().module();
+        Term claim = fact.formula();
+        if (!user.equals(root) || claim == null || !claim.is(Op.IMPLIES) || name.equals(syntax.root()) || fact.label().contains("!")
+                || !Terms.conjuncts(claim.arg(1)).stream().allMatch(part -> part.is(Op.ALWAYS)) || !isExtended(name, syntax.root())) {
+            return false;
+        }
+        return inductions.computeIfAbsent(name, key -> file(name).filter(file -> name.endsWith("_proof")
+                && !ProofModules.hasWrittenProofs(SpecificationReader.read(file, folders))).map(this::induction).orElse(false));
+    }
+
+    private boolean induction(Path file) {
+        Prover prover = new Prover().within(settings.limit()).untilFailure();
+        Path cache = settings.cache();
+        try {
+            ProofResult result = (cache == null ? prover : prover.remembering(cache)).prove(file, folders, obligation -> { });
+            // The solver comes first, and every report names it.
+            result.rests().stream().skip(1).forEach(rests::add);
+            return result.verdict() == ProofVerdict.PROVED;
+        } catch (UnusableInputException e) {
+            return false;
+        }
+    }
+
+    private boolean isExtended(String name, String by) {
+        dev.synod.spec.Module module = syntax.modules().get(by);
+        return module != null && module.extendedModules().stream().anyMatch(each -> each.equals(name) || isExtended(name, each));
+    }
+
+    private Optional<Path> file(String module) {
+        return folders.stream().map(folder -> folder.resolve(module + ".tla")).filter(Files::isRegularFile).findFirst();
+    }
+
     /** Returns what is not proved of a theorem and of those that it uses. */
     private Set<String> unproved(Fact.Source source, ModuleProofs user) {
         String name = source.position().module();
         if (!modules.containsKey(name)) {
-            folders.stream().map(folder -> folder.resolve(name + ".tla")).filter(Files::isRegularFile).findFirst()
-                    .ifPresent(file -> modules.put(name, read(file, SpecificationReader.read(file, folders))));
+            file(name).ifPresent(file -> modules.put(name, read(file, SpecificationReader.read(file, folders))));
         }
         ModuleProofs home = modules.get(name);
         Walk.Theorem theorem = home == null ? null : home.theorems().get(source.position());
         CheckedTheorem result = home == null || theorem == null ? null : checked(home, theorem);
         return result != null && result.isProved() ? result.upTo()
                 : Set.of(root.equals(home) && root.equals(user) ? source.name() : source.name() + " of " + name);
-    }
-
-    private static CheckedLeaf result(Future<CheckedLeaf> leaf) {
-        try {
-            return leaf.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while a proof was checked", e);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException cause) {
-                throw cause;
-            }
-            throw new IllegalStateException("a leaf could not be checked", e);
-        }
     }
 }

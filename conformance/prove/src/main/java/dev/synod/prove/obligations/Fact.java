@@ -5,6 +5,7 @@ import dev.synod.prove.logic.Term;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +51,14 @@ public final class Fact {
     private final Extent extent;
     private final @Nullable Source source;
     private final Position position;
+    private final List<Position> proof;
 
     Fact(String label, @Nullable Term formula, Extent extent, @Nullable Source source, Position position) {
+        this(label, formula, extent, source, position, List.of());
+    }
+
+    Fact(String label, @Nullable Term formula, Extent extent, @Nullable Source source, Position position, List<Position> proof) {
+        this.proof = proof;
         this.label = label;
         this.formula = formula;
         this.extent = formula == null ? extent
@@ -83,6 +90,16 @@ public final class Fact {
     /** Returns this fact with a source, unless it has one. */
     Fact restingOn(Source statement) {
         return source != null ? this : new Fact(label, formula, extent, statement, position);
+    }
+
+    /** Returns an instance of this fact, which must be a schema. It holds wherever the schema does. */
+    public Fact instance(Term instance) {
+        return new Fact(label, instance, extent, source, position, proof);
+    }
+
+    /** Returns the positions of the leaves that prove it; empty unless it is the statement of a step. */
+    public List<Position> proof() {
+        return proof;
     }
 
     /** Returns what it rests on; null if the proof itself states it. */

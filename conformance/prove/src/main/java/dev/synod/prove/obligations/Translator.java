@@ -15,6 +15,7 @@ import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Symbol;
 import java.math.BigInteger;
@@ -44,6 +45,7 @@ final class Translator {
     private static final Set<String> PRIMITIVE = Set.of("Naturals", "Integers", "Reals", "Sequences");
 
     private final Map<Symbol, Name> names = new HashMap<>();
+    private final Map<List<Symbol>, Name> recursive = new HashMap<>();
     private final Set<Symbol> introduced = new HashSet<>();
     private final Map<Symbol, Term> steps = new HashMap<>();
 
@@ -177,7 +179,7 @@ final class Translator {
                 if (at.value() != null) {
                     return at.value().is(Op.LAMBDA) ? Terms.open(at.value(), args) : at.value();
                 } else if (((Definition) symbol).kind() == Definition.Kind.RECURSIVE) {
-                    throw new UnsupportedException("The recursive operator " + symbol + " in a LET");
+                    return opaque((Definition) symbol, args, at);
                 }
                 return body((Definition) symbol, args, at);
             }
@@ -201,6 +203,29 @@ final class Translator {
         };
     }
 
+    /** Returns a recursive operator of a LET as an unknown function of its arguments and of the bound names that it uses. */
+    private Term opaque(Definition definition, List<Term> args, Environment env) {
+        Set<Symbol> used = new HashSet<>();
+        Exprs.reach(definition.body(), new HashSet<>(), part -> {
+            if (part instanceof Expr.Call call) {
+                used.add(call.symbol());
+            }
+        });
+        List<Symbol> key = new ArrayList<>(List.of(definition));
+        List<Term> all = new ArrayList<>(args);
+        for (Environment at = env; at != null; at = at.outer()) {
+            if (at.value() != null && used.remove(at.symbol())) {
+                key.add(at.symbol());
+                all.add(at.value());
+            }
+        }
+        if (all.stream().anyMatch(arg -> arg.is(Op.LAMBDA))) {
+            throw new UnsupportedException("The recursive operator " + definition + " in a LET, which uses an operator parameter");
+        }
+        return call(recursive.computeIfAbsent(key, k -> new Name(definition.name(), all.size(), definition.level(), Name.Kind.OPERATOR,
+                definition)), all);
+    }
+
     private Term except(Expr.Except except, Term old, int depth, @Nullable Environment env) {
         if (depth == except.path().size()) {
             return term(except.value(), new Environment(except.old(), old, env));
@@ -221,7 +246,8 @@ final class Translator {
         if (symbol == null) {
             return implies(Objects.requireNonNull(given), sequent(sequent, from + 1, env));
         }
-        Name name = new Name("NEW " + symbol.name(), symbol.arity(), symbol.level(), Name.Kind.OPERATOR, null);
+        Name name = new Name("NEW " + symbol.name(), symbol.arity(), symbol.level(),
+                symbol.isVariable() ? Name.Kind.VARIABLE : Name.Kind.OPERATOR, null);
         Term rest = sequent(sequent, from + 1, new Environment(symbol, argument(name), env));
         Term body = given == null ? rest : implies(in(call(name), given), rest);
         return symbol.arity() == 0 && symbol.level() == Level.CONSTANT ? Terms.bind(Op.ALL, List.of(), List.of(call(name)), body)

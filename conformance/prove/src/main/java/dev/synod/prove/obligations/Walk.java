@@ -224,7 +224,8 @@ public final class Walk {
     private Now proved(Step step, Now inner, Term statement, Position position, Now outer) {
         int first = leaves.size();
         prove(step, inner);
-        Fact fact = new Fact(label(step), statement, extent(first, outer.scope()), null, position);
+        Fact fact = new Fact(label(step), statement, extent(first, outer.scope()), null, position,
+                leaves.subList(first, leaves.size()).stream().map(Leaf::position).toList());
         return new Now(outer.scope().with(step.name(), fact, step.name() == null), outer.goal());
     }
 

@@ -8,6 +8,7 @@ import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
+import dev.synod.spec.resolved.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -52,6 +53,43 @@ public final class Schemas {
     /** Returns instances of a first-order schema, the most promising first. */
     public static List<Term> instances(Term schema, List<Term> facts, List<Term> goals) {
         return new Schemas(schema).find(facts, goals);
+    }
+
+    /** Returns whether a fact holds for all variables, state functions, actions or temporal formulas in some place. */
+    public static boolean isModal(Term fact) {
+        boolean declares = fact.is(Op.SCHEMA) || fact.is(Op.IMPLIES) || fact.is(Op.ALL);
+        return declares && (fact.is(Op.SCHEMA) && fact.name().level() != Level.CONSTANT || isModal(fact.body()));
+    }
+
+    /** Returns instances of a {@link #isModal modal} schema that have parts in common with some formulas. */
+    public static List<Term> modalInstances(Term schema, List<Term> formulas) {
+        return new Schemas(schema).findModal(formulas);
+    }
+
+    private List<Term> findModal(List<Term> formulas) {
+        Set<Term> targets = new LinkedHashSet<>();
+        formulas.forEach(formula -> subterms(formula, targets));
+        List<Term> patterns = new ArrayList<>();
+        Stream.concat(Stream.of(body), hypotheses.stream()).forEach(part -> part.visit(patterns::add));
+        List<Map<Name, Term>> partial = List.of(Map.of());
+        for (Term pattern : patterns.stream().filter(part -> part.loose() == 0 && mentionsOperator(part) && !isFlexible(part)).toList()) {
+            // Larger parts come first. A guess that does not fit a part is kept, after those that do.
+            partial = partial.stream().flatMap(values -> Stream.concat(
+                    targets.stream().flatMap(target -> match(pattern, target, values, List.of()).stream()), Stream.of(values)))
+                    .filter(Schemas::respectsLevels).distinct().limit(PARTIAL).toList();
+        }
+        return partial.stream().filter(values -> values.keySet().containsAll(operators)).map(this::instance).distinct().limit(MOST)
+                .toList();
+    }
+
+    /** A constant of a modal schema has the same value in all states, and a state function has no primes. */
+    private static boolean respectsLevels(Map<Name, Term> values) {
+        return values.entrySet().stream().allMatch(each -> each.getKey().level() == Level.CONSTANT ? isConstant(each.getValue())
+                : each.getValue().level().atMost(each.getKey().level()));
+    }
+
+    private static boolean isConstant(Term value) {
+        return value.level() == Level.CONSTANT && !value.has(part -> part.is(Op.CALL) && part.name().kind() == Name.Kind.PARAMETER);
     }
 
     private List<Term> find(List<Term> facts, List<Term> goals) {

@@ -77,7 +77,8 @@ class WrittenProofsTest {
 
         CheckedProof impossible = check(text.formatted("3"));
         assertThat(impossible.verdict()).isEqualTo(ProofVerdict.UNKNOWN);
-        assertThat(impossible.theorems()).last().satisfies(t -> assertThat(t.leaves().get(0).story().get(0)).contains("contradict each other"));
+        assertThat(impossible.theorems()).last()
+                .satisfies(t -> assertThat(t.leaves().get(0).story().get(0)).contains("contradict each other"));
         assertThat(check(text.formatted("8").replace("N = 7", "N \\in {6, 7}")).verdict()).isEqualTo(ProofVerdict.PROVED);
     }
 
@@ -120,11 +121,12 @@ class WrittenProofsTest {
 
     @Test
     void whoForgetsAFactSeesWhatIsPossibleWithoutIt() throws IOException {
-        CheckedLeaf leaf = check("LEMMA Known == x \\in Nat\nLEMMA ASSUME x \\in Int, x # 0 PROVE x > 0 OBVIOUS").theorems().get(1).leaves()
-                .get(0);
+        CheckedLeaf leaf = check("LEMMA ASSUME x \\in Int, x # 0 PROVE x > 0\n<1>1. x \\in Nat OMITTED\n<1> QED OBVIOUS").theorems().get(0)
+                .leaves().get(1);
 
         assertThat(leaf.standing()).as(leaf.toString()).isEqualTo(Standing.WRONG);
-        assertThat(leaf.story()).contains("It follows if you add: BY Known").anyMatch(line -> line.startsWith("there this is false: x > 0"));
+        assertThat(leaf.story()).contains("It follows if you add: BY <1>1")
+                .anyMatch(line -> line.startsWith("there this is false: x > 0"));
     }
 
     @Test
@@ -152,6 +154,70 @@ class WrittenProofsTest {
         assertThat(large.name()).isEqualTo("Large");
         assertThat(large.upTo()).as("the place of USE").containsExactly("Count:12");
         assertThat(proof.verdict()).isNotEqualTo(ProofVerdict.PROVED);
+    }
+
+    @Test
+    void hintsRecommendNothingThatIsRefutedOrUnproved() throws IOException {
+        List<CheckedTheorem> all = check("""
+                LEMMA Refuted == 0 = 1 OBVIOUS
+                LEMMA Hope == x = 7
+                LEMMA FromHope == x > 5 BY Hope
+                THEOREM Wanted == x > 3 OBVIOUS
+                THEOREM InSteps == y > 3
+                <1>1. y = 7 OBVIOUS
+                <1> QED OBVIOUS""").theorems();
+
+        assertThat(List.of(all.get(3).leaves().get(0), all.get(4).leaves().get(1))).allSatisfy(leaf -> {
+            assertThat(leaf.standing()).isNotEqualTo(Standing.PROVED);
+            assertThat(leaf.story()).noneMatch(line -> line.matches(".*(Refuted|Hope|<1>1).*"));
+        });
+    }
+
+    @Test
+    void lemmasAboutVariablesAndActionsAreInstantiatedOnlyWhereThatIsValid() throws IOException {
+        Path file = Files.writeString(folder.resolve("Count.tla"), MODULE.formatted("""
+                Grows(v) == v' = v + 1
+                LEMMA Opens == ASSUME NEW STATE s, Grows(s), s \\in Nat PROVE s' > s BY DEF Grows
+                THEOREM OfAnExpression == Grows(x + y) /\\ x + y \\in Nat => (x + y)' > x + y BY Opens
+                Stays(P, A) == []P /\\ [][A]_x
+                LEMMA First == ASSUME NEW STATE P, NEW ACTION A PROVE Stays(P, A) => P BY PTL DEF Stays
+                THEOREM OfAnAction == Stays(Inv, Up) => Inv BY First
+                LEMMA Free == ASSUME NEW VARIABLE v PROVE ENABLED (v' = 1) BY ExpandENABLED
+                THEOREM WrongForAnExpression == ENABLED ((IF x = x THEN 0 ELSE x)' = 1) BY Free
+                LEMMA Fixed == ASSUME NEW c, NEW STATE s PROVE s = c /\\ UNCHANGED s => (s = c)' OBVIOUS
+                THEOREM WrongForAConstant == x = y /\\ UNCHANGED x => (x = y)' BY Fixed
+                Last(n) == LET RECURSIVE F(_) F(k) == IF k = 0 THEN n ELSE F(k - 1) IN <<n, F(n)>>
+                THEOREM BesideARecursion == Last(3)[1] = 3 BY DEF Last
+                Start(n) == LET RECURSIVE F(_) F(k) == IF k = 0 THEN n ELSE F(k - 1) IN F(0)
+                THEOREM WrongForOtherArguments == Start(1) = Start(2) BY DEF Start
+                THEOREM WrongForAPrime == Start(x)' = Start(x) BY DEF Start"""));
+        CheckedProof proof = new ProofChecker().within(Duration.ofMillis(400)).check(file, List.of(), leaf -> { });
+
+        assertThat(proof.theorems()).allSatisfy(t -> assertThat(t.isProved()).as(t.toString()).isEqualTo(!t.name().startsWith("Wrong")));
+    }
+
+    @Test
+    void aTheoremOfAutomaticInductionCanBeCitedButNotItsHints() throws IOException {
+        String automatic = "Invariant == Inv\nLEMMA Hint == Invariant => Invariant' BY Inv\nTHEOREM Safe == Spec => [](%s)";
+        Path user = Files.writeString(folder.resolve("User.tla"), """
+                ---- MODULE User ----
+                EXTENDS Count_proof
+                THEOREM Cited == Spec => [](y >= 0) BY Safe, PTL DEF Spec
+                THEOREM Hinted == Invariant => Invariant' BY Hint
+                ====
+                """);
+        Files.writeString(folder.resolve("Count_proof.tla"),
+                MODULE.replace("Count", "Count_proof").formatted(automatic.formatted("y >= 0")));
+        List<CheckedTheorem> all = new ProofChecker().within(Duration.ofMillis(300)).check(user, List.of(), leaf -> { }).theorems();
+
+        assertThat(all.get(0).isProved()).isTrue();
+        assertThat(all.get(0).upTo()).isEmpty();
+        assertThat(all.get(1).upTo()).containsExactly("Hint of Count_proof");
+
+        Files.writeString(folder.resolve("Count_proof.tla"),
+                MODULE.replace("Count", "Count_proof").formatted(automatic.formatted("FALSE")));
+        assertThat(new ProofChecker().within(Duration.ofMillis(300)).check(user, List.of(), leaf -> { }).theorems().get(0).upTo())
+                .containsExactly("Safe of Count_proof");
     }
 
     @Test

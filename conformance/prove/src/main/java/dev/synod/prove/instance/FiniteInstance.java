@@ -1,0 +1,183 @@
+package dev.synod.prove.instance;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.TemporalFormula;
+import dev.synod.engine.TemporalFormula.When;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Symbol;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A specification with values for its constants, for one thread. It may miss states, but every state and step that it returns is one
+ * of the specification.
+ */
+@NullMarked
+public final class FiniteInstance {
+    private static final int MOST_STATES = 2000;
+    private static final long EVALUATION_NANOS = 2_000_000_000L;
+    /** The elements that stand for an infinite set in an existential quantifier. */
+    private static final ArraySet NUMBERS = ArraySet.of(IntValue.of(0), IntValue.of(1), IntValue.of(2));
+
+    private final Map<String, Value> constants;
+    private final Engine engine;
+    private final Evaluator evaluator;
+    private final List<Item> initial = new ArrayList<>();
+    private final List<Item> next = new ArrayList<>();
+    private final List<Item> constraints = new ArrayList<>();
+    private final Map<Expr, Optional<Value>> known = new IdentityHashMap<>();
+
+    /** Creates an instance without behaviours. A definition {@code None == CHOOSE v : v \notin S} gets a model value of its own. */
+    public FiniteInstance(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms) {
+        this.constants = new LinkedHashMap<>(constants);
+        Map<Definition.Source, Value> outsiders = new HashMap<>();
+        spec.names().values().stream().filter(FiniteInstance::isOutsider).map(Definition.class::cast)
+                .forEach(name -> outsiders.put(name.source(), constants.getOrDefault(name.name(), atoms.model(name.source().name()))));
+        engine = new Engine(spec, constants, atoms, source -> {
+            Value outsider = outsiders.get(source);
+            return outsider == null ? null : arguments -> outsider;
+        });
+        evaluator = new Evaluator(engine);
+    }
+
+    /** Returns whether a symbol is defined as some value outside a set. */
+    public static boolean isOutsider(Symbol symbol) {
+        return symbol instanceof Definition definition && definition.arity() == 0 && definition.level() == Level.CONSTANT
+                && definition.body() instanceof Expr.Bind choice && choice.binder() == Binder.CHOOSE
+                && choice.ranges().get(0).set() == null && choice.body().is(Builtin.NOT_IN);
+    }
+
+    /** Sets the behaviours, and returns whether the formula is an initial predicate, a next-state relation, invariants and fairness. */
+    public boolean specify(Expr behaviour) {
+        TemporalFormula formula = attempt(() -> TemporalFormula.of(behaviour, engine, evaluator));
+        if (formula == null || !formula.rest().stream().allMatch(part -> isFairness(part.expr()))) {
+            return false;
+        }
+        formula.parts(When.INITIAL).forEach(part -> initial.add(bounded(part.expr(), part.context())));
+        formula.parts(When.STEP).forEach(part -> next.add(bounded(part.formula(), part.context())));
+        formula.parts(When.ALWAYS).forEach(part -> constraints.add(new Item(part.expr(), part.context())));
+        return !initial.isEmpty() && !next.isEmpty();
+    }
+
+    private static boolean isFairness(Expr expr) {
+        return expr.is(Builtin.WEAK_FAIRNESS) || expr.is(Builtin.STRONG_FAIRNESS)
+                || expr.is(Builtin.AND) && expr.parts().stream().allMatch(FiniteInstance::isFairness)
+                || expr instanceof Expr.Bind all && all.binder() == Binder.FOR_ALL && isFairness(all.body());
+    }
+
+    private Item bounded(Expr formula, Context context) {
+        Map<Symbol.Bound, Value> samples = new LinkedHashMap<>();
+        Expr stronger = bounded(formula, samples);
+        Context inner = context;
+        for (Map.Entry<Symbol.Bound, Value> sample : samples.entrySet()) {
+            inner = inner.bind(sample.getKey(), sample.getValue());
+        }
+        return samples.isEmpty() ? new Item(formula, context) : new Item(stronger, inner);
+    }
+
+    /** Strengthens a formula by restricting its positive existential quantifiers over infinite sets to a few numbers. */
+    private Expr bounded(Expr expr, Map<Symbol.Bound, Value> samples) {
+        Definition definition = engine.definition(expr);
+        if (expr instanceof Expr.Op op && (op.is(Builtin.AND) || op.is(Builtin.OR))) {
+            return new Expr.Op(op.operator(), op.operands().stream().map(part -> bounded(part, samples)).toList(), op.position());
+        } else if (expr instanceof Expr.Let let) {
+            return new Expr.Let(let.definitions(), bounded(let.body(), samples), let.position());
+        } else if (definition != null && definition.kind() == Definition.Kind.OPERATOR && !definition.isNested()) {
+            int before = samples.size();
+            Expr body = bounded(Exprs.unfold(definition, expr.parts()), samples);
+            return samples.size() > before ? body : expr;
+        } else if (expr instanceof Expr.Bind some && some.binder() == Binder.EXISTS) {
+            return new Expr.Bind(Binder.EXISTS, some.ranges().stream().map(range -> bounded(range, samples)).toList(),
+                    bounded(some.body(), samples), some.position());
+        }
+        return expr;
+    }
+
+    private Expr.Range bounded(Expr.Range range, Map<Symbol.Bound, Value> samples) {
+        Expr set = range.set();
+        if (set != null && set.level() == Level.CONSTANT && Exprs.free(set).isEmpty() && constant(set) instanceof SetValue all
+                && !all.isEnumerable()) {
+            Symbol.Bound name = new Symbol.Bound("sample", 0, set.position());
+            samples.put(name, NUMBERS.filter(number -> Boolean.TRUE.equals(attempt(() -> all.contains(number)))));
+            return new Expr.Range(range.symbols(), range.tuple(), Exprs.name(name));
+        }
+        return range;
+    }
+
+    /** Returns the engine. */
+    public Engine engine() {
+        return engine;
+    }
+
+    /** Returns the values of the constants. */
+    public Map<String, Value> constants() {
+        return constants;
+    }
+
+    /** Returns the value of a closed constant expression; null if the engine cannot compute it. */
+    public @Nullable Value constant(Expr expr) {
+        return known.computeIfAbsent(expr, key -> Optional.ofNullable(value(expr, engine.top(), engine.unknown()))).orElse(null);
+    }
+
+    /** Returns the value of an expression in a state; null if the engine cannot compute it. */
+    public @Nullable Value value(Expr expr, Context context, State state) {
+        return attempt(() -> evaluator.value(expr, context, state, engine.unknown()));
+    }
+
+    /** Returns some of the initial states. */
+    public List<State> initialStates() {
+        return states(sink -> evaluator.initialStates(initial, engine.unknown(), sink));
+    }
+
+    /** Returns some of the successors of a state. */
+    public List<State> successors(State state) {
+        return states(sink -> evaluator.nextStates(next, state, engine.unknown(), sink));
+    }
+
+    private List<State> states(Function<Evaluator.Sink, Boolean> enumeration) {
+        Set<State> found = new LinkedHashSet<>();
+        attempt(() -> enumeration.apply(state -> state.isComplete() && found.add(state) && found.size() >= MOST_STATES));
+        return found.stream().filter(state -> constraints.stream()
+                .allMatch(constraint -> BoolValue.TRUE.equals(value(constraint.expr(), constraint.context(), state)))).toList();
+    }
+
+    private <T> @Nullable T attempt(Supplier<T> evaluation) {
+        Deadline.check();
+        evaluator.watch().limit(EVALUATION_NANOS);
+        try {
+            return evaluation.get();
+        } catch (EvalException | LimitException e) {
+            return null;
+        }
+    }
+}

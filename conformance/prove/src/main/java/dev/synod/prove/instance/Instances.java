@@ -1,0 +1,239 @@
+package dev.synod.prove.instance;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.search.ConfiguredModel;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
+import dev.synod.engine.value.Value;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.UnusableInputException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Finds values for the constants that satisfy all assumptions and allow a behaviour, in TLC's models or by trial. */
+@NullMarked
+public final class Instances {
+    private static final int TRIALS = 60;
+    private static final int LARGEST_CHOICE = 5000;
+    private static final int LARGEST_SIZE = 5;
+    private static final double FIRST_OPTION = 0.6;
+
+    private final ResolvedSpec spec;
+    private final Expr behaviour;
+    private final BiPredicate<String, Value> admissible;
+    private final List<Expr> assumptions = new ArrayList<>();
+    private final Set<Symbol> sets = new HashSet<>();
+    private final Set<Symbol> numbers = new HashSet<>();
+    /** For a constant c, the formula {@code c \in S} or {@code c \subseteq S} that is assumed. */
+    private final Map<Symbol, Expr> bounds = new HashMap<>();
+    private final Map<Symbol, String> prefixes = new LinkedHashMap<>();
+    private final Atoms atoms;
+    private boolean trusting;
+
+    /**
+     * Prepares the search.
+     *
+     * @param admissible whether a constant may have a value, as far as the assumptions do not say
+     */
+    public Instances(ResolvedSpec spec, Expr behaviour, BiPredicate<String, Value> admissible) {
+        this.spec = spec;
+        this.behaviour = behaviour;
+        this.admissible = admissible;
+        for (Step step : spec.statements()) {
+            if (step.claim() instanceof Step.Assume assume) {
+                assumptions.addAll(Exprs.conjuncts(assume.statement()));
+            }
+        }
+        Set<Definition> entered = new HashSet<>();
+        Stream.concat(assumptions.stream(), Stream.of(behaviour)).forEach(expr -> Exprs.reach(expr, entered, this::noteUse));
+        assumptions.forEach(this::noteBound);
+        List<String> words = new ArrayList<>(spec.words());
+        for (Symbol constant : spec.constants()) {
+            String letter = constant.name().substring(0, 1).toLowerCase(Locale.ROOT);
+            String prefix = prefixes.containsValue(letter) ? constant.name() : letter;
+            prefixes.put(constant, prefix);
+            IntStream.rangeClosed(1, LARGEST_SIZE).forEach(i -> words.add(prefix + i));
+        }
+        atoms = new Atoms(words);
+    }
+
+    private void noteUse(Expr expr) {
+        if (expr instanceof Expr.Bind bind) {
+            bind.ranges().forEach(range -> note(range.set(), sets));
+        } else if (expr.is(Builtin.IN) || expr.is(Builtin.NOT_IN)) {
+            note(expr.parts().get(1), sets);
+        } else if (expr instanceof Expr.Fields fields && fields.set() || Stream.of(Builtin.SUBSETS, Builtin.SUBSET_OF, Builtin.PRODUCT,
+                Builtin.FUNCTIONS, Builtin.CUP, Builtin.CAP, Builtin.DIFFERENCE).anyMatch(expr::is)) {
+            expr.parts().forEach(part -> note(part, sets));
+        } else if (expr instanceof Expr.Call call && call.symbol() instanceof Definition operator) {
+            String module = operator.source().module();
+            if (module.equals("Naturals") || module.equals("FiniteSets")) {
+                call.arguments().forEach(part -> note(part, module.equals("Naturals") ? numbers : sets));
+            }
+        }
+    }
+
+    private static void note(@Nullable Expr expr, Set<Symbol> found) {
+        if (expr instanceof Expr.Call call && call.arguments().isEmpty() && found.add(call.symbol())
+                && call.symbol() instanceof Definition alias) {
+            note(alias.body(), found);
+        }
+    }
+
+    private void noteBound(Expr assumption) {
+        if ((assumption.is(Builtin.IN) || assumption.is(Builtin.SUBSET_OF)) && assumption.parts().get(0) instanceof Expr.Call call) {
+            bounds.putIfAbsent(call.symbol(), assumption);
+        }
+    }
+
+    /** Accepts from now on assumptions that the engine cannot evaluate. Instances may then violate them. */
+    public void trustAssumptions() {
+        trusting = true;
+    }
+
+    /**
+     * Returns an instance in which sets have about so many elements, at most five.
+     *
+     * @param usual whether to prefer the usual values, such as all majorities for a set of quorums
+     */
+    public Optional<FiniteInstance> guess(int size, boolean usual, Random random) {
+        List<Symbol> order = Stream.concat(prefixes.keySet().stream().filter(constant -> !bounds.containsKey(constant)),
+                prefixes.keySet().stream().filter(bounds::containsKey)).toList();
+        Set<Map<String, Value>> tried = new HashSet<>();
+        for (int trial = 0; trial < TRIALS && order.stream().allMatch(constant -> constant.arity() == 0); trial++) {
+            Map<String, Value> values = new LinkedHashMap<>();
+            for (Symbol constant : order) {
+                List<Value> options = options(constant, size, values, random).stream()
+                        .filter(value -> admissible.test(constant.name(), value)).toList();
+                if (!options.isEmpty()) {
+                    boolean first = usual ? trial == 0 || random.nextDouble() < FIRST_OPTION : !bounds.containsKey(constant);
+                    values.put(constant.name(), options.get(first ? 0 : usual ? random.nextInt(options.size()) : options.size() - 1));
+                }
+            }
+            Optional<FiniteInstance> found = values.size() == order.size() && tried.add(values) ? usable(values, atoms) : Optional.empty();
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns values to try for a constant, the most likely first. */
+    private List<Value> options(Symbol constant, int size, Map<String, Value> earlier, Random random) {
+        List<Value> small = Stream.of(size, size - 1, 1, 0, size + 1).<Value>map(IntValue::of).toList();
+        Expr bound = bounds.get(constant);
+        if (bound != null && new FiniteInstance(spec, earlier, atoms).constant(bound.parts().get(1)) instanceof SetValue set) {
+            try {
+                return bound.is(Builtin.IN) ? elements(set, small, random) : subsets(set, size, random);
+            } catch (EvalException | LimitException e) {
+                return List.of();
+            }
+        }
+        List<Value> own = new ArrayList<>();
+        own.add(ArraySet.of(IntStream.rangeClosed(1, size).mapToObj(i -> atoms.model(prefixes.get(constant) + i)).toList()));
+        earlier.values().stream().filter(value -> value instanceof ArraySet set && set.allMatch(Atom.class::isInstance))
+                .forEach(set -> own.add(majorities(Sets.subsets((ArraySet) set).explicit())));
+        own.add(Sets.interval(IntValue.of(1), IntValue.of(size)).explicit());
+        if (sets.contains(constant)) {
+            return own;
+        }
+        return numbers.contains(constant) ? small : List.of(atoms.model(constant.name()), own.get(0), small.get(0), BoolValue.TRUE);
+    }
+
+    private static List<Value> elements(SetValue set, List<Value> small, Random random) {
+        List<Value> options = new ArrayList<>(small.stream().filter(set::contains).toList());
+        if (set.bound() <= LARGEST_CHOICE && !set.isEmpty()) {
+            ArraySet all = set.explicit();
+            options.add(all.get(random.nextInt(all.size())));
+        }
+        return options;
+    }
+
+    private static List<Value> subsets(SetValue set, int size, Random random) {
+        if (set.bound() > LARGEST_CHOICE) {
+            return Stream.of(1, 0).<Value>map(low -> Sets.interval(IntValue.of(low), IntValue.of(low + size - 1L)).explicit()).toList();
+        }
+        ArraySet all = set.explicit();
+        ArraySet some = all.filter(element -> random.nextBoolean());
+        return all.allMatch(SetValue.class::isInstance) ? List.of(majorities(all), some) : List.of(some, all);
+    }
+
+    /** Returns those of some sets that have more than half as many elements as their union. */
+    private static ArraySet majorities(ArraySet sets) {
+        int whole = Sets.unionOf(sets).explicit().size();
+        return sets.filter(set -> 2 * SetValue.cast(set).explicit().size() > whole);
+    }
+
+    /** Returns the instances of the models {@code M.cfg} and {@code MCM.cfg} beside a module, for each module M that it uses. */
+    public List<FiniteInstance> ofModels(Path module, List<Path> library) {
+        List<FiniteInstance> found = new ArrayList<>();
+        for (String name : new TreeSet<>(spec.sources().keySet()).stream().flatMap(each -> Stream.of(each, "MC" + each)).toList()) {
+            Path model = module.resolveSibling(name + ".tla");
+            Path configuration = module.resolveSibling(name + ".cfg");
+            if (Files.isRegularFile(model) && Files.isRegularFile(configuration)) {
+                try {
+                    ofModel(ConfiguredModel.load(model, Configuration.read(configuration), library).engine()).ifPresent(found::add);
+                } catch (EvalException | LimitException | ResolutionException | UnusableInputException e) {
+                    // A model that cannot be loaded says nothing about the proof. Model checking reports it.
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Takes only the constants: with a model's other overrides it would be another specification. */
+    private Optional<FiniteInstance> ofModel(Engine model) {
+        Map<String, Value> values = new LinkedHashMap<>();
+        for (Symbol constant : spec.constants()) {
+            Symbol there = model.spec().names().get(constant.name());
+            if (there == null || there.arity() > 0) {
+                return Optional.empty();
+            }
+            values.put(constant.name(), new Evaluator(model).value(Exprs.name(there)).settled());
+        }
+        return values.entrySet().stream().allMatch(each -> admissible.test(each.getKey(), each.getValue())) ? usable(values, model.atoms())
+                : Optional.empty();
+    }
+
+    private Optional<FiniteInstance> usable(Map<String, Value> values, Atoms words) {
+        Deadline.checkNow();
+        FiniteInstance instance = new FiniteInstance(spec, values, words);
+        boolean usable = assumptions.stream().map(instance::constant)
+                .allMatch(truth -> truth == null ? trusting : truth.equals(BoolValue.TRUE))
+                && instance.specify(behaviour) && !instance.initialStates().isEmpty();
+        return usable ? Optional.of(instance) : Optional.empty();
+    }
+}
