@@ -8,6 +8,7 @@ import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.Suggestion;
+import dev.synod.prove.instance.Walks;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.WorkFiles;
@@ -68,8 +69,8 @@ final class ProveCommand implements Callable<Integer> {
     @Option(names = "--refute", description = "Only search for the smallest counterexample to induction.")
     private boolean refute;
 
-    @Option(names = "--suggest", description = "Suggest missing conjuncts: formulas that hold in all reachable states of small models "
-            + "and exclude the counterexamples to induction.")
+    @Option(names = "--suggest", description = "Infer the conjuncts that the invariant lacks, or all of it if the module defines "
+            + "none, and try to prove the result.")
     private boolean suggest;
 
     @Option(names = "--bound", paramLabel = "CONSTANT=SIZE",
@@ -152,23 +153,24 @@ final class ProveCommand implements Callable<Integer> {
     }
 
     /**
-     * Suggests conjuncts for the invariant. Returns {@code UNKNOWN}, since nothing is proved, or {@code REFUTED} if there is a
+     * Suggests conjuncts for the invariant. Returns {@code UNKNOWN}, since the module as written is not judged, or {@code REFUTED} if there is a
      * step that no suggestion forbids.
      */
     private ProofVerdict suggest(Prover prover, Path module, PrintWriter out) {
         Suggestion found = prover.suggest(module, library);
-        out.println("  " + found.candidates() + " formulas were tried, about one process, or about one or two messages or records. "
-                + found.reached() + " of them are true in all states that models with two or three processes reach, and no step in a small "
-                + "world leads out of " + found.invariant().size() + " of these, if all are true:");
-        found.invariant().forEach(c -> out.println("    " + c));
-        if (found.conjuncts().isEmpty() && found.open().isEmpty()) {
-            out.println("  No step was found that leads out of the invariant itself. If the proof fails, one of them may be missing");
-        } else if (!found.conjuncts().isEmpty()) {
-            out.println("  Add this to the invariant, and try to prove it:");
-            found.conjuncts().forEach(c -> out.println("    /\\ " + c));
+        out.println("  " + found.candidates() + " formulas were tried, and " + found.reached()
+                + " of them hold in the sampled reachable states (seed " + Walks.SEED + ")");
+        if (found.conjuncts().isEmpty()) {
+            out.println(found.proved() ? "  Nothing is missing: the invariant is inductive and implies the properties"
+                    : "  No missing conjunct was found, and the invariant is not proved");
+        } else {
+            out.println(found.proved() ? "  This invariant is proved to be inductive and to imply the properties:"
+                    : "  This invariant excludes more counterexamples, but is not proved:");
+            out.println("    " + invariant + " ==");
+            found.invariant().forEach(c -> out.print("      /\\ " + c.indent(9).stripLeading()));
         }
         found.open().ifPresent(step -> {
-            out.println("  None of them forbids this:");
+            out.println("  No candidate excludes this counterexample:");
             step.story().forEach(line -> out.println("    " + line));
         });
         out.flush();

@@ -261,19 +261,6 @@ final class Judge {
         }
     }
 
-    /** Returns those of some predicates that are true in all states that are reached with some constants. */
-    List<ProofModule.Conjunct> trueWhereReached(Counterexample constants, List<ProofModule.Conjunct> predicates, int highest) {
-        List<ProofModule.Conjunct> rest = new ArrayList<>(predicates);
-        try (BoundedSpec spec = load(constants, highest, predicates.stream().map(ProofModule.Conjunct::name).toList())) {
-            SpecStepper stepper = spec.stepper();
-            visit(stepper, highest, MOST, state -> {
-                rest.removeIf(p -> !stepper.holds(predicates.indexOf(p), state));
-                return !rest.isEmpty();
-            });
-        }
-        return rest;
-    }
-
     /**
      * Visits states that are reached.
      *
@@ -344,16 +331,6 @@ final class Judge {
             });
         }
         return found;
-    }
-
-    /** Returns those of some predicates that are false in the state of a counterexample. */
-    List<ProofModule.Conjunct> excluding(Counterexample found, List<ProofModule.Conjunct> predicates) {
-        Map<String, Value> state = found.before().isEmpty() ? found.after() : found.before();
-        int highest = (int) Math.max(0, state.values().stream().mapToLong(Judge::highest).max().orElse(0));
-        try (BoundedSpec spec = load(found, highest + 1, predicates.stream().map(ProofModule.Conjunct::name).toList())) {
-            int[] there = state(spec.stepper(), state);
-            return predicates.stream().filter(p -> !spec.stepper().holds(predicates.indexOf(p), there)).toList();
-        }
     }
 
     /** Returns up to which number a model goes in which something is evaluated: no quantifier over numbers is to miss one that matters. */

@@ -126,7 +126,8 @@ public final class Prover {
         Specification specification = SpecificationReader.read(module, library);
         Induction induction = new Induction(specification, invariant, replaced, without, sizes);
         try (Proving proof = new Proving(specification, module, library, induction, cache, (int) limit.toMillis(), refuting)) {
-            return proof.prove(whole, each);
+            ProofResult result = proof.prove(whole, each);
+            return refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
         } catch (UntranslatableException e) {
             ProofResult.Judged judged = new ProofResult.Judged("the specification has a translation", "", "", ProofVerdict.UNKNOWN,
                     e.place() + " " + e.getMessage(), Optional.empty());
@@ -264,18 +265,17 @@ public final class Prover {
     }
 
     /**
-     * Looks for conjuncts that the invariant lacks: formulas about the variables that are true in all states which small models
-     * reach, that no step leads out of, and that forbid the counterexamples to the induction.
+     * Infers conjuncts with which the invariant is inductive and implies the properties, and tries to prove that. The module need not
+     * define {@code Invariant}. The search may take about twelve times the limit for one formula.
      *
      * @param module  the proof module's file
      * @param library as above
-     * @return what was found; never null. Whether it is a proof, {@link #prove} says
-     * @throws dev.synod.tlc.UnusableInputException as above, or if the specification has no translation
+     * @return what was found; never null
+     * @throws dev.synod.tlc.UnusableInputException as above, or if the specification has no translation or no small instance
      */
     public Suggestion suggest(Path module, List<Path> library) {
         try {
-            return new Suggesting(SpecificationReader.read(module, library), module, library, invariant, LONG * (int) limit.toMillis())
-                    .suggest(without);
+            return new Suggesting(SpecificationReader.read(module, library), module, library, limit).suggest(invariant, without);
         } catch (UntranslatableException e) {
             throw untranslatable(module, e);
         }

@@ -43,6 +43,7 @@ final class Proving implements AutoCloseable {
     private final int limit;
     /** Whether to look for counterexamples to what is not proved. */
     private final boolean refuting;
+    private boolean reaching = true;
     private final ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     private final Semaphore room = new Semaphore(Runtime.getRuntime().availableProcessors() * 2);
     private final Digests digests = new Digests();
@@ -69,6 +70,12 @@ final class Proving implements AutoCloseable {
     /** Leaves out all that is about steps: there remains that the invariant has a meaning and implies the properties. */
     Proving ofStates() {
         translation.obligations = translation.obligations.stream().filter(o -> o.step().isEmpty()).toList();
+        return this;
+    }
+
+    /** Leaves open whether the first state of a counterexample is reachable, which takes long to find out. */
+    Proving withoutReachability() {
+        reaching = false;
         return this;
     }
 
@@ -158,7 +165,7 @@ final class Proving implements AutoCloseable {
         boolean refuted = against.isPresent() && against.get().confirmed().isEmpty();
         if (refuted) {
             reason = Refuting.REFUTED;
-            against = against.map(worlds::reached);
+            against = reaching ? against.map(worlds::reached) : against;
         } else if (against.isPresent()) {
             reason += ". In a finite instance it found this step, but " + against.get().confirmed().get();
         }

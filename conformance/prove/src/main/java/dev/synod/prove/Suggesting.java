@@ -1,60 +1,97 @@
 package dev.synod.prove;
 
 import com.microsoft.z3.Context;
+import dev.synod.engine.State;
+import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
 import dev.synod.files.OutputFile;
+import dev.synod.prove.inference.Inference;
+import dev.synod.prove.inference.Lemma;
+import dev.synod.prove.instance.FiniteInstance;
+import dev.synod.prove.instance.Instances;
+import dev.synod.prove.instance.SafetyClaim;
+import dev.synod.prove.instance.Sample;
+import dev.synod.prove.logic.Deadline;
 import dev.synod.spec.Specification;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.SharedModules;
+import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Looks for conjuncts that an invariant lacks. {@link Candidates} are kept if they are true in the states that small models reach,
- * then if no step in a small world leads out of them, and of these are taken the fewest that forbid the counterexamples.
- *
- * <p>That is a guess. Whether the invariant is inductive with them is for a proof to say.
+ * Infers the conjuncts that an invariant lacks. {@link Inference} proposes them, the prover tries them in a temporary module, and its
+ * counterexamples go back to the inference.
  */
 final class Suggesting {
-    private static final String NAME = "Candidate";
+    private static final String NAME = "SynodSuggestion";
+    private static final int ROUNDS = 20;
+    /** The time for the whole inference, in limits for one formula. */
+    private static final int WHOLE = 10;
+
+    /** What is wanted of the prover if it fails, and its time for one formula. */
+    private enum Effort {
+        GLANCE(300), COUNTEREXAMPLE(300), PROOF(3000), EXPLANATION(3000);
+
+        private final int milliseconds;
+
+        Effort(int milliseconds) {
+            this.milliseconds = milliseconds;
+        }
+    }
 
     private final Specification specification;
     private final Path module;
-    private final List<Path> library;
-    private final String invariant;
-    private final int milliseconds;
+    private final List<Path> folders = new ArrayList<>();
+    private final Duration limit;
+    private List<String> given = List.of();
+    private List<String> properties = List.of();
+    private Optional<Counterexample> open = Optional.empty();
 
-    Suggesting(Specification specification, Path module, List<Path> library, String invariant, int milliseconds) {
-        this.invariant = invariant;
+    Suggesting(Specification specification, Path module, List<Path> library, Duration limit) {
         this.specification = specification;
         this.module = module.toAbsolutePath().normalize();
-        this.library = List.copyOf(library);
-        this.milliseconds = milliseconds;
+        this.limit = limit;
+        folders.add(this.module.getParent());
+        folders.addAll(SharedModules.library(module, library));
     }
 
     /**
-     * Returns conjuncts that would exclude the counterexamples to the induction.
+     * Returns conjuncts with which an invariant is inductive.
      *
-     * @param without conjuncts that the invariant is taken not to have
+     * @param invariant its name; under the default name it need not be defined
+     * @param without   conjuncts that it is taken not to have
      */
-    Suggestion suggest(Set<String> without) {
-        Induction alone = new Induction(specification, invariant, Map.of(), without, Map.of());
-        alone.translate(Context::new, null, true).logic.z3.close();
-        Map<String, String> formulas = new LinkedHashMap<>();
-        Candidates.of(alone.variables()).forEach(f -> formulas.put(NAME + (formulas.size() + 1), f));
+    Suggestion suggest(String invariant, Set<String> without) {
+        if (!invariant.equals(ProofModule.INVARIANT) || specification.find(specification.root(), invariant).isPresent()) {
+            given = names(ProofModule.of(specification, invariant).without(without).conjuncts());
+        }
         Path folder = null;
         try {
             folder = Files.createTempDirectory("synod-suggest");
-            return suggest(without, formulas, OutputFile.writeString(folder.resolve("Candidates.tla"), text(formulas)));
+            return suggest(folder.resolve(NAME + ".tla"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -62,39 +99,151 @@ final class Suggesting {
         }
     }
 
-    private String text(Map<String, String> formulas) {
-        StringBuilder text = new StringBuilder("---- MODULE Candidates ----\nEXTENDS " + specification.root() + "\n");
-        formulas.forEach((name, formula) -> text.append(name).append(" == ").append(formula).append('\n'));
-        text.append(NAME).append("s ==\n");
-        formulas.keySet().forEach(name -> text.append("  /\\ ").append(name).append('\n'));
-        text.append(formulas.isEmpty() ? "  TRUE\n" : "");
-        return text.append("====\n").toString();
+    private static List<String> names(List<ProofModule.Conjunct> conjuncts) {
+        return conjuncts.stream().map(ProofModule.Conjunct::name).toList();
     }
 
-    private Suggestion suggest(Set<String> without, Map<String, String> formulas, Path written) {
-        List<Path> folders = new ArrayList<>(List.of(module.getParent()));
-        folders.addAll(SharedModules.library(module, library));
-        Specification with = SpecificationReader.read(written, folders);
-        Induction induction = new Induction(with, invariant, Map.of(), without, Map.of());
-        List<ProofModule.Conjunct> candidates = formulas.isEmpty() ? List.of() : ProofModule.conjuncts(with, NAME + "s");
-        induction.translate(Context::new, null, candidates).logic.z3.close();
-        try (Worlds worlds = new Worlds(with, written, folders, induction)) {
-            List<ProofModule.Conjunct> held = new ArrayList<>(induction.proof().conjuncts());
-            List<ProofModule.Conjunct> reached = worlds.reached(candidates);
-            List<ProofModule.Conjunct> inductive = new ArrayList<>(worlds.inductive(held, reached, milliseconds));
-            inductive.sort(Comparator.comparing(c -> formulas.get(c.name()).length()));
-            List<String> all = inductive.stream().map(c -> formulas.get(c.name())).toList();
-            List<String> chosen = new ArrayList<>();
-            while (true) {
-                Optional<Counterexample> open = worlds.search(held, List.of(), milliseconds).filter(c -> c.confirmed().isEmpty());
-                Optional<ProofModule.Conjunct> next = open.flatMap(c -> worlds.excluding(c, inductive).stream().findFirst());
-                if (next.isEmpty()) {
-                    return new Suggestion(chosen, candidates.size(), reached.size(), all, open);
-                }
-                chosen.add(formulas.get(next.get().name()));
-                inductive.remove(next.get());
-                held.add(next.get());
-            }
+    private Suggestion suggest(Path file) {
+        Induction alone = induction(file, given);
+        alone.translate(Context::new, null, true).logic.z3.close();
+        properties = names(alone.proof().properties());
+        write(file, Stream.concat(given.stream(), properties.stream()).toList());
+        ResolvedSpec spec = Retesting.resolved(file, folders);
+        List<Expr> formulas = new ArrayList<>(Exprs.conjuncts(spec.definition(NAME).orElseThrow().body()));
+        List<Lemma> stated = IntStream.range(0, formulas.size()).<Lemma>mapToObj(i -> {
+            Expr formula = formulas.get(i);
+            return new Lemma.Stated(i < given.size() ? given.get(i) : properties.get(i - given.size()),
+                    sample -> BoolValue.TRUE.equals(sample.value(formula)));
+        }).toList();
+        Optional<Expr> behaviour = SafetyClaim.of(spec).stream().map(SafetyClaim::behaviour).findFirst();
+        behaviour.ifPresent(formulas::add);
+        List<Sample> reached = behaviour.map(formula -> Inference.reachable(new Instances(spec, formula, Retesting.admissible(alone)),
+                module,
+                folders, limit.dividedBy(2))).orElse(List.of());
+        if (reached.isEmpty()) {
+            throw new UnusableInputException(module.toString(),
+                    "no values of the constants that satisfy the assumptions and allow a behaviour",
+                    "a small instance whose states can be enumerated",
+                            "put a TLC model beside it: X.cfg, or MCX.tla and MCX.cfg, for a module X");
         }
+        Inference inference = Deadline.within(limit.multipliedBy(WHOLE), () -> new Inference(formulas, reached,
+                stated.subList(0, given.size()), stated.subList(given.size(), stated.size()), limit.multipliedBy(2)), null);
+        if (inference == null) {
+            return new Suggestion(List.of(), 0, 0, given, Optional.empty());
+        }
+        boolean proved = Deadline.within(limit.multipliedBy(WHOLE), () -> converge(inference, spec, file), false);
+        if (proved) {
+            Deadline.within(limit.multipliedBy(2), () -> {
+                inference.minimise(() -> failed(file, conjuncts(inference), Effort.GLANCE).isEmpty());
+                return true;
+            }, false);
+        }
+        List<String> all = conjuncts(inference);
+        return new Suggestion(all.stream().filter(text -> !given.contains(text)).toList(),
+                (int) Math.min(Integer.MAX_VALUE, inference.tried()),
+                inference.survivors(), all, open, proved);
+    }
+
+    private List<String> conjuncts(Inference inference) {
+        return Stream.of(inference.chosenTypes().stream().map(Lemma::text), given.stream(),
+                inference.chosenLemmas().stream().map(Lemma::text))
+                .flatMap(texts -> texts).toList();
+    }
+
+    /** Alternates between inference and proof, and returns whether the invariant is proved. */
+    private boolean converge(Inference inference, ResolvedSpec spec, Path file) {
+        long end = System.nanoTime() + limit.multipliedBy(WHOLE).toNanos();
+        for (int round = 0; round < ROUNDS && (round == 0 || System.nanoTime() < end); round++) {
+            inference.strengthen();
+            List<String> texts = conjuncts(inference);
+            Optional<ProofResult.Judged> failed = failed(file, texts, Effort.COUNTEREXAMPLE)
+                    .flatMap(first -> first.verdict() == ProofVerdict.REFUTED ? Optional.of(first) : failed(file, texts, Effort.PROOF));
+            if (failed.isEmpty()) {
+                return true;
+            }
+            open = failed.get().against().filter(step -> failed.get().verdict() == ProofVerdict.REFUTED);
+            Optional<Lemma> culprit = Stream.concat(inference.chosenTypes().stream(), inference.chosenLemmas().stream())
+                    .filter(lemma -> name(texts, texts.indexOf(lemma.text())).equals(failed.get().goal())).findFirst();
+            boolean changed = open.isPresent() ? inference.exclude(List.of(failure(open.get(), spec)))
+                    : culprit.filter(inference::discard).isPresent() || !hasTypes() && inference.chooseTypes();
+            if (!changed) {
+                open = open.map(step -> failed(file, texts, Effort.EXPLANATION).flatMap(ProofResult.Judged::against).orElse(step));
+                return false;
+            }
+            open = Optional.empty();
+        }
+        return false;
+    }
+
+    private boolean hasTypes() {
+        return given.stream().anyMatch(text -> text.matches("\\w*Type\\w*"));
+    }
+
+    /** Returns the first obligation that is not proved. */
+    private Optional<ProofResult.Judged> failed(Path file, List<String> conjuncts, Effort effort) {
+        Deadline.checkNow();
+        int milliseconds = (int) Math.min(limit.toMillis(), effort.milliseconds);
+        return Deadline.unlimited(() -> {
+            Induction induction = induction(file, conjuncts);
+            try (Proving proof = new Proving(induction.specification(), file, folders, induction, file.resolveSibling("proofs"),
+                    milliseconds, effort != Effort.GLANCE)) {
+                return (effort == Effort.EXPLANATION ? proof : proof.withoutReachability()).prove(false, each -> { }).obligations().stream()
+                        .filter(each -> each.verdict() != ProofVerdict.PROVED).findFirst();
+            }
+        });
+    }
+
+    private Induction induction(Path file, List<String> conjuncts) {
+        write(file, conjuncts);
+        return new Induction(SpecificationReader.read(file, folders), NAME, Map.of(), Set.of(), Map.of());
+    }
+
+    /** Returns the name of a conjunct in the temporary module. One that is a name keeps it, since hints refer to that. */
+    private static String name(List<String> conjuncts, int index) {
+        return conjuncts.get(index).matches("\\w+") && !conjuncts.subList(0, index).contains(conjuncts.get(index)) ? conjuncts.get(index)
+                : NAME + index;
+    }
+
+    private void write(Path file, List<String> conjuncts) {
+        StringBuilder text = new StringBuilder("---- MODULE " + NAME + " ----\nEXTENDS " + specification.root() + "\n");
+        List<String> names = IntStream.range(0, conjuncts.size()).mapToObj(i -> name(conjuncts, i)).toList();
+        IntStream.range(0, names.size()).filter(i -> names.get(i).startsWith(NAME))
+                .forEach(i -> text.append(names.get(i)).append(" ==\n").append(conjuncts.get(i).indent(2)));
+        try {
+            OutputFile.writeString(file, text + NAME + " == " + (names.isEmpty() ? "TRUE" : String.join(" /\\ ", names)) + "\n====\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Inference.Failure failure(Counterexample step, ResolvedSpec spec) {
+        Atoms atoms = new Atoms(spec.words());
+        Map<String, Value> constants = new LinkedHashMap<>();
+        step.constants().forEach((name, value) -> constants.put(name, value(value, atoms)));
+        spec.constants().forEach(constant -> constants.putIfAbsent(constant.name(), atoms.model(constant.name())));
+        FiniteInstance instance = new FiniteInstance(spec, constants, atoms);
+        Function<Map<String, dev.synod.trace.Value>, Sample> sample = values -> new Sample(instance,
+                new State(spec.variables().stream().map(variable -> value(values.get(variable.name()), atoms)).toArray(Value[]::new)));
+        return new Inference.Failure(step.before().isEmpty() ? null : sample.apply(step.before()),
+                sample.apply(step.after().isEmpty() ? step.before() : step.after()));
+    }
+
+    private static Value value(dev.synod.trace.Value value, Atoms atoms) {
+        Map<Value, Value> entries = new HashMap<>();
+        if (value instanceof dev.synod.trace.Value.SetOf set) {
+            return ArraySet.of(set.elements().stream().map(each -> value(each, atoms)).toList());
+        } else if (value instanceof dev.synod.trace.Value.Tup tuple) {
+            return TupleValue.of(tuple.elements().stream().map(each -> value(each, atoms)).toList());
+        } else if (value instanceof dev.synod.trace.Value.Rec fields) {
+            fields.fields().forEach((name, field) -> entries.put(atoms.string(name), value(field, atoms)));
+        } else if (value instanceof dev.synod.trace.Value.Fun function) {
+            function.entries().forEach(entry -> entries.put(value(entry.key(), atoms), value(entry.value(), atoms)));
+        } else {
+            return value instanceof dev.synod.trace.Value.Int number ? IntValue.of(number.value())
+                    : value instanceof dev.synod.trace.Value.Bool truth ? BoolValue.of(truth.value())
+                    : value instanceof dev.synod.trace.Value.Str text ? atoms.string(text.value())
+                    : atoms.model(value instanceof dev.synod.trace.Value.Model model ? model.name() : String.valueOf(value));
+        }
+        return FunctionValue.of(entries);
     }
 }

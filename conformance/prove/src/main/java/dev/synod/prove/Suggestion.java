@@ -6,17 +6,23 @@ import java.util.Optional;
 /**
  * Conjuncts that an invariant may lack.
  *
- * @param conjuncts  the formulas, in TLA+: together they forbid all counterexamples that were found; empty if there was none, or
- *                   if no candidate forbids it
- * @param candidates how many formulas there were to begin with
+ * @param conjuncts  the formulas to add, in TLA+; empty if none is needed, or if no candidate helps
+ * @param candidates how many formulas were tried
  * @param reached    how many of them are true in all states that were reached
- * @param invariant  those of these that no step in a small world leads out of, the shortest first
- * @param open       a counterexample that none of them forbids
+ * @param invariant  the conjuncts of the whole invariant, the given ones included, in the order in which the prover takes them
+ * @param open       a counterexample that no candidate excludes
+ * @param proved     whether the prover has shown that the whole invariant is inductive and implies the properties
  */
-public record Suggestion(List<String> conjuncts, int candidates, int reached, List<String> invariant, Optional<Counterexample> open) {
+public record Suggestion(List<String> conjuncts, int candidates, int reached, List<String> invariant, Optional<Counterexample> open,
+        boolean proved) {
     /** Copies the lists. */
     public Suggestion {
         conjuncts = List.copyOf(conjuncts);
         invariant = List.copyOf(invariant);
+    }
+
+    /** Creates a suggestion that is not proved. */
+    public Suggestion(List<String> conjuncts, int candidates, int reached, List<String> invariant, Optional<Counterexample> open) {
+        this(conjuncts, candidates, reached, invariant, open, false);
     }
 }

@@ -37,8 +37,6 @@ final class Worlds implements AutoCloseable {
     private static final int LONGER = 10;
     private static final int NANOSECONDS = 1_000_000;
 
-    /** How many values more than one the worlds have in which candidates are tried. */
-    private static final int FEW = 1;
     /** With how many values of the constants {@link Mixing} looks. */
     private static final int MIXED = 2;
 
@@ -205,48 +203,6 @@ final class Worlds implements AutoCloseable {
         return doubtful;
     }
 
-    /**
-     * Returns the largest part of some candidates that no step in a small world leads out of, as long as something else holds, too
-     * (Flanagan and Leino's Houdini): whichever a step violates is no help, and the others must do without it.
-     *
-     * @param held what else is true before each step
-     */
-    List<ProofModule.Conjunct> inductive(List<ProofModule.Conjunct> held, List<ProofModule.Conjunct> candidates, int milliseconds) {
-        List<ProofModule.Conjunct> rest = new ArrayList<>(candidates);
-        long end = spent() + milliseconds;
-        for (int before = -1; before != rest.size() && spent() < end;) {
-            before = rest.size();
-            for (int i = 0; i < sizes.size() && IntStream.of(sizes.get(i)).sum() <= sizes.get(i).length + FEW; i++) {
-                World world = world(i);
-                for (World.Way way : world == null ? List.<World.Way>of() : world.ways()) {
-                    World.Answer answer;
-                    do {
-                        List<ProofModule.Conjunct> all = new ArrayList<>(held);
-                        all.addAll(rest);
-                        answer = way.step().isEmpty() || rest.isEmpty() ? null : world.search(all, way, rest, MOMENT);
-                        if (answer != null) {
-                            List<String> wrong = answer.wrong();
-                            rest.removeIf(c -> wrong.contains(c.name()));
-                        }
-                    } while (answer != null && !answer.wrong().isEmpty() && spent() < end);
-                }
-            }
-        }
-        return rest;
-    }
-
-    /** Returns those of some predicates that are true in all states which a search reaches, in worlds that have a few of everything. */
-    List<ProofModule.Conjunct> reached(List<ProofModule.Conjunct> candidates) {
-        List<ProofModule.Conjunct> rest = candidates;
-        for (int i = 0; i < sizes.size() && !rest.isEmpty(); i++) {
-            Counterexample constants = hasAFew(i) ? World.constants(induction, universe(i)) : null;
-            if (constants != null) {
-                rest = judge.trueWhereReached(constants, rest, highest(i));
-            }
-        }
-        return rest;
-    }
-
     /** Returns whether a world has room for the specification and a few of everything, but not much. */
     private boolean hasAFew(int number) {
         int[] size = sizes.get(number);
@@ -276,11 +232,6 @@ final class Worlds implements AutoCloseable {
             }
         }
         return Optional.empty();
-    }
-
-    /** Returns those of some predicates that are false in the state of a counterexample. */
-    List<ProofModule.Conjunct> excluding(Counterexample found, List<ProofModule.Conjunct> candidates) {
-        return judge.excluding(found, candidates);
     }
 
     /** Returns a counterexample with what is known of whether its state can be reached. */
