@@ -137,8 +137,10 @@ OneDecreePasses == \A B, C \in begun : Passed(B.dec) /\ Passed(C.dec) => B.dec =
 THEOREM Spec => []OneDecreePasses
   BY OneBallotANumber, QuorumsAreMajorities, NoOtherCanPass
 
-THEOREM Spec => []Consistency
+THEOREM AlwaysConsistent == Spec => []Consistency
   BY OneDecreePasses, Outcomes
+
+THEOREM AlwaysTypeOK == Spec => []TypeOK
 
 (***************************************************************************)
 (* The appendix of the paper prints I1 to I7, which are not inductive: a   *)

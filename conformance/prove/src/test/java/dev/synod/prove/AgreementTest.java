@@ -63,10 +63,12 @@ class AgreementTest {
 
     /** What a proof declares besides the constants of its specification, each as a definition that TLC can evaluate. */
     private static final Map<String, String> DECLARED = Map.of("Place",
-            "CHOOSE f \\in [Node -> 0..(N-1)] : \\A p \\in Node : f[Succ[p]] = (f[p] + 1) % N");
+            "CHOOSE f \\in [Node -> 0..(N-1)] : \\A p \\in Node : f[Succ[p]] = (f[p] + 1) % N",
+            "Before", "{x \\in (Process \\X (1..3)) \\X (Process \\X (1..3)) : x[1][2] <= x[2][2]}");
 
     static List<Path> modelled() throws IOException {
-        return ProofsTest.all().stream().filter(proof -> Files.exists(model(proof))).toList();
+        // No model gives values to the history variables that a proof adds.
+        return ProofsTest.all().stream().filter(proof -> Files.exists(model(proof)) && !read(proof).contains("\nVARIABLES")).toList();
     }
 
     private static String read(Path file) {

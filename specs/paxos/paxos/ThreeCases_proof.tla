@@ -1,0 +1,104 @@
+-------------------------- MODULE ThreeCases_proof --------------------------
+(***************************************************************************)
+(* Why Paxos is consistent, step by step: the value that a proposer picks  *)
+(* is the only one that can be chosen in any earlier round.                *)
+(*                                                                         *)
+(*   synod prove specs/paxos/paxos/ThreeCases_proof.tla                    *)
+(*                                                                         *)
+(* The proposer has promises from a majority and takes the value of the    *)
+(* highest vote that they report. An earlier round is above, equal to or   *)
+(* below the round of that vote, and each case has its own reason.         *)
+(*                                                                         *)
+(* The lemmas are about one state. Paxos_proof shows by induction that     *)
+(* what they assume is always true.                                        *)
+(***************************************************************************)
+EXTENDS Paxos_proof, FiniteSetTheorems, TLAPS
+
+\* Each majority has a member that has not accepted the proposal, and never will.
+CannotBeChosen(n, v) == \A Q \in Majority : \E a \in Q : ~ Accepted(a, n, v) /\ maxBal[a] > n
+
+\* Conjuncts of the invariant, in terms of proposals instead of messages.
+Facts ==
+  /\ \A a \in Acceptor : maxBal[a] \in Int
+  /\ \A a, n, v : Accepted(a, n, v) => Proposed(n, v)
+  /\ \A n, v, w : Proposed(n, v) /\ Proposed(n, w) => v = w
+  /\ \A n, k, v, w : Proposed(n, v) /\ Proposed(k, w) /\ k < n /\ w # v => CannotBeChosen(k, w)
+
+LEMMA InvariantGivesFacts == Invariant => Facts
+<1> SUFFICES ASSUME Invariant PROVE Facts
+  OBVIOUS
+<1>1. \A a \in Acceptor : maxBal[a] \in Int
+  <2>1. Numbers \subseteq Int
+    <3>1. N \in Nat
+      BY RoleAssumption, FS_CardinalityType DEF N
+    <3>2. Span \in Int
+      BY <3>1, SpanExists DEF Span
+    <3> QED
+      BY <3>1, <3>2, RoleAssumption, IdAssumption DEF Numbers, Number
+  <2>2. maxBal \in [Node -> Numbers \cup {NoNumber}]
+    BY DEF Invariant, TypeOK
+  <2> QED
+    BY <2>1, <2>2, RoleAssumption DEF NoNumber
+<1>2. \A a, n, v : Accepted(a, n, v) => Proposed(n, v)
+  BY DEF Invariant, AcceptedWasProposed, Accepted
+<1>3. \A n, v, w : Proposed(n, v) /\ Proposed(n, w) => v = w
+  BY DEF Invariant, OneValuePerBallot, Proposed
+<1>4. \A n, k, v, w : Proposed(n, v) /\ Proposed(k, w) /\ k < n /\ w # v => CannotBeChosen(k, w)
+  BY DEF Invariant, Safe, Proposed, CannotBeChosen
+<1> QED
+  BY <1>1, <1>2, <1>3, <1>4 DEF Facts
+
+LEMMA MajoritiesMeet == \A P, Q \in Majority : \E a \in Acceptor : a \in P /\ a \in Q
+<1> TAKE P, Q \in Majority
+<1>1. Cardinality(P) + Cardinality(Q) > Cardinality(Acceptor)
+  BY AcceptorsAreFinite, FS_Subset, FS_CardinalityType DEF Majority, Majorities
+<1> QED
+  BY <1>1, AcceptorsAreFinite, FS_MajoritiesIntersect DEF Majority, Majorities
+
+\* R are the promises for round n, top is the one with the highest vote, and v is the value
+\* that Accept picks.  Another value w was proposed in the earlier round k.
+THEOREM NewProposalIsSafe ==
+  ASSUME Facts, NEW n \in Nat, NEW R, {r.acc : r \in R} \in Majority,
+         \A r \in R : r.vBal \in Int /\ IsLatest(r, n),
+         NEW top \in R, \A r \in R : r.vBal =< top.vBal,
+         NEW v, top.vBal # NoNumber => v = top.vVal,
+         NEW k \in Nat, NEW w, Proposed(k, w), k < n, w # v
+  PROVE  CannotBeChosen(k, w)
+<1>1. CASE k > top.vBal
+  \* Those who promised have not voted in round k, and will not.
+  <2> SUFFICES ASSUME NEW Q \in Majority
+               PROVE  \E a \in Q : ~ Accepted(a, k, w) /\ maxBal[a] > k
+    BY DEF CannotBeChosen
+  <2>1. PICK r \in R : r.acc \in Q /\ r.acc \in Acceptor
+    BY MajoritiesMeet
+  <2>2. ~ Accepted(r.acc, k, w)
+    BY <1>1 DEF IsLatest, Accepted
+  <2>3. maxBal[r.acc] > k
+    BY <2>1 DEF IsLatest, Facts
+  <2> QED
+    BY <2>1, <2>2, <2>3
+<1>2. k =< top.vBal => Proposed(top.vBal, v)
+  \* The highest vote was for a proposal, and v is its value.
+  BY DEF Facts, IsLatest, NoNumber
+<1>3. CASE k = top.vBal
+  \* A round has only one proposal, so w would be v.
+  BY <1>2, <1>3 DEF Facts
+<1>4. CASE k < top.vBal
+  \* The proposal of v in that round was already safe.
+  BY <1>2, <1>4 DEF Facts
+<1> QED
+  BY <1>1, <1>3, <1>4
+
+\* If all proposals are safe, a value that is chosen is that of every later proposal.
+THEOREM OnlyOneIsChosen ==
+  ASSUME Facts, NEW n \in Nat, NEW k \in Nat, NEW v, NEW w,
+         NEW P \in Majority, \A a \in P : Accepted(a, n, v),
+         NEW Q \in Majority, \A a \in Q : Accepted(a, k, w)
+  PROVE  v = w
+<1>1. Proposed(n, v) /\ Proposed(k, w)
+  BY MajoritiesMeet DEF Facts
+<1>2. ~ CannotBeChosen(n, v) /\ ~ CannotBeChosen(k, w)
+  BY DEF CannotBeChosen
+<1> QED
+  BY <1>1, <1>2 DEF Facts
+=============================================================================
