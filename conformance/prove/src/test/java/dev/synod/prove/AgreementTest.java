@@ -71,6 +71,23 @@ class AgreementTest {
         return ProofsTest.all().stream().filter(proof -> Files.exists(model(proof)) && !read(proof).contains("\nVARIABLES")).toList();
     }
 
+    /** One run of TLC for each proof is slow, so the sweep takes those of three families and of agreement by flooding. */
+    static List<Path> inSweep() throws IOException {
+        return modelled().stream().filter(proof -> proof.toString().matches(".*specs.(mutex|election|paxos|agreement.flood).*")).toList();
+    }
+
+    static List<Path> inDeep() throws IOException {
+        List<Path> swept = inSweep();
+        return modelled().stream().filter(proof -> !swept.contains(proof)).toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("inDeep")
+    @Tag("deep")
+    void tlcAgreesWithTheOtherProofs(Path proof) throws IOException, InterruptedException {
+        tlcFindsTheAssumptionsAndTheInvariantTrue(proof);
+    }
+
     private static String read(Path file) {
         try {
             return Files.readString(file);
@@ -88,7 +105,7 @@ class AgreementTest {
      * reaches: else the proof could prove anything, or the specification would say something else to TLC than to the solver.
      */
     @ParameterizedTest
-    @MethodSource("modelled")
+    @MethodSource("inSweep")
     @Tag("sweep")
     void tlcFindsTheAssumptionsAndTheInvariantTrue(Path proof) throws IOException, InterruptedException {
         String name = proof.getFileName().toString().replace(".tla", "");
