@@ -46,6 +46,9 @@ class SiblingsTest {
             "keepsACopyOfTheToken", "learnsFromEqualValues", "proposesTheLowestNumberedValue", "acceptsWithoutAPromise",
             "forgetsTheLedgerOnRestart", "waitsForNobody", "tellsItsOwnInputOnly", "compactsWhatIsNotChosen", "withholdsAVote",
             "leadsWhileItIsBehind", "forgetsThePromiseOnRestart", "ignoresTheReports", "trustsAMinority", "promisesSlotBySlot");
+    /** Proofs of only some of their algorithm's safety properties, which a mistake may leave true. */
+    private static final Pattern PARTIAL = Pattern.compile("(SetAgreement|TwoLocks|AlphaSynchronizer|LamportClock|VectorClock"
+            + "|CausalBroadcast|ChandyLamport|Tarry|Cheung|AwerbuchDfs)_proof.tla");
     private static final Pattern REPLACED = Pattern.compile("(\\w+) <- (\\w+)");
 
     @TempDir
@@ -60,7 +63,8 @@ class SiblingsTest {
         List<Arguments> all = new ArrayList<>();
         for (Path proof : ProofsTest.all()) {
             Path manifest = proof.resolveSibling("manifest.json");
-            for (Model model : Files.exists(manifest) ? ManifestReader.read(manifest).siblings().mistakes() : List.<Model>of()) {
+            boolean compared = Files.exists(manifest) && !PARTIAL.matcher(proof.getFileName().toString()).matches();
+            for (Model model : compared ? ManifestReader.read(manifest).siblings().mistakes() : List.<Model>of()) {
                 if (model.expectation().result() == ExpectedResult.SAFETY_FAILURE
                         && !OTHERS.contains(model.expectation().violates().orElse("")) && !LEFT_OUT.contains(model.shortName())
                         && !replaced(model).isEmpty()) {
