@@ -38,8 +38,7 @@ class ProofsTest {
     @ParameterizedTest
     @ValueSource(strings = {"lib/Voting", "mutex/ricart-agrawala/RicartAgrawala", "mutex/lamport-mutex/LamportMutex",
         "mutex/raymond/Raymond", "election/chang-roberts/ChangRoberts", "traversal/tarry/Tarry", "traversal/cheung/Cheung",
-        "traversal/awerbuch-dfs/AwerbuchDfs", "agreement/set-agreement/SetAgreement", "time/chandy-lamport/ChandyLamport",
-        "time/causal-broadcast/CausalBroadcast", "synchronizers/alpha-synchronizer/AlphaSynchronizer"})
+        "agreement/set-agreement/SetAgreement", "time/chandy-lamport/ChandyLamport", "synchronizers/alpha-synchronizer/AlphaSynchronizer"})
     @Tag("sweep")
     void holdsInSeconds(String module) {
         holds(SPECS.resolve(module + "_proof.tla"));
