@@ -18,7 +18,7 @@ class AdversaryTest {
             One | {'x':{'#set':[1]}} | diverged
             One | {'x':null} | diverged
             One | {'x':{'#bigint':'1'}} | ok
-            One | {'x':{'#bigint':'4294967297'}} | malformed
+            One | {'x':{'#bigint':'4294967297'}} | diverged
             True | {'x':true} | ok
             True | {'x':'TRUE'} | diverged
             True | {'x':1} | diverged
@@ -50,7 +50,7 @@ class AdversaryTest {
             Pairs | {'x':{'#set':[[2,3]]}} | diverged
             Pairs | {'x':{'#set':[[3,2],[3,1]]}} | diverged
             Powers | {'x':{'#set':[{'#set':[]},{'#set':[1]},{'#set':[2]},{'#set':[2,1]}]}} | ok
-            Powers | {'x':{'#set':[[],{'#set':[1]},{'#set':[2]},{'#set':[2,1]}]}} | unknown
+            Powers | {'x':{'#set':[[],{'#set':[1]},{'#set':[2]},{'#set':[2,1]}]}} | diverged
             Powers | {'x':{'#set':[{'#set':[1]},{'#set':[2]},{'#set':[2,1]}]}} | diverged
             Functions | {'x':{'#set':[[0,0]]}} | ok
             Functions | {'x':{'#set':[[0,1]]}} | diverged
@@ -72,16 +72,16 @@ class AdversaryTest {
             Cross | {'x':[{'#set':[1]},{'a':[]}]} | ok
             Cross | {'x':{'#map':[[1,{'#set':[1]}],[2,{'#map':[['a',{}]]}]]}} | ok
             Cross | {'x':[{'#set':[1]},{'a':{'#set':[]}}]} | diverged
-            TooLarge | {'x':-2147483648} | unknown
-            TooSmall | {'x':2147483647} | unknown
-            Product | {'x':0} | unknown
-            Power | {'x':0} | unknown
-            Power | {'x':2147483647} | unknown
+            TooLarge | {'x':-2147483648} | diverged
+            TooSmall | {'x':2147483647} | diverged
+            Product | {'x':0} | diverged
+            Power | {'x':0} | diverged
+            Power | {'x':2147483647} | diverged
             Quotient | {'x':-4} | ok
             Quotient | {'x':-3} | diverged
             Remainder | {'x':1} | ok
             Remainder | {'x':-1} | diverged
-            Huge | {'x':256} | unknown
+            Huge | {'x':256} | diverged
             Natural | {'x':5} | ok
             Natural | {'x':-5} | diverged
             Natural | {'x':'5'} | diverged
@@ -124,7 +124,7 @@ class AdversaryTest {
             Odds | {'x':8} | diverged
             Odds | {'x':-7} | diverged
             Mixed | {'x':'none'} | ok
-            Mixed | {'x':3} | unknown
+            Mixed | {'x':3} | ok
             Mixed | {'x':'3'} | diverged
             Boolean | {'x':false} | ok
             Boolean | {'x':'false'} | diverged

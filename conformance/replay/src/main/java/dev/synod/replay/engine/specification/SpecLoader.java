@@ -152,7 +152,8 @@ public final class SpecLoader {
 
     private ResolvedSpec read(String definitions) {
         String all = boundDefinitions + definitions;
-        String name = PREFIX + root.name();
+        // Not the name of the model for TLC, which may lie beside the specification and would be found first.
+        String name = PREFIX + "Loaded_" + root.name();
         return all.isEmpty() ? modules.read(root.name(), "", overrides).spec()
                 : modules.read(name, "---- MODULE " + name + " ----\nEXTENDS "
                 + root.name() + (bounds.equals(SpecBounds.NONE) ? "" : ", Integers") + "\n" + all + "====\n", overrides).spec();

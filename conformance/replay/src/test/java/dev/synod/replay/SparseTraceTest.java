@@ -1,0 +1,104 @@
+package dev.synod.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.result.Verdict;
+import dev.synod.replay.source.PropertyChoice;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Traces that too many states explain, and events that say only a part of a step. */
+class SparseTraceTest {
+    private static final long SEED = 36;
+    private static final ReplayLimits FEW = ReplayLimits.DEFAULT.with(3, null, null, null, null);
+    /** Nobody logs which coins go into the purse. */
+    private static final String PURSE = """
+            ---- MODULE Purse ----
+            EXTENDS Naturals
+            VARIABLES purse, shown
+            Init == purse = 0 /\\ shown = 0
+            Add == \\E coin \\in {2, 5, 11} : purse' = purse + coin /\\ UNCHANGED shown
+            Show == shown' = purse /\\ UNCHANGED purse
+            Next == Add \\/ Show
+            Small == purse < 1000
+            ====
+            """;
+    private static final String POST = """
+            ---- MODULE Post ----
+            EXTENDS Naturals
+            VARIABLES box, got
+            Init == box = {[kind |-> "ask", n |-> 1], [kind |-> "tell", n |-> 2], [kind |-> "tell", n |-> 3]} /\\ got = 0
+            Answer(m) == got' = m.n
+            Note(m) == got' = m.n + 10
+            Receive(m) == /\\ box' = box \\ {m}
+                          /\\ \\/ m.kind = "ask" /\\ Answer(m)
+                             \\/ m.kind = "tell" /\\ Note(m)
+            Next == \\E m \\in box : Receive(m)
+            ====
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private Path purse(int adds, int shown) throws IOException {
+        StringBuilder text = new StringBuilder(
+                "{'format':'synod-trace/1','spec':'Purse','constants':{},'observed':[],'shared':['shown']}\n");
+        for (int i = 1; i <= adds; i++) {
+            text.append("{'n':" + i + ",'node':'n','action':'Add'}\n");
+        }
+        text.append("{'n':" + (adds + 1) + ",'node':'n','action':'Show','state':{'shown':" + shown + "}}\n");
+        return Files.writeString(folder.resolve("purse.ndjson"), text.toString().replace('\'', '"'));
+    }
+
+    @Test
+    void theSearchForOneBehaviourAgreesWithFollowingAll() throws IOException {
+        Random random = new Random(SEED);
+        Set<String> seen = new HashSet<>();
+        try (Replayer all = Replayer.ofModule(Files.writeString(folder.resolve("Purse.tla"), PURSE)); Replayer one = all.withLimits(FEW)) {
+            for (int i = 0; i < 30; i++) {
+                int adds = 2 + random.nextInt(3);
+                Path trace = purse(adds, 2 * adds + random.nextInt(6 * adds));
+                String verdict = all.replay(trace).verdict().word();
+                assertThat(one.replay(trace).verdict().word()).as("seed %d: %s", SEED, Files.readString(trace)).isEqualTo(verdict);
+                seen.add(verdict);
+            }
+        }
+        assertThat(seen).containsExactlyInAnyOrder("ok", "diverged");
+    }
+
+    @Test
+    void aSearchThatGivesUpIsUnknownAndOneBehaviourProvesNoInvariant() throws IOException {
+        try (Replayer one = Replayer.ofModule(Files.writeString(folder.resolve("Purse.tla"), PURSE)).withLimits(FEW);
+                Replayer judging = one.withProperties(PropertyChoice.NONE.and(List.of("Small"), List.of()))) {
+            ReplayResult hopeless = one.replay(purse(40, 81));
+            assertThat(hopeless.events()).isEqualTo(40);
+            assertThat(hopeless.verdict()).isInstanceOfSatisfying(Verdict.Unknown.class,
+                    unknown -> assertThat(unknown.variables()).contains("purse"));
+            assertThat(judging.replay(purse(4, 8)).verdict()).isInstanceOfSatisfying(Verdict.Unknown.class,
+                    unknown -> assertThat(unknown.reason()).contains("keeps Small", "only one behaviour"));
+        }
+    }
+
+    @Test
+    void aNestedActionMustBeTheBranchThatIsTaken() {
+        TestTrace.of(folder, POST).shared("got").event("n", "Answer", null, "{'got':1}").event("n", "Note", null, "{'got':13}").isOk();
+        TestTrace.of(folder, POST).shared("got").event("n", "Answer", null, "{'got':12}").diverges();
+        TestTrace.of(folder, POST).event("n", "Answer", null, null).event("n", "Answer", null, null).diverges();
+    }
+
+    @Test
+    void anArgumentMayBeGivenInPart() {
+        String tell = "{'m':{'#partial':{'kind':'tell'}}}";
+        TestTrace.of(folder, POST).shared("got").event("n", "Receive", tell, "{'got':13}").event("n", "Note", tell, "{'got':12}").isOk();
+        TestTrace.of(folder, POST).shared("got").event("n", "Receive", tell, "{'got':1}").diverges();
+        TestTrace.of(folder, POST).event("n", "Answer", tell, null).diverges();
+    }
+}
