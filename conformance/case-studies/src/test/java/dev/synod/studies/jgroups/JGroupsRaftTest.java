@@ -91,7 +91,8 @@ class JGroupsRaftTest {
         }
         String printed = Files.readString(output);
         assertThat(process.exitValue()).as(printed).isZero();
-        assertThat(printed).doesNotContain("synod-agent:");
+        // A late retransmission may be handled while the JVM exits, after the end of the trace.
+        assertThat(printed.lines()).noneMatch(line -> line.contains("synod-agent:") && !line.contains("The trace is closed"));
         return printed;
     }
 

@@ -84,6 +84,10 @@ public final class Workload {
             }
             default -> throw new IllegalArgumentException("no scenario " + scenario);
         }
+        for (RAFT server : servers()) {
+            // A snapshot queues behind the server's current step, so the JVM does not exit in the middle of one.
+            server.snapshot();
+        }
     }
 
     private static long cpuNanos() {
