@@ -55,7 +55,7 @@ public final class FiniteInstance {
     private final List<Item> initial = new ArrayList<>();
     private final List<Item> next = new ArrayList<>();
     private final List<Item> constraints = new ArrayList<>();
-    private final Map<Expr, Optional<Value>> known = new IdentityHashMap<>();
+    private final IdentityHashMap<Expr, Optional<Value>> known = new IdentityHashMap<>();
 
     /** Creates an instance without behaviours. A definition {@code None == CHOOSE v : v \notin S} gets a model value of its own. */
     public FiniteInstance(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms) {
