@@ -200,10 +200,14 @@ final class Comparison<S extends Record> {
             return ensemble.algorithm().refined().contains(action.name());
         }
 
-        /** Returns whether no other node has this one's role, so that what it tells its peers goes to nobody. */
-        private boolean isAlone() {
+        /**
+         * Returns whether the step may have sent a message to an empty set of nodes, which a specification without receivers still
+         * records: no other node has this one's role, or options may have left a role vacant.
+         */
+        private boolean mayLackReceivers(List<Letter> sent) {
             Class<?> role = world.states().get(node).getClass();
-            return world.states().stream().filter(role::isInstance).count() == 1;
+            return world.states().stream().filter(role::isInstance).count() == 1 || (sent.isEmpty() && ensemble.algorithm().options()
+                    .stream().anyMatch(option -> !option.defaultValue().equals(ensemble.options().text(option.name()))));
         }
 
         /** Returns what the code can get as an argument, by its value. */
@@ -327,7 +331,7 @@ final class Comparison<S extends Record> {
             for (List<Letter> taken : ways) {
                 World<S> after = world.after(node, step, taken);
                 State next = translation.after(after, sent);
-                if (allowed.stream().anyMatch(other -> translation.agree(next, other, isAlone()))) {
+                if (allowed.stream().anyMatch(other -> translation.agree(next, other, mayLackReceivers(sent)))) {
                     tally.agreed.add(action.name());
                     if (!translation.agree(state, next)) {
                         reached.add(after);
