@@ -52,6 +52,7 @@ public final class Replayer implements Closeable {
     public static final int TIME_LIMIT_SECONDS = 60;
 
     private static final int MAX_LOADED = 4;
+    private static final Verdict STOPPED = new Verdict.Unknown("too many states to follow them all", List.of());
     /** The reasons for an unknown verdict that a search for one behaviour can overcome. */
     private static final Pattern TOO_MANY_STATES =
             Pattern.compile("^(more than|no explanation was found).*the limit --(candidates|hidden-steps|hidden-reach) ");
@@ -66,6 +67,8 @@ public final class Replayer implements Closeable {
     private KnownDivergences known = KnownDivergences.NONE;
     /** Whether to search for one behaviour that explains the trace, instead of following all. */
     private boolean oneWitness;
+    /** Whether to stop as soon as states are dropped, because a search for one behaviour is then likely to be quicker. */
+    private boolean hasty;
     /** The argument by whose value the events are separated, or null. */
     private String by;
     private SpecConfiguration configuration = SpecConfiguration.NONE;
@@ -235,14 +238,31 @@ public final class Replayer implements Closeable {
         if (formats.isUnordered(trace)) {
             return replayMerged(List.of(trace), formats);
         }
-        ReplayResult all = decided(replayer -> replayer.replayOnce(trace, formats));
-        if (!(all.verdict() instanceof Verdict.Unknown unknown) || !TOO_MANY_STATES.matcher(unknown.reason()).find() || by != null
-                || known != KnownDivergences.NONE || !Files.isRegularFile(trace)) {
+        boolean searchable = by == null && known == KnownDivergences.NONE && Files.isRegularFile(trace);
+        hasty = searchable && examination.properties().isEmpty() && !examination.coverage();
+        ReplayResult all;
+        try {
+            all = replayOnce(trace, formats);
+        } finally {
+            hasty = false;
+        }
+        boolean stopped = all.verdict().equals(STOPPED);
+        ReplayResult one = stopped ? witnessed(trace, formats) : null;
+        if (one != null && !(one.verdict() instanceof Verdict.Unknown)) {
+            return one;
+        }
+        ReplayResult first = stopped ? replayOnce(trace, formats) : all;
+        all = decided(replayer -> replayer == this ? first : replayer.replayOnce(trace, formats));
+        if (!searchable || !(all.verdict() instanceof Verdict.Unknown unknown) || !TOO_MANY_STATES.matcher(unknown.reason()).find()) {
             return all;
         }
+        one = one != null ? one : witnessed(trace, formats);
+        return one.verdict() instanceof Verdict.Unknown && one.events() <= all.events() ? all : one;
+    }
+
+    private ReplayResult witnessed(Path trace, TraceFormats formats) {
         try (Replayer replayer = changed(copy -> copy.oneWitness = true)) {
-            ReplayResult one = replayer.replayOnce(trace, formats);
-            return one.verdict() instanceof Verdict.Unknown && one.events() <= all.events() ? all : one;
+            return replayer.replayOnce(trace, formats);
         }
     }
 
@@ -423,6 +443,7 @@ public final class Replayer implements Closeable {
                     opinion.expect(event);
                 }
                 verdict = session.accept(event, reader.line());
+                verdict = verdict == null && hasty && session.hasDroppedStates() ? STOPPED : verdict;
                 if (verdict == null) {
                     events++;
                     if (opinion != null && opinion.hasInvariants()) {

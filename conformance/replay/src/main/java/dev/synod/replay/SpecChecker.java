@@ -106,6 +106,11 @@ public interface SpecChecker {
          */
         Verdict begin();
 
+        /** Returns whether there were more states than the limit on candidates, so that the trace can no longer be refuted. */
+        default boolean hasDroppedStates() {
+            return false;
+        }
+
         /**
          * Takes the next event.
          *

@@ -134,6 +134,11 @@ public final class ReplaySession implements SpecChecker.Session {
     }
 
     @Override
+    public boolean hasDroppedStates() {
+        return search.hasDroppedStates();
+    }
+
+    @Override
     public boolean mayComeFirst() {
         return mayComeFirst;
     }

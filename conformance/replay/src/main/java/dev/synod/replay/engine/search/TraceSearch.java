@@ -216,6 +216,11 @@ public final class TraceSearch {
         return states().count().max(reduced ? BigInteger.TWO : BigInteger.ZERO);
     }
 
+    /** Returns whether states were dropped because there were too many. Those that a reduction leaves out do not count. */
+    public boolean hasDroppedStates() {
+        return lost != null && !reduced && (lost.contains(candidatesLimit()) || candidates.states().size() > limits.candidates() / 2);
+    }
+
     /** Returns how many events each action explained. */
     public Map<String, Long> explained() {
         return explained.entrySet().stream().collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, count -> count.getValue()[0]));
