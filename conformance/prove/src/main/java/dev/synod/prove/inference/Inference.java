@@ -154,7 +154,12 @@ public final class Inference {
 
     /** Gives up a lemma, and returns whether it was one that may be given up. */
     public boolean discard(Lemma lemma) {
-        return !properties.contains(lemma) && (types.remove(lemma) || candidates.remove(lemma)) | chosen.remove(lemma);
+        if (properties.contains(lemma)) {
+            return false;
+        }
+        types.remove(lemma);
+        candidates.remove(lemma);
+        return chosen.remove(lemma);
     }
 
     private static boolean holds(Collection<? extends Lemma> lemmas, Sample sample) {
@@ -172,7 +177,7 @@ public final class Inference {
 
     private boolean isOpen(Failure failure) {
         Sample before = failure.before();
-        return (before == null || satisfies(before)) && !(failure.after().equals(before) ? holds(properties, before)
+        return (before == null || satisfies(before)) && !(failure.after().equals(before) ? holds(properties, failure.after())
                 : satisfies(failure.after()));
     }
 

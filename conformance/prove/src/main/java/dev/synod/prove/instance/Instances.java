@@ -168,7 +168,7 @@ public final class Instances {
                 .forEach(set -> own.add(majorities(Sets.subsets((ArraySet) set).explicit())));
         own.add(Sets.interval(IntValue.of(1), IntValue.of(size)).explicit());
         if (sets.contains(constant)) {
-            return own;
+            return List.copyOf(own);
         }
         return numbers.contains(constant) ? small : List.of(atoms.model(constant.name()), own.get(0), small.get(0), BoolValue.TRUE);
     }
