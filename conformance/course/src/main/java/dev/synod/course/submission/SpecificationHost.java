@@ -6,7 +6,6 @@ import dev.synod.prove.ProofResult;
 import dev.synod.prove.Prover;
 import dev.synod.replay.BoundedSpec;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.ReusedClasses;
 import dev.synod.replay.SpecStepper;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
@@ -46,8 +45,6 @@ public final class SpecificationHost {
     /** Prove what a proof module states. */
     static final int PROVE = 2;
 
-    private final ReusedClasses classes = new ReusedClasses();
-
     private SpecificationHost() {
     }
 
@@ -85,7 +82,7 @@ public final class SpecificationHost {
         List<ReplayResult> results = new ArrayList<>();
         SpecFolders specs = new SpecFolders(List.of(folder));
         Set<String> checked = new HashSet<>();
-        try (Replayer replayer = Replayer.of(specs).withConfiguration(configuration).withClasses(classes)) {
+        try (Replayer replayer = Replayer.of(specs).withConfiguration(configuration)) {
             for (int left = in.readInt(); left > 0; left--) {
                 Path trace = Path.of(Wire.text(in));
                 try (TraceReader reader = TraceReader.of(trace)) {
@@ -130,7 +127,7 @@ public final class SpecificationHost {
         boolean steps = in.readBoolean();
         AllowedModules.check(module);
         TraceHeader header = TraceHeader.of("").withConstants(configuration.constants());
-        try (BoundedSpec spec = new BoundedSpec(module, List.of(), header, SpecBounds.NONE, classes)) {
+        try (BoundedSpec spec = new BoundedSpec(module, List.of(), header, SpecBounds.NONE)) {
             SpecStepper stepper = spec.stepper();
             Map<IntBuffer, Integer> numbers = new LinkedHashMap<>();
             List<int[]> states = new ArrayList<>();
