@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param after     the state after it
  * @param goal      what is false then, or has no meaning; empty if it is the step that has none, so that there is no state after it
  * @param undefined why there is no meaning; empty if there is one
- * @param confirmed what speaks against it: empty if TLC's evaluator agrees and the second does not object
+ * @param confirmed what speaks against it: empty if the engine agrees and the second does not object
  * @param reached   whether the state before the step can be reached, in words; empty if nobody has asked
  */
 public record Counterexample(Map<String, Value> constants, Map<String, Value> before, String action,

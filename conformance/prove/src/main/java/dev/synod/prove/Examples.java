@@ -1,7 +1,6 @@
 package dev.synod.prove;
 
 import dev.synod.replay.BoundedSpec;
-import dev.synod.replay.ReusedClasses;
 import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.PrintedValues;
 import dev.synod.replay.source.SpecConfiguration;
@@ -38,7 +37,7 @@ import java.util.stream.Collectors;
  * from which something goes wrong. {@code X_needed.cfg} gives the constants. What the evaluators do not confirm is an error: an example that
  * shows nothing would be worse than none.
  */
-final class Examples implements AutoCloseable {
+final class Examples {
     private static final String WITHOUT = "Without";
     /** What a configuration may put in the place of Nat is for TLC alone: the evaluators here have numbers enough. */
     private static final String NATURALS = "Nat";
@@ -48,7 +47,6 @@ final class Examples implements AutoCloseable {
     private final Path module;
     private final Specification specification;
     private final Induction induction;
-    private final ReusedClasses classes = new ReusedClasses();
     private final Judge judge;
     private final Counterexample constants;
 
@@ -56,7 +54,7 @@ final class Examples implements AutoCloseable {
         this.module = module;
         specification = SpecificationReader.read(module, library);
         induction = new Induction(specification, ProofModule.INVARIANT, Map.of(), Set.of(), Map.of());
-        judge = new Judge(specification, module, library, induction, classes);
+        judge = new Judge(specification, module, library, induction);
         constants = new Counterexample(constants(), Map.of(), "", Map.of(), Map.of(), "", "", Optional.empty(), "");
     }
 
@@ -69,9 +67,7 @@ final class Examples implements AutoCloseable {
         if (!Files.exists(module)) {
             return Map.of();
         }
-        try (Examples examples = new Examples(module, library)) {
-            return examples.confirmed();
-        }
+        return new Examples(module, library).confirmed();
     }
 
     private Map<String, ProofResult.Judged> confirmed() {
@@ -170,7 +166,7 @@ final class Examples implements AutoCloseable {
         throw new SpecException(doubt != null ? doubt : "no step leads out of the other conjuncts from there, and all properties are true");
     }
 
-    /** Returns all that may go wrong from a state by TLC's evaluator: what is false or has no meaning there, and then the steps. */
+    /** Returns all that may go wrong from a state by the engine: what is false or has no meaning there, and then the steps. */
     private List<Counterexample> possible(Map<String, Value> state, ProofModule.Conjunct missing, List<ProofModule.Conjunct> held,
             int highest) {
         List<ProofModule.Conjunct> all = new ArrayList<>(held);
@@ -257,10 +253,5 @@ final class Examples implements AutoCloseable {
             }
             return states.get(0);
         }
-    }
-
-    @Override
-    public void close() {
-        classes.close();
     }
 }

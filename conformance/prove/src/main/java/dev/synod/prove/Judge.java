@@ -4,7 +4,6 @@ import dev.synod.evaluate.Truth;
 import dev.synod.evaluate.Undetermined;
 import dev.synod.replay.BoundedSpec;
 import dev.synod.replay.EvaluatedValues;
-import dev.synod.replay.ReusedClasses;
 import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
@@ -37,7 +36,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Holds counterexamples to two evaluators, which know nothing of the translation into logic: TLC's takes the step, and looks for
+ * Holds counterexamples to two evaluators, which know nothing of the translation into logic: the engine takes the step, and looks for
  * the state before it among those that the specification reaches with the same constants; the second must not object.
  */
 final class Judge {
@@ -50,18 +49,10 @@ final class Judge {
     private final Path module;
     private final List<Path> library;
     private final Induction induction;
-    /** TLC's classes for one specification after another; null for new ones each time. */
-    private final ReusedClasses classes;
     /** How many states the next search explores: what is wrong with the specification itself the first one finds, most often. */
     private int most = MOST;
 
     Judge(Specification specification, Path module, List<Path> library, Induction induction) {
-        this(specification, module, library, induction, null);
-    }
-
-    /** Creates a judge that loads one specification after the other into the same classes, and never two at a time. */
-    Judge(Specification specification, Path module, List<Path> library, Induction induction, ReusedClasses classes) {
-        this.classes = classes;
         this.specification = specification;
         this.module = module;
         this.library = List.copyOf(library);
@@ -77,10 +68,10 @@ final class Judge {
     }
 
     private Optional<String> refusal(Counterexample found, List<ProofModule.Conjunct> held, int highest) {
-        return disagreement(found, ProofModule.text(held), highest).map(d -> "by TLC's evaluator " + d);
+        return disagreement(found, ProofModule.text(held), highest).map(d -> "by the engine " + d);
     }
 
-    /** Returns what the evaluator says against a counterexample that shares nothing with TLC's; nothing where it cannot say. */
+    /** Returns what the evaluator says against a counterexample that shares nothing with the engine; nothing where it cannot say. */
     Optional<String> objection(Counterexample found, List<ProofModule.Conjunct> held) {
         dev.synod.evaluate.Evaluator second = second(found);
         ProofModule proof = induction.proof();
@@ -103,7 +94,7 @@ final class Judge {
     }
 
     /**
-     * Returns a step that is said to have no meaning, with the verdicts. Here both evaluators must agree: TLC's fails also where a
+     * Returns a step that is said to have no meaning, with the verdicts. Here both evaluators must agree: the engine fails also where a
      * model has too few numbers, or a set is too large for it, and the second where it does not find what there is.
      */
     private Counterexample withoutMeaning(Counterexample found, List<ProofModule.Conjunct> held, int highest) {
@@ -130,13 +121,13 @@ final class Judge {
         return truth.open() != null && truth.open().why() == Undetermined.Cause.UNSPECIFIED;
     }
 
-    /** Returns what TLC's evaluator says against a step or a goal that has no meaning; nothing if it fails there. */
+    /** Returns what the engine says against a step or a goal that has no meaning; nothing if it fails there. */
     private Optional<String> meaning(Counterexample found, List<ProofModule.Conjunct> held, int highest) {
         try (BoundedSpec spec = load(found, numbers(highest), List.of(found.goal().isEmpty() ? ProofModule.text(held) : found.goal()))) {
             SpecStepper stepper = spec.stepper();
             int[] before = state(stepper, found.before());
             if (found.goal().isEmpty() && !stepper.holds(0, before)) {
-                return Optional.of("by TLC's evaluator the invariant is false before the step");
+                return Optional.of("by the engine the invariant is false before the step");
             }
             try {
                 if (found.goal().isEmpty()) {
@@ -144,12 +135,12 @@ final class Judge {
                 } else {
                     stepper.holds(0, before);
                 }
-                return Optional.of("by TLC's evaluator it has a meaning");
+                return Optional.of("by the engine it has a meaning");
             } catch (SpecException e) {
                 return Optional.empty();
             }
         } catch (SpecException e) {
-            return Optional.of("by TLC's evaluator " + e.getMessage());
+            return Optional.of("by the engine " + e.getMessage());
         }
     }
 
@@ -193,7 +184,7 @@ final class Judge {
                 .forEach(d -> replaced.put(d.name(), "{\"a\"}"));
         induction.replaced().forEach((name, by) -> replaced.put(applied(name, name), applied(name, by)));
         return new BoundedSpec(module, library, header, new SpecBounds(replaced, List.of(), Map.of(), null, List.of(), asked), behaviour,
-                classes);
+                null);
     }
 
     /** Returns whether a step belongs to no action, so that it may be any of the specification's. */
@@ -306,7 +297,7 @@ final class Judge {
             Variations variations = new Variations(induction.variables(), induction.domains(), induction::boxed, random);
             Mixing mixing = new Mixing(spec.stepper(), reached, held, properties, missing, this::speaksOf, variations, random);
             mixing.search(constants.constants(), found -> {
-                // The second evaluator is the quicker one here: TLC's has taken the step already, and must load the specification again.
+                // The second evaluator is the quicker one here: the engine has taken the step already, and must load the specification again.
                 confirmed[0] = found.judged(objection(found, held).or(() -> refusal(found, held, highest + 1)));
                 return confirmed[0].confirmed().isEmpty();
             }, milliseconds);

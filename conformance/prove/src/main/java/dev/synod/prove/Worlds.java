@@ -20,10 +20,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Looks for counterexamples in small worlds, the smallest first, and has TLC's evaluator confirm them.
+ * Looks for counterexamples in small worlds, the smallest first, and has the engine confirm them.
  *
  * <p>In a finite world the solver always answers. What it finds there need not be one in the specification's own world, nor
- * need the translation be right: so nothing is a counterexample before TLC's evaluator has taken the step itself,
+ * need the translation be right: so nothing is a counterexample before the engine has taken the step itself,
  * and none is one that the second evaluator refuses.
  */
 final class Worlds implements AutoCloseable {

@@ -10,7 +10,7 @@
  *       TLA+ ({@code Values}). A fact that is not would make everything provable. {@code FiniteSetFacts.tla} has those about
  *       finite sets, for TLC to check.
  *   <li>What is assumed must be possible; the solver is asked for a moment whether it is not.
- *   <li>A counterexample counts only when TLC's evaluator has taken the step ({@code Worlds}).
+ *   <li>A counterexample counts only when the engine has taken the step ({@code Worlds}).
  * </ul>
  * Whoever teaches the translation an operator adds to {@code AdversaryTest} what a careless one would prove.
  *
@@ -18,7 +18,7 @@
  * Steps} takes the next-state relation apart, {@code Induction} makes the obligations, {@code Solving} asks Z3.
  *
  * <p>The way of a counterexample: {@code Worlds} asks for it in one finite {@code World} after the other, the smallest first, and
- * {@code Judge} has TLC's evaluator take the step and look for the state before it among those that are reached. For a conjunct that is left
+ * {@code Judge} has the engine take the step and look for the state before it among those that are reached. For a conjunct that is left
  * out, {@code Weakened} keeps all parts of it but one; {@code Mixing} needs no solver, and changes reachable states a little ({@code
  * Variations}) until that conjunct alone is false. A step may also have no meaning without a conjunct. Only then must the second evaluator
  * agree, and not merely not object: TLC's fails also where a model has too few numbers. Before all that, {@code Examples} reads the states that a

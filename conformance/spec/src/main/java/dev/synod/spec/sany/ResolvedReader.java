@@ -72,13 +72,8 @@ public final class ResolvedReader {
         files.contents().forEach((file, content) -> sources.put(file.replaceFirst("\\.tla$", ""),
                 new String(content, StandardCharsets.UTF_8).lines().toList()));
         Set<String> bundled = sources.keySet().stream().filter(files::isBundled).collect(Collectors.toSet());
-        return overrides -> {
-            // The parser's table of names is static.
-            synchronized (SanyParser.class) {
-                return resolve(root, parsed.modules(), sources, new Modules(root, parsed.modules(),
-                        module -> module.isStandard() || bundled.contains(Nodes.position(module).module()), overrides), proofs);
-            }
-        };
+        return overrides -> SanyParser.exclusively(() -> resolve(root, parsed.modules(), sources, new Modules(root, parsed.modules(),
+                module -> module.isStandard() || bundled.contains(Nodes.position(module).module()), overrides), proofs));
     }
 
     private static ResolvedSpec resolve(ModuleNode root, List<ModuleNode> all, Map<String, List<String>> sources, Modules modules,

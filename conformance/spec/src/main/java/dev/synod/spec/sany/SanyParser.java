@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.drivers.FrontEndException;
@@ -60,6 +61,11 @@ public final class SanyParser {
             ToolIO.out = before;
             ToolIO.err = errorsBefore;
         }
+    }
+
+    /** Runs a task while no module is being parsed, because the parser's table of names is static. */
+    static synchronized <T> T exclusively(Supplier<T> task) {
+        return task.get();
     }
 
     /** Returns what SANY found. Earlier releases keep apart errors that end the parsing, and those of a stage that there is no more. */
