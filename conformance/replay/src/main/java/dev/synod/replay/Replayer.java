@@ -238,7 +238,7 @@ public final class Replayer implements Closeable {
         if (formats.isUnordered(trace)) {
             return replayMerged(List.of(trace), formats);
         }
-        boolean searchable = by == null && known == KnownDivergences.NONE && Files.isRegularFile(trace);
+        boolean searchable = known == KnownDivergences.NONE && Files.isRegularFile(trace);
         hasty = searchable && examination.properties().isEmpty() && !examination.coverage();
         ReplayResult all;
         try {

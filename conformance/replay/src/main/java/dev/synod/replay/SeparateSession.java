@@ -65,7 +65,7 @@ final class SeparateSession implements SpecChecker.Session {
         return accept(event, line, false);
     }
 
-    private Verdict accept(TraceEvent event, long line, boolean explain) {
+    private Value partOf(TraceEvent event, long line) {
         Value value = event.args() == null ? null : event.args().get(argument);
         // Of other values two may be written in different ways and mean the same.
         if (!(value instanceof Value.Str || value instanceof Value.Int)) {
@@ -74,6 +74,11 @@ final class SeparateSession implements SpecChecker.Session {
                     "a string or a number that says to which part the event belongs",
                     "Log the argument, or replay the trace as a whole (without --by)");
         }
+        return value;
+    }
+
+    private Verdict accept(TraceEvent event, long line, boolean explain) {
+        Value value = partOf(event, line);
         SpecChecker.Session part = parts.computeIfAbsent(value, this::part);
         if (left.contains(value)) {
             return null;
@@ -98,6 +103,25 @@ final class SeparateSession implements SpecChecker.Session {
             return guessed;
         }
         return fresh.part(argument, value);
+    }
+
+    /** Searches each part for one behaviour. A part without one leaves the verdict to {@link #accept}. */
+    @Override
+    public SpecChecker.Witness witness(List<TraceEvent> events, long[] lines) {
+        Map<Value, List<Integer>> positions = new LinkedHashMap<>();
+        for (int i = 0; i < events.size(); i++) {
+            positions.computeIfAbsent(partOf(events.get(i), lines[i]), value -> new ArrayList<>()).add(i);
+        }
+        for (Map.Entry<Value, List<Integer>> entry : positions.entrySet()) {
+            SpecChecker.Session part = parts.computeIfAbsent(entry.getKey(), this::part);
+            List<Integer> own = entry.getValue();
+            if (!left.contains(entry.getKey()) && part.witness(own.stream().map(events::get).toList(),
+                    own.stream().mapToLong(i -> lines[i]).toArray()).verdict() != null) {
+                return new SpecChecker.Witness(0, new Verdict.Unknown("no explanation was found for the events with " + argument + " = "
+                        + entry.getKey(), List.of()));
+            }
+        }
+        return new SpecChecker.Witness(events.size(), null);
     }
 
     @Override

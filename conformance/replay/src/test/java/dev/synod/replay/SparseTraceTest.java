@@ -31,6 +31,17 @@ class SparseTraceTest {
             Small == purse < 1000
             ====
             """;
+    private static final String PURSES = """
+            ---- MODULE Purses ----
+            EXTENDS Naturals
+            VARIABLE purse
+            Key == {"a", "b"}
+            Init == purse = [k \\in Key |-> 0]
+            Add(k) == \\E coin \\in {2, 5, 11} : purse' = [purse EXCEPT ![k] = @ + coin]
+            Show(k, sum) == sum = purse[k] /\\ UNCHANGED purse
+            Next == \\E k \\in Key : Add(k) \\/ \\E sum \\in 0..99 : Show(k, sum)
+            ====
+            """;
     private static final String POST = """
             ---- MODULE Post ----
             EXTENDS Naturals
@@ -84,6 +95,27 @@ class SparseTraceTest {
                     unknown -> assertThat(unknown.variables()).contains("purse"));
             assertThat(judging.replay(purse(4, 8)).verdict()).isInstanceOfSatisfying(Verdict.Unknown.class,
                     unknown -> assertThat(unknown.reason()).contains("keeps Small", "only one behaviour"));
+        }
+    }
+
+    private Path purses(int first, int second) throws IOException {
+        StringBuilder text = new StringBuilder("{'format':'synod-trace/1','spec':'Purses','constants':{},'observed':[]}\n");
+        for (int i = 1; i <= 8; i++) {
+            text.append("{'n':" + i + ",'node':'n','action':'Add','args':{'k':'" + (i % 2 == 0 ? "a" : "b") + "'}}\n");
+        }
+        text.append("{'n':9,'node':'n','action':'Show','args':{'k':'a','sum':" + first + "}}\n");
+        text.append("{'n':10,'node':'n','action':'Show','args':{'k':'b','sum':" + second + "}}\n");
+        return Files.writeString(folder.resolve("purses.ndjson"), text.toString().replace('\'', '"'));
+    }
+
+    @Test
+    void eachPartOfAPartitionedTraceNeedsABehaviour() throws IOException {
+        try (Replayer one = Replayer.ofModule(Files.writeString(folder.resolve("Purses.tla"), PURSES)).withLimits(FEW).separatedBy("k")) {
+            for (int sum : new int[] {8, 23, 29, 38, 44}) {
+                assertThat(one.replay(purses(sum, 32)).verdict()).as("sum %d", sum).isInstanceOf(Verdict.Ok.class);
+                assertThat(one.replay(purses(sum, 33)).exitCode()).as("sum %d", sum).isIn(1, 3);
+                assertThat(one.replay(purses(33, sum)).exitCode()).as("sum %d", sum).isIn(1, 3);
+            }
         }
     }
 
