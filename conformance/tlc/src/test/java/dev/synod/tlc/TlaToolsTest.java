@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.jar.JarEntry;
@@ -22,17 +21,13 @@ class TlaToolsTest {
     @TempDir
     Path folder;
 
-    /** The kit's classes in TLC's packages, all modules'. */
+    /** Synod's classes in TLC's packages. */
     private static List<String> own() throws IOException {
-        List<String> own = new ArrayList<>();
-        for (String module : List.of("tlc", "replay")) {
-            Path sources = Path.of("..", module, "src/main/java");
-            try (Stream<Path> files = Files.walk(sources.resolve("tlc2"))) {
-                files.filter(Files::isRegularFile).map(file -> sources.relativize(file).toString().replace('\\', '/'))
-                        .forEach(own::add);
-            }
+        Path sources = Path.of("src/main/java");
+        try (Stream<Path> files = Files.walk(sources.resolve("tlc2"))) {
+            return files.filter(Files::isRegularFile)
+                    .map(file -> sources.relativize(file).toString().replace('\\', '/').replaceFirst("\\.java$", "")).toList();
         }
-        return own.stream().map(file -> file.replaceFirst("\\.java$", "")).distinct().toList();
     }
 
     /** Else the command line would not believe what Maven has checked, and the other way round. */
