@@ -75,14 +75,7 @@ class DifferentialTest {
 
         Both(Map<String, String> texts) throws IOException {
             this.texts = texts;
-            for (Map.Entry<String, String> module : RandomFormulas.MODULES.entrySet()) {
-                Files.writeString(folder.resolve(module.getKey() + ".tla"), module.getValue());
-            }
-            Path module = Files.writeString(folder.resolve("Differential.tla"), "---- MODULE Differential ----\n"
-                    + "EXTENDS Integers, Sequences, FiniteSets, Bags, TLC\nVARIABLES "
-                            + String.join(", ", RandomFormulas.VARIABLES.keySet())
-                    + "\n" + RandomFormulas.PRELUDE + texts.entrySet().stream().map(text -> text.getKey() + " ==\n" + text.getValue())
-                            .collect(Collectors.joining("\n")) + "\n====\n");
+            Path module = module(folder, texts);
             tree = SpecificationReader.read(module, List.of());
             ResolvedSpec spec = ResolvedReader.read(module, List.of(), Overrides.NONE, false);
             Atoms atoms = new Atoms(spec.words());
@@ -177,8 +170,19 @@ class DifferentialTest {
         return state.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> EvaluatedValues.of(entry.getValue(), null)));
     }
 
-    private Both compared(long seed, int count, StandardOperators rules) throws IOException {
-        RandomFormulas formulas = new RandomFormulas(seed);
+    /** Writes a module with these definitions, and the modules that it instantiates. */
+    static Path module(Path folder, Map<String, String> texts) throws IOException {
+        for (Map.Entry<String, String> module : RandomFormulas.MODULES.entrySet()) {
+            Files.writeString(folder.resolve(module.getKey() + ".tla"), module.getValue());
+        }
+        return Files.writeString(folder.resolve("Differential.tla"), "---- MODULE Differential ----\n"
+                + "EXTENDS Integers, Sequences, FiniteSets, Bags, TLC\nVARIABLES " + String.join(", ", RandomFormulas.VARIABLES.keySet())
+                + "\n" + RandomFormulas.PRELUDE + texts.entrySet().stream().map(text -> text.getKey() + " ==\n" + text.getValue())
+                        .collect(Collectors.joining("\n")) + "\n====\n");
+    }
+
+    /** Returns generated definitions by name. The names of actions start with A. */
+    static Map<String, String> definitions(RandomFormulas formulas, int count) {
         Map<String, String> texts = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
             int depth = DEPTHS[i % DEPTHS.length];
@@ -195,6 +199,12 @@ class DifferentialTest {
         }
         // SANY takes a tuple after a brace or bracket for a binder if "\in" follows it.
         texts.replaceAll((name, text) -> AMBIGUOUS.matcher(text).find() ? "FALSE" : text);
+        return texts;
+    }
+
+    private Both compared(long seed, int count, StandardOperators rules) throws IOException {
+        RandomFormulas formulas = new RandomFormulas(seed);
+        Map<String, String> texts = definitions(formulas, count);
         Both both = new Both(texts);
         both.use(rules);
         for (String name : texts.keySet()) {

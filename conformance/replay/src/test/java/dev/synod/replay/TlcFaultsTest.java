@@ -92,17 +92,22 @@ class TlcFaultsTest {
                 expressions.put("E" + i, rows.get(i).expression());
             }
         }
-        URL[] urls = {TlaTools.bundled().classPath().toUri().toURL(),
-            Repairs.class.getProtectionDomain().getCodeSource().getLocation(),
-            TlcFaultsTest.class.getProtectionDomain().getCodeSource().getLocation()};
         Map<String, String> named;
-        try (URLClassLoader loader = new Beside(urls, repaired)) {
+        try (URLClassLoader loader = tools(repaired)) {
             named = (Map<String, String>) loader.loadClass("tlc2.tool.impl.Expressions")
                     .getMethod("values", Path.class, Map.class).invoke(null, folder, expressions);
         }
         Map<String, String> values = new LinkedHashMap<>();
         expressions.forEach((name, expression) -> values.put(expression, named.get(name)));
         return values;
+    }
+
+    /** Loads TLC and the classes of the tests anew. */
+    static URLClassLoader tools(boolean repaired) throws IOException {
+        URL[] urls = {TlaTools.bundled().classPath().toUri().toURL(),
+            Repairs.class.getProtectionDomain().getCodeSource().getLocation(),
+            TlcFaultsTest.class.getProtectionDomain().getCodeSource().getLocation()};
+        return new Beside(urls, repaired);
     }
 
     private static final class Beside extends URLClassLoader {
