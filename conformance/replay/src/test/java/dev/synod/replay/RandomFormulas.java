@@ -497,7 +497,8 @@ final class RandomFormulas {
                 () -> chance(0.3) ? use("Len", of(STR, d, known)) : function(of(REC, d, known), text("a")),
                 () -> {
                     Name x = fresh(INT);
-                    return use("Twice", lambda(of(INT, d, and(known, x)), x), of(INT, d, known));
+                    // F(F(x)) has no level if F primes its argument.
+                    return use("Twice", lambda(state(and(known, x), inner -> of(INT, d, inner)), x), of(INT, d, known));
                 },
                 () -> apply(new Operator.Defined("In!Shifted", List.of(2)), of(INT, d, known), number(0), of(INT, d, known)));
     }
