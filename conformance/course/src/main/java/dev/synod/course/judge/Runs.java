@@ -188,7 +188,7 @@ final class Runs {
     }
 
     private static String shown(String value) {
-        return value.equals("<< >>") || value.equals("{}") ? "nothing" : Printable.line(value);
+        return value.equals("<<>>") || value.equals("<< >>") || value.equals("{}") ? "nothing" : Printable.line(value);
     }
 
     /** Returns the part of the handout that speaks of where a replay ended. */
