@@ -229,8 +229,6 @@ class CommandsTest {
                 Arguments.of("a value of \"balance\" in state", 3, "{\"n\":2,\"node\":\"p1\",\"state\":{\"balance\":1}}"),
                 Arguments.of("the action Vote", 3, "{\"n\":2,\"node\":\"p1\",\"action\":\"Vote\"}"),
                 Arguments.of("the argument x", 3, "{\"n\":2,\"node\":\"p1\",\"action\":\"LoseSlip\",\"args\":{\"x\":1}}"),
-                Arguments.of("the number 3000000000", 3,
-                        "{\"n\":2,\"node\":\"p1\",\"action\":\"TryNewBallot\",\"args\":{\"b\":3000000000}}"),
                 Arguments.of("the key \"stat\"", 3, "{\"n\":2,\"node\":\"p1\",\"stat\":{}}"),
                 Arguments.of("event number 7", 3, "{\"n\":7,\"node\":\"p1\"}"),
                 Arguments.of("a second header", 3, "{\"format\":\"synod-trace/1\"}"),
@@ -249,6 +247,17 @@ class CommandsTest {
         assertThat(replay.status()).isEqualTo(2);
         assertThat(replay.out()).contains(trace + ":" + line).contains("found " + found).contains("expected ");
         assertThat(replay.out().strip()).as("a remedy after the facts").containsPattern("\\. [A-Z].*$");
+    }
+
+    @Test
+    void aNumberBeyond32BitsIsJudgedLikeAnyOther() throws IOException {
+        Path trace = write(Stream.concat(good.subList(0, 2).stream(),
+                Stream.of("{\"n\":2,\"node\":\"p1\",\"action\":\"TryNewBallot\",\"args\":{\"b\":3000000000}}")).toList());
+
+        CommandRun replay = CommandRun.of("replay", trace.toString(), "--specs", SPECS);
+
+        assertThat(replay.status()).isEqualTo(1);
+        assertThat(replay.out()).contains(trace + ":3: the trace leaves the specification", "b = 3000000000");
     }
 
     static Stream<Arguments> badHeaders() {
