@@ -715,13 +715,16 @@ public final class Evaluator extends Semantics {
             // 16.1.7, functions.
             return StandardOperators.function(value(a.function(), s)).apply(value(a.argument(), s));
         } else if (f instanceof Formula.Except e) {
+            long read = reads;
             Value value = value(e.function(), s);
+            Formula old = e.function();
             for (Formula.Update update : e.updates()) {
-                value = changed(value, update, 0, s);
+                value = changed(value, old, read, update, 0, s);
+                old = new Formula.Except(old, List.of(update), e.origin());
             }
             return value;
         } else if (f instanceof Formula.At) {
-            return ((Known) s.find("@")).value();
+            return value((Expression) s.find("@"));
         } else if (f instanceof Formula.RecordValue r) {
             // 16.1.8, records.
             Map<String, Value> fields = new LinkedHashMap<>();
@@ -854,21 +857,28 @@ public final class Evaluator extends Semantics {
 
     /**
      * Returns a function with one update: {@code [f EXCEPT ![x] = e]} is {@code [y \in DOMAIN f |-> IF y = x THEN e ELSE f[y]]},
-     * where @ in e is f[x].
+     * where @ in e is the expression f[x], which has another value under a prime.
+     *
+     * @param old  the expression whose value is changed
+     * @param read the number of reads of the state before that was evaluated
      */
-    private Value changed(Value value, Formula.Update update, int depth, Scope s) {
+    private Value changed(Value value, Formula old, long read, Formula.Update update, int depth, Scope s) {
         if (depth == update.path().size()) {
-            return value(update.value(), s.with("@", value));
+            Expression at = new Expression(old, s);
+            keep(at, read);
+            at.value = value;
+            return value(update.value(), s.with("@", at));
         }
+        Formula part = new Formula.FunctionApply(old, List.of(update.path().get(depth)), update.origin());
         FunctionValue function = StandardOperators.function(value);
         Value place = SetValue.enumerated(value(update.path().get(depth), s));
         if (function instanceof FunctionValue.Table table && table.entries().containsKey(place)) {
             Map<Value, Value> entries = new LinkedHashMap<>(table.entries());
-            entries.put(place, SetValue.enumerated(changed(entries.get(place), update, depth + 1, s)));
+            entries.put(place, SetValue.enumerated(changed(entries.get(place), part, read, update, depth + 1, s)));
             return FunctionValue.table(entries);
         }
-        Function<Value, Value> law = law(v -> Equality.same(v, place).known() ? changed(function.apply(v), update, depth + 1, s)
-                : function.apply(v));
+        Function<Value, Value> law = law(v -> Equality.same(v, place).known()
+                ? changed(function.apply(v), part, read, update, depth + 1, s) : function.apply(v));
         return SetValue.enumerated(new FunctionValue.Law(function.domain(), law));
     }
 

@@ -207,6 +207,9 @@ class EvaluatorTest {
                 [x' = 5]_y ==> TRUE
                 <<x' = 4>>_y ==> FALSE
                 {i \\in 1..9 : i > x}' = 5..9 ==> TRUE
+                [<<x>> EXCEPT ![1] = <<@, @', @>>] ==> <<<<3, 4, 3>>>>
+                [<<<<5, x>>>> EXCEPT ![1][x - 2] = 7, ![1][2] = @'] ==> <<<<7, 7>>>>
+                LET Up(i) == i' - i IN [<<x>> EXCEPT ![1] = Up(@)] ==> <<1>>
                 """, Map.of("x", Value.of(3), "y", Value.of(0)), Map.of("x", Value.of(4), "y", Value.of(0)));
     }
 
