@@ -17,6 +17,7 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ final class Translator {
     /** The modules whose definitions are only placeholders. */
     private static final Set<String> PRIMITIVE = Set.of("Naturals", "Integers", "Reals", "Sequences");
 
+    private final ResolvedSpec spec;
     private final Map<Symbol, Name> names = new HashMap<>();
     private final Map<List<Symbol>, Name> recursive = new HashMap<>();
     private final Set<Symbol> introduced = new HashSet<>();
@@ -51,6 +53,10 @@ final class Translator {
 
     /** The meanings of the bound symbols: a term, or the environment of a LET definition. */
     private record Environment(Symbol symbol, @Nullable Term value, @Nullable Environment outer) {
+    }
+
+    Translator(ResolvedSpec spec) {
+        this.spec = spec;
     }
 
     /** Notes that a proof step introduces a symbol, which is then free in later steps. */
@@ -188,7 +194,8 @@ final class Translator {
             return call(name(symbol), args);
         } else if (definition.kind() == Definition.Kind.STEP) {
             return Optional.ofNullable(steps.get(symbol)).orElseThrow(() -> new UnsupportedException(symbol + " as a formula"));
-        } else if (definition.kind() == Definition.Kind.THEOREM || definition.kind() == Definition.Kind.ASSUMPTION) {
+        } else if (definition.kind() == Definition.Kind.THEOREM || definition.kind() == Definition.Kind.ASSUMPTION
+                || isLocalElsewhere(definition)) {
             return body(definition, args, null);
         }
         String standard = definition.source().builtIn() ? definition.source().module() + "." + definition.source().name() : "";
@@ -198,9 +205,20 @@ final class Translator {
             case "Integers.-." -> args.get(0).label() instanceof BigInteger value ? Terms.leaf(Op.NUMBER, value.negate())
                     : Terms.of(Op.MINUS, number(0), args.get(0));
             case "Sequences.Head" -> Terms.of(Op.APPLY, args.get(0), number(1));
-            case "TLC.:>", "TLC.@@" -> body(definition, args, null);
+            case "TLC.:>", "TLC.@@", "TLC.Assert", "TLC.Print", "TLC.PrintT" -> body(definition, args, null);
             default -> STANDARD.containsKey(standard) ? Terms.of(STANDARD.get(standard), args) : call(name(symbol), args);
         };
+    }
+
+    /** Returns whether a definition is LOCAL to another module. No DEF can name it, so it is always unfolded. */
+    private boolean isLocalElsewhere(Definition definition) {
+        if (definition.kind() != Definition.Kind.OPERATOR || definition.isNested() || definition.source().builtIn()
+                || spec.names().get(definition.name()) instanceof Definition named && named.position().equals(definition.position())) {
+            return false;
+        }
+        // The definitions of an instance that a proof step introduces have no names in the module either, but can be cited.
+        String instance = definition.name().substring(0, definition.name().lastIndexOf('!') + 1);
+        return instance.isEmpty() || spec.names().keySet().stream().anyMatch(name -> name.startsWith(instance));
     }
 
     /** Returns a recursive operator of a LET as an unknown function of its arguments and of the bound names that it uses. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class Walk {
-    private final Translator translator = new Translator();
+    private final Translator translator;
     private final List<Leaf> leaves = new ArrayList<>();
     private final Citations citations;
 
@@ -44,6 +44,7 @@ public final class Walk {
     }
 
     private Walk(ResolvedSpec spec) {
+        translator = new Translator(spec);
         citations = new Citations(spec, translator, leaves);
     }
 

@@ -221,6 +221,34 @@ class WrittenProofsTest {
     }
 
     @Test
+    void localDefinitionsOfOtherModulesNeedNoDef() throws IOException {
+        Files.writeString(folder.resolve("Tools.tla"), """
+                ---- MODULE Tools ----
+                EXTENDS Integers
+                LOCAL INSTANCE TLC
+                CONSTANT K
+                LOCAL Twice(e) == IF Assert(e > 0, "too small") THEN e + e + K ELSE 0
+                Public(e) == Twice(e)
+                ====
+                """);
+        Path user = Files.writeString(folder.resolve("User.tla"), """
+                ---- MODULE User ----
+                EXTENDS Tools
+                I == INSTANCE Tools WITH K <- 1
+                Twice(e) == 0
+                THEOREM Extended == K = 0 => Public(2) = 4 BY DEF Public
+                THEOREM Instantiated == I!Public(2) = 5 BY DEF I!Public
+                THEOREM WrongWithoutDef == I!Public(2) = 5 OBVIOUS
+                THEOREM WrongForTheNamesake == Public(2) = 0 BY DEF Public, Twice
+                THEOREM WrongIfTheAssertionFails == I!Public(0) = 0 BY DEF I!Public
+                ====
+                """);
+
+        assertThat(new ProofChecker().within(Duration.ofMillis(200)).check(user, List.of(), leaf -> { }).theorems())
+                .allSatisfy(t -> assertThat(t.isProved()).as(t.toString()).isEqualTo(!t.name().startsWith("Wrong")));
+    }
+
+    @Test
     void hintsForAProofByInductionAreNoProof() {
         assertThat(ProofChecker.isFor(SPECS.resolve("mutex/ricart-agrawala/RicartAgrawala_proof.tla"), List.of())).isFalse();
     }
