@@ -32,8 +32,20 @@ final class Backends {
     private final Sorted sorted;
     private final @Nullable Path cache;
     private final Duration limit;
+    private final Portfolio portfolio;
 
-    Backends(Sorted sorted, @Nullable Path cache, Duration limit) {
+    /**
+     * The encodings to try. Each must be sound by itself, and a test of one is much cheaper than a test of all.
+     *
+     * @param attempts those of the one-sorted encoding
+     * @param sorted   whether the sorted encoding is among them
+     */
+    record Portfolio(List<Search.Attempt> attempts, boolean sorted) {
+        static final Portfolio ALL = new Portfolio(Search.Attempt.ALL, true);
+    }
+
+    Backends(Sorted sorted, @Nullable Path cache, Duration limit, Portfolio portfolio) {
+        this.portfolio = portfolio;
         this.sorted = sorted;
         this.cache = cache;
         this.limit = limit;
@@ -72,7 +84,7 @@ final class Backends {
         if (isTemporal(leaf) && Deadline.within(time.dividedBy(2), () -> Temporal.proves(leaf), false)) {
             return true;
         }
-        Search search = new Search(leaf);
+        Search search = new Search(leaf, portfolio.attempts());
         if (search.isTrivial()) {
             return true;
         }
@@ -83,15 +95,17 @@ final class Backends {
                 && Stream.of(fingerprint, exact).anyMatch(key -> Files.exists(ProofCache.entry(cache, digest(key))))) {
             return true;
         }
-        boolean unsorted = Deadline.within(time.dividedBy(4), search::prove, false);
-        if (!unsorted && scripts == null && Deadline.within(time.dividedBy(8), () -> sorted.refute(leaf).isPresent(), false)) {
+        boolean unsorted = Deadline.within(portfolio.sorted() ? time.dividedBy(4) : time, search::prove, false);
+        // A counterexample saves the longer attempts.
+        if (!unsorted && scripts == null && portfolio.equals(Portfolio.ALL)
+                && Deadline.within(time.dividedBy(8), () -> sorted.refute(leaf).isPresent(), false)) {
             return false;
         }
         if (!unsorted && leaf.goal().level() == Level.TEMPORAL
                 && Deadline.within(time.dividedBy(2), () -> Invariance.proves(leaf, time.dividedBy(8)), false)) {
             return true;
         }
-        boolean bySorts = !unsorted && Deadline.within(time.dividedBy(6), () -> sorted.proves(leaf), false);
+        boolean bySorts = !unsorted && portfolio.sorted() && Deadline.within(time.dividedBy(6), () -> sorted.proves(leaf), false);
         boolean proved = unsorted || bySorts || Deadline.within(time, search::prove, false);
         if (scripts != null) {
             scripts.accept(Deadline.unlimited(search::scripts));

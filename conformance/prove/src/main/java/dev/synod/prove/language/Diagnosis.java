@@ -69,10 +69,10 @@ final class Diagnosis {
     /** Returns the report for a leaf that was tried in vain. */
     Result explain() {
         // A counterexample has only one step. A fact of an instance is weakened by assumptions that the proof may take for granted.
-        if (!Backends.isTemporal(leaf) && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
+        if (!limit.isZero() && !Backends.isTemporal(leaf) && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
             Deadline.within(limit.dividedBy(2), this::refute, false);
         }
-        String help = excluded ? Deadline.within(limit.dividedBy(2), this::help, "") : "";
+        String help = excluded && !limit.isZero() ? Deadline.within(limit.dividedBy(2), this::help, "") : "";
         List<String> lines = new ArrayList<>(List.of((counterexample != null ? "This step does not follow from the facts that it uses"
                 : "No proof was found") + (leaf.what().isEmpty() ? "" : " (" + leaf.what() + ")")));
         lines.addAll(lines("to show", text(leaf.goal(), Position.NONE)));

@@ -56,7 +56,10 @@ final class ModuleProofs {
      * @param diagnosis that for explaining why a leaf is not proved
      * @param export    where to write the obligations as SMT-LIB; null for nowhere
      */
-    record Settings(@Nullable Path cache, Duration limit, Duration diagnosis, @Nullable Path export) {
+    record Settings(@Nullable Path cache, Duration limit, Duration diagnosis, @Nullable Path export, Backends.Portfolio portfolio) {
+        Settings(@Nullable Path cache, Duration limit, Duration diagnosis, @Nullable Path export) {
+            this(cache, limit, diagnosis, export, Backends.Portfolio.ALL);
+        }
     }
 
     ModuleProofs(ResolvedSpec spec, Specification syntax, Settings settings, ExecutorService pool) {
@@ -64,7 +67,7 @@ final class ModuleProofs {
         this.settings = settings;
         this.pool = pool;
         sorted = new Sorted(spec, syntax, settings.limit());
-        backends = new Backends(sorted, settings.cache(), settings.limit());
+        backends = new Backends(sorted, settings.cache(), settings.limit(), settings.portfolio());
         Walk.theorems(spec).forEach(theorem -> theorems.put(theorem.source().position(), theorem));
     }
 
@@ -176,7 +179,7 @@ final class ModuleProofs {
                         && (definitions.add(name) || definitions.contains(name))));
         Leaf leaf = new Leaf("", "", any.position(), any.scope(), assumptions, List.of(), definitions, Set.of(), Terms.FALSE, "", false);
         try {
-            return new Backends(sorted, null, GLANCE).proves(leaf, null);
+            return new Backends(sorted, null, GLANCE, settings.portfolio()).proves(leaf, null);
         } catch (UnsupportedException e) {
             return false;
         }

@@ -5,6 +5,7 @@ import static dev.synod.prove.logic.Terms.implies;
 import static dev.synod.prove.logic.Terms.in;
 import static dev.synod.prove.logic.Terms.number;
 
+import com.microsoft.z3.Context;
 import dev.synod.prove.encoding.Encoder;
 import dev.synod.prove.encoding.Style;
 import dev.synod.prove.encoding.Style.Option;
@@ -40,29 +41,38 @@ public final class Search {
     private static final int GROWTH = 4;
     private static boolean warm;
 
+    private final List<Attempt> attempts;
     private final List<Goal> alternatives = new ArrayList<>();
     private final List<String> scripts = new ArrayList<>();
     private Duration slice = FIRST;
 
-    private record Attempt(Style style, boolean models) {
-    }
+    /**
+     * One way to give a sequent to the solver.
+     *
+     * @param models  whether quantifiers are instantiated from candidate models too, and not only by triggers
+     * @param context a context to reuse; null for a new one, in which the outcome depends on nothing earlier
+     */
+    public record Attempt(Style style, boolean models, @Nullable Context context) {
+        /** The attempts in the order in which they are made. */
+        public static final List<Attempt> ALL = Stream.concat(
+                Style.PORTFOLIO.stream().map(style -> new Attempt(style, style.has(Option.INTEGERS), null)),
+                Stream.of(new Attempt(Style.PORTFOLIO.get(0), true, null))).toList();
 
-    private static List<Attempt> attempts() {
-        List<Attempt> all = new ArrayList<>();
-        Style.PORTFOLIO.forEach(style -> all.add(new Attempt(style, style.has(Option.INTEGERS))));
-        all.add(new Attempt(Style.PORTFOLIO.get(0), true));
-        return all;
+        private boolean refutes(String script) {
+            return context == null ? Z3.refutes(script, models) : Z3.refutesAgain(context, script, models);
+        }
     }
 
     /** A sequent, the attempts that may still succeed with more time, and its parts. */
     private static final class Goal {
         private final Sequent sequent;
-        private final List<Attempt> attempts = attempts();
+        private final List<Attempt> attempts;
         private @Nullable List<Goal> parts;
         private @Nullable List<String> proof;
 
-        Goal(Sequent sequent) {
+        Goal(Sequent sequent, List<Attempt> attempts) {
             this.sequent = sequent;
+            this.attempts = new ArrayList<>(attempts);
             proof = sequent.isTrivial() ? List.of() : null;
         }
 
@@ -73,8 +83,9 @@ public final class Search {
         boolean prove(Duration slice) {
             List<Attempt> untried = new ArrayList<>(attempts);
             if (parts == null) {
+                List<Attempt> all = List.copyOf(untried);
                 run(untried.remove(0), slice);
-                parts = proof != null ? List.of() : sequent.split().stream().map(Goal::new).toList();
+                parts = proof != null ? List.of() : sequent.split().stream().map(part -> new Goal(part, all)).toList();
             }
             if (parts.isEmpty()) {
                 untried.forEach(attempt -> run(attempt, slice));
@@ -90,7 +101,7 @@ public final class Search {
             }
             Deadline.checkNow();
             String script = Encoder.encode(sequent.facts(), sequent.goal(), attempt.style());
-            Deadline.within(slice, () -> Optional.of(Z3.refutes(script, attempt.models())), Optional.<Boolean>empty()).ifPresent(proved -> {
+            Deadline.within(slice, () -> Optional.of(attempt.refutes(script)), Optional.<Boolean>empty()).ifPresent(proved -> {
                 attempts.remove(attempt);
                 proof = proved ? List.of(script) : null;
             });
@@ -103,6 +114,12 @@ public final class Search {
      * @throws UnsupportedException if its goal has none
      */
     public Search(Leaf leaf) {
+        this(leaf, Attempt.ALL);
+    }
+
+    /** Prepares a search that makes only some of the attempts. */
+    public Search(Leaf leaf, List<Attempt> attempts) {
+        this.attempts = attempts;
         List<Term> facts = new ArrayList<>();
         for (Fact fact : leaf.facts()) {
             if (fact.formula() != null) {
@@ -114,7 +131,7 @@ public final class Search {
         }
         Term goal = leaf.expand(leaf.goal());
         if (facts.contains(goal)) {
-            alternatives.add(new Goal(new Sequent(List.of(), Terms.TRUE)));
+            alternatives.add(new Goal(new Sequent(List.of(), Terms.TRUE), attempts));
             return;
         }
         boolean enabled = Stream.concat(facts.stream(), Stream.of(goal))
@@ -134,7 +151,8 @@ public final class Search {
             Term number = Terms.fresh("n");
             Term set = Terms.of(Op.RANGE, number(0), number);
             Term goal = implies(in(number, Terms.of(Op.NAT)), eq(Terms.of(Op.CUP, set, Terms.of(Op.SET, number)), set));
-            warm = new Goal(new Sequent(List.of(), new Coalescing(Set.of()).formula(goal)).opened()).prove(Duration.ofSeconds(10));
+            warm = new Goal(new Sequent(List.of(), new Coalescing(Set.of()).formula(goal)).opened(), Attempt.ALL)
+                    .prove(Duration.ofSeconds(10));
         }
     }
 
@@ -161,7 +179,7 @@ public final class Search {
         int most = instances.stream().mapToInt(List::size).max().orElse(0);
         for (int count : most > 1 ? List.of(1, most) : List.of(most)) {
             List<Term> all = Stream.concat(plain.stream(), instances.stream().flatMap(some -> some.stream().limit(count))).toList();
-            alternatives.add(new Goal(new Sequent(all, opened.goal())));
+            alternatives.add(new Goal(new Sequent(all, opened.goal()), attempts));
         }
     }
 
@@ -178,7 +196,7 @@ public final class Search {
 
     /** Searches until it succeeds, has nothing left to try, or the current {@link Deadline} ends it. It can be resumed. */
     public boolean prove() {
-        for (; !alternatives.stream().allMatch(Goal::isExhausted); slice = slice.multipliedBy(GROWTH)) {
+        for (; !attempts.isEmpty() && !alternatives.stream().allMatch(Goal::isExhausted); slice = slice.multipliedBy(GROWTH)) {
             for (Goal goal : alternatives) {
                 if (goal.prove(slice)) {
                     scripts.addAll(Objects.requireNonNull(goal.proof));

@@ -66,7 +66,26 @@ public final class Z3 {
      */
     static boolean refutes(String script, boolean models) {
         try (Context context = Z3Library.open()) {
-            Solver solver = context.mkSimpleSolver();
+            return refutes(context, script, models);
+        }
+    }
+
+    /** As the other, in a context that has been used before. That takes a quarter of the time for a small script. */
+    static boolean refutesAgain(Context context, String script, boolean models) {
+        synchronized (context) {
+            try {
+                return refutes(context, script, models);
+            } catch (Z3Exception e) {
+                // An interrupt that came too late for the last check lasts until the next one.
+                context.mkSimpleSolver().check();
+                return refutes(script, models);
+            }
+        }
+    }
+
+    private static boolean refutes(Context context, String script, boolean models) {
+        Solver solver = context.mkSimpleSolver();
+        try {
             Params params = context.mkParams();
             params.add("auto_config", false);
             params.add("mbqi", models);
@@ -74,6 +93,8 @@ public final class Z3 {
             solver.setParameters(params);
             solver.fromString(script);
             return check(context, solver) == Status.UNSATISFIABLE;
+        } finally {
+            solver.reset();
         }
     }
 }

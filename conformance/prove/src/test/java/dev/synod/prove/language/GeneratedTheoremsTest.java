@@ -2,90 +2,57 @@ package dev.synod.prove.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.prove.language.CheckedLeaf.Standing;
-import dev.synod.spec.Specification;
-import dev.synod.spec.sany.SpecificationReader;
+import dev.synod.prove.language.Trial.Mode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
-import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The reference evaluator decides random theorems. No false one may be proved, and no true one refuted. */
+@NullMarked
 class GeneratedTheoremsTest {
-    private static final int BATCH = 50;
-
-    @TempDir
-    private Path folder;
-    private final Map<String, Integer> counts = new TreeMap<>();
-    private final List<String> wrong = new ArrayList<>();
+    private static final int MODULE = 250;
+    private static final int CYCLE = 25;
 
     @Test
-    void aSample() throws IOException {
-        run(Long.getLong("synod.seed", 1), Integer.getInteger("synod.batches", 1));
+    void aSample(@TempDir Path folder) throws IOException {
+        long seed = Long.getLong("synod.seed", 1);
+        Trial trial = new Trial(folder);
+        trial.run(Mode.UNSORTED, seed, 150);
+        trial.run(Mode.SORTED, seed + 1, 40);
+        trial.run(Mode.REFUTING, seed + 2, 15);
+        trial.run(Mode.AUTOMATIC, seed + 3, 10);
+
+        judge(trial, seed);
     }
 
+    /** The seed of a module determines its mode, so a run can be continued or repeated from any seed. */
     @Test
     @Tag("deep")
-    void aHundredThousand() throws IOException {
-        run(Long.getLong("synod.seed", System.currentTimeMillis()), 100_000 / BATCH);
-    }
-
-    private void run(long seed, int batches) throws IOException {
-        Files.writeString(folder.resolve("Box.tla"), TheoremGenerator.BOX);
-        for (int i = 0; i < batches && wrong.size() < 5; i++) {
-            check(seed + i);
-        }
-        System.out.println("Generated theorems, from seed " + seed + ": " + counts);
-        assertThat(wrong).isEmpty();
-        assertThat(counts.get("true, proved")).as("a checker that proves nothing must fail").isGreaterThan(5 * batches);
-        assertThat(counts.get("false, not proved")).isGreaterThan(5 * batches);
-    }
-
-    private void check(long seed) throws IOException {
-        TheoremGenerator generator = new TheoremGenerator(seed);
-        List<TheoremGenerator.Theorem> theorems = Stream.generate(generator::next).limit(BATCH).toList();
-        StringBuilder text = new StringBuilder("---- MODULE Generated ----\n" + TheoremGenerator.PRELUDE);
-        for (int i = 0; i < BATCH; i++) {
-            TheoremGenerator.Theorem theorem = theorems.get(i);
-            text.append("F%d == (%s) => (%s)\nTHEOREM T%1$d == ASSUME %2$s PROVE %3$s\n%s\n"
-                    .formatted(i, theorem.hypothesis(), theorem.statement(), theorem.proof()));
-        }
-        Path file = Files.writeString(folder.resolve("Generated.tla"), text + "====\n");
-        Specification specification = SpecificationReader.read(file, List.of());
-        CheckedProof proof = new ProofChecker(new ModuleProofs.Settings(null, Duration.ofMillis(80), Duration.ofMillis(40), null))
-                .check(file, List.of(), leaf -> { });
-        for (int i = 0; i < BATCH; i++) {
-            CheckedTheorem checked = proof.theorems().get(i);
-            String truth = truth(specification, "F" + i);
-            boolean refuted = theorems.get(i).direct() && checked.leaves().get(0).standing() == Standing.WRONG;
-            counts.merge(truth + (checked.isProved() ? ", proved" : ", not proved"), 1, Integer::sum);
-            if (truth.equals("false") && checked.isProved() || truth.equals("true") && refuted) {
-                wrong.add("seed " + seed + ": " + truth + " " + theorems.get(i));
+    void aHundredThousand(@TempDir Path folder) throws IOException {
+        long first = Long.getLong("synod.seed", System.currentTimeMillis());
+        Trial trial = new Trial(folder);
+        for (long seed = first; trial.total() < Integer.getInteger("synod.theorems", 100_000) && trial.wrong().isEmpty(); seed++) {
+            switch (Math.floorMod(seed, CYCLE)) {
+                case 0 -> trial.run(Mode.SORTED, seed, MODULE);
+                case 1 -> trial.run(Mode.WHOLE, seed, MODULE / 10);
+                case 2 -> trial.run(Mode.AUTOMATIC, seed, MODULE / 10);
+                case 3 -> trial.run(Mode.REFUTING, seed, MODULE / 5);
+                default -> trial.run(Mode.UNSORTED, seed, MODULE);
             }
+            System.out.println("After seed " + seed + ": " + trial.counts());
         }
+
+        judge(trial, first);
     }
 
-    private static String truth(Specification specification, String formula) {
-        String all = "true";
-        for (int bits = 0; bits < 32; bits++) {
-            int state = bits;
-            IntFunction<dev.synod.evaluate.Value> bit = index -> dev.synod.evaluate.Value.of(state >> index & 1);
-            dev.synod.evaluate.Truth truth = new dev.synod.evaluate.Evaluator(specification, Map.of("c", bit.apply(0)))
-                    .truth(formula, Map.of("x", bit.apply(1), "y", bit.apply(2)), Map.of("x", bit.apply(3), "y", bit.apply(4)));
-            if (truth.isFalse()) {
-                return "false";
-            }
-            all = truth.isTrue() ? all : "undetermined";
-        }
-        return all;
+    private static void judge(Trial trial, long seed) {
+        System.out.println("Generated theorems, from seed " + seed + ": " + trial.counts());
+        assertThat(trial.wrong()).isEmpty();
+        assertThat(trial.counts().getOrDefault("true and proved", 0)).as("a checker that proves nothing must fail")
+                .isGreaterThan(trial.total() / 8);
+        assertThat(trial.counts().getOrDefault("false and open", 0)).isGreaterThan(trial.total() / 4);
     }
 }

@@ -1,161 +1,195 @@
 package dev.synod.prove.language;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
 
-/** Writes random theorems over finite domains, each with a random proof that may be wrong. */
+/**
+ * Writes random theorems over finite domains, each with a proof that may be wrong.
+ *
+ * <p>A false theorem shows a bug only if the bug makes it provable. So most theorems are near misses: an expression differs from its own
+ * value, two expressions that differ in one name are equal, or a fact about the current state holds later.
+ */
+@NullMarked
 final class TheoremGenerator {
-    static final String BOX = """
-            ---- MODULE Box ----
-            EXTENDS Integers
-            CONSTANT Size
-            VARIABLE v
-            Last == Size - 1
-            cap[i \\in 0 .. 1] == Size + i
-            Sum == v + Size
-            Step == v' = v + Size
-            Can == ENABLED (v' = Size /\\ v' # v)
-            ====
-            """;
-    static final String PRELUDE = """
-            EXTENDS Integers, Sequences, TLAPS
-            CONSTANT c
-            VARIABLES x, y
-            Same(e) == e' = e
-            Later(e) == e'
-            Try(Test(_), e) == Test(e)
-            Twice(Map(_), e) == Map(Map(e))
-            Calm(e) == Try(Same, e)
-            Inc(e) == e + 1
-            Shift(e) == e + x
-            Both == x + y
-            Moves(e) == x' = e
-            Bump(g) == [g EXCEPT ![0] = Later(@)][0]
-            tri[i \\in 0 .. 1] == IF i = 0 THEN c ELSE tri[i - 1] + 1
-            RECURSIVE Down(_)
-            Down(e) == IF e <= 0 THEN y ELSE Down(e - 1)
-            A == INSTANCE Box WITH Size <- 1, v <- x
-            B == INSTANCE Box WITH Size <- c + 2, v <- y
-            J(e) == INSTANCE Box WITH Size <- e, v <- y
-            """;
-    private static final List<String> DEFINITIONS = List.of("Same", "Later", "Try", "Twice", "Calm", "Inc", "Shift", "Both", "Moves",
-            "Bump",
-            "tri", "Down", "A!Last", "A!cap", "A!Sum", "A!Step", "A!Can", "B!Last", "B!cap", "B!Sum", "B!Step", "J!Last", "J!Sum");
-    /**
-     * The grammar. {@code <N>}, {@code <P>}, {@code <S>}, {@code <Q>}, {@code <F>} and {@code <R>} are a number, formula, set of
-     * numbers, sequence, function on 0 .. 1 and record. A lower-case letter excludes primes. {@code $} is a new name, which is in scope
-     * where a {@code +} follows the letter. Rules that start with {@code '} have primes.
-     */
-    private static final Map<Character, List<String>> RULES = Map.of(
-            'N', List.of("<N> + <N>", "<N> - <N>", "<N> * 2", "<N> % 2", "<N> \\div 2", "-<N>", "IF <P> THEN <N> ELSE <N>", "Inc(<N>)",
-                    "Shift(<N>)", "Both", "<F>[<N> % 2]", "<R>.a", "<R>.b", "Len(<Q>)", "Head(Append(<Q>, <N>))", "tri[<N> % 2]",
-                    "Down(<n> % 2)", "A!Last", "B!Last", "A!cap[1]", "B!cap[0]", "A!Sum", "B!Sum", "J(c + 1)!Last", "J(2)!Sum",
-                    "LET $ == <n> IN <N+>", "LET $(o$) == o$ + <n> IN $(<N>)", "Twice(LAMBDA $ : <n+>, <n>)", "Twice(Inc, <N>)",
-                    "LET $[i$ \\in 0 .. 1] == IF i$ = 0 THEN <n> ELSE $[0] + 1 IN $[1]", "CHOOSE $ \\in {<N>} : TRUE",
-                    "CASE x = 0 -> <N> [] x # 0 -> <N>", "CASE <P> -> <N> [] OTHER -> <N>", "<<<N>, <N>>>[2]",
-                    "[$ \\in 0 .. 1, o$ \\in {2} |-> <N+> + o$][1, 2]", "[<<$, o$>> \\in {<<1, 2>>} |-> <N+> - o$][<<1, 2>>]",
-                    "'<n>'", "'Later(<n>)", "'Bump(<f>)", "'Try(LAMBDA $ : $' + <n+>, <n>)", "'[<r> EXCEPT !.a = @'].a"),
-            'P', List.of("<N> = <N>", "<N> < <N>", "<N> >= <N>", "<N> \\in <S>", "<S> \\subseteq <S>", "<S> = <S>", "<Q> = <Q>",
-            "<F> = <F>",
-                    "<R> = <R>", "~<P>", "<P> /\\ <P>", "<P> \\/ <P>", "<P> => <P>", "<P> <=> <P>", "<P> = <P>", "\\A $ \\in <S> : <P+>",
-                    "\\E $ \\in <S> : <P+>", "\\A $ \\in <S> : \\E o$ \\in <S+> : o$ = <N+>", "<F> \\in [0 .. 1 -> <S>]",
-                    "<Q> \\in Seq(<S>)",
-                    "<R> \\in [a : <S>, b : <S>]", "<<<N>, <N>>> \\in <S> \\X <S>", "<S> \\in SUBSET <S>", "<N> \\in Nat",
-                    "\\E <<$, o$>> \\in <S> \\X <S> : o$ < <N+>", "IF <P> THEN <P> ELSE <P>", "A!Can",
-                    "ENABLED (x' = <n> /\\ y' = y /\\ <p>')",
-                    "ENABLED <<Moves(<n>) /\\ y' = y>>_x", "'<p>'", "'Same(<n>)", "'Calm(<n>)", "'Try(Same, <n>)", "'UNCHANGED <n>",
-                    "'Moves(<N>)",
-                    "'A!Step", "'B!Step", "'[<P>]_<<x, c>>", "'<<<P>>>_Both"),
-            'S', List.of("{<N>, <N>}", "<N> .. <N>", "<S> \\cup <S>", "<S> \\cap <S>", "<S> \\ <S>", "{$ \\in <S> : <P+>}",
-                    "{<N+> : $ \\in <S>}", "UNION {<S>, <S>}", "UNION {<S+> : $ \\in <S>}", "DOMAIN <Q>", "IF <P> THEN <S> ELSE <S>",
-                    "'<s>'"),
-            'Q', List.of("<<<N>, <N>>>", "Append(<Q>, <N>)", "<Q> \\o <Q>", "Tail(Append(<Q>, <N>))", "SubSeq(<Q> \\o <<1, 0>>, 1 + c, 2)",
-                    "[$ \\in 1 .. <N> |-> <N+>]", "SelectSeq(<Q>, LAMBDA $ : <p+>)", "[Append(<Q>, 0) EXCEPT ![1] = <N>]", "'<q>'"),
-            'F', List.of("[$ \\in 0 .. 1 |-> <N+>]", "[<F> EXCEPT ![<N>] = <N>]", "[<F> EXCEPT ![0] = @ + <N>, ![1] = <N>]", "'<f>'"),
-            'R', List.of("[b |-> <N>, a |-> <N>]", "[<R> EXCEPT !.a = <N>]", "[[k |-> <R>] EXCEPT !.k.b = @ + 1].k", "'<r>'"));
-    private static final Map<Character, List<String>> ATOMS = Map.of('N', List.of("0", "1", "2", "x", "y", "c", "x", "y"),
-            'P', List.of("x = y", "x = 0", "c < y", "TRUE"), 'S', List.of("{}", "{x}", "0 .. 1", "{c, y}"), 'Q', List.of("<<>>", "<<x>>"),
-            'F', List.of("[$ \\in 0 .. 1 |-> x]", "tri"), 'R', List.of("[a |-> x, b |-> c]", "[a |-> 0, b |-> y]"));
-    private static final java.util.regex.Pattern SLOT = java.util.regex.Pattern.compile("<([NPSQFRnpsqfr])(\\+?)>");
+    /** What a theorem restricts to 0 or 1, or to one of these. */
+    static final List<String> NAMES = List.of("c", "x", "y", "x'", "y'");
+    /** In a statement, this stands for the value that the reference evaluator gives to the question. */
+    static final String VALUE = "VALUE";
+    /** In place of a pinned value: both 0 and 1. */
+    static final int FREE = -1;
+
+    private static final Pattern W = Pattern.compile("\\bw\\b");
+    private static final List<String> OPEN = List.of("w");
 
     private final Random random;
-    private int names;
+    private final ExpressionGenerator expressions;
+    private int lemmas;
+
+    /** How a theorem's truth follows from its question. */
+    enum Oracle {
+        /** It says that the question has its value, and is true. */
+        EQUALS,
+        /** It denies that, and is false. */
+        DIFFERS,
+        /** It is true if the question is true for all values of {@link #NAMES}. */
+        VALID,
+        /** It is false if the question is false for some of them, and otherwise undecided. */
+        NECESSARY
+    }
 
     /**
      * A theorem.
      *
-     * @param hypothesis restricts c, x, y, x' and y' to 0 .. 1, or further
-     * @param direct     whether its proof is one leaf, so that a counterexample to the leaf is one to the theorem
+     * @param pins     the values of {@link #NAMES}
+     * @param question an expression for the reference evaluator
+     * @param lemma    what comes before the theorem
+     * @param premise  further assumptions, each after a comma
+     * @param proof    if this is one BY without a lemma, a counterexample to the leaf is one to the theorem
      */
-    record Theorem(String hypothesis, String statement, String proof, boolean direct) {
+    record Theorem(List<Integer> pins, Oracle oracle, String question, String lemma, String premise, String statement, String proof) {
+        boolean isDirect() {
+            return lemma.isEmpty() && proof.startsWith("BY");
+        }
+
+        String text(String name, String value) {
+            return lemma + "THEOREM " + name + " == ASSUME " + restriction(pins) + premise + " PROVE " + statement.replace(VALUE, value)
+                    + " " + proof;
+        }
     }
 
     TheoremGenerator(long seed) {
-        random = new Random(seed);
+        random = new Random(new java.util.SplittableRandom(seed).nextLong());
+        expressions = new ExpressionGenerator(random);
     }
 
-    private String any(List<String> choices) {
-        return choices.get(random.nextInt(choices.size()));
+    private static String restriction(List<Integer> pins) {
+        return IntStream.range(0, pins.size()).mapToObj(i -> NAMES.get(i) + (pins.get(i) == FREE ? " \\in 0 .. 1" : " = " + pins.get(i)))
+                .collect(Collectors.joining(", "));
     }
 
-    private String expression(char slot, int depth, List<String> scope) {
-        char sort = Character.toUpperCase(slot);
-        boolean primes = slot == sort;
-        if (depth == 0 && sort == 'N' && !scope.isEmpty() && random.nextBoolean()) {
-            return any(scope);
-        }
-        String rule = any((depth == 0 ? ATOMS : RULES).get(sort).stream().filter(each -> primes || !each.startsWith("'")).toList());
-        return "(" + filled(rule.replaceFirst("^'", ""), primes, depth - 1, scope) + ")";
+    /** Returns random values for the first of the names, and leaves the others free. */
+    List<Integer> pins(int count) {
+        return IntStream.range(0, NAMES.size()).mapToObj(i -> i < count ? random.nextInt(2) : FREE).toList();
     }
 
-    private String filled(String rule, boolean primes, int depth, List<String> scope) {
-        String name = "k" + names++;
-        List<String> inner = Stream.concat(scope.stream(), Stream.of(name)).toList();
-        return SLOT.matcher(rule.replace("$", name)).replaceAll(slot -> java.util.regex.Matcher.quoteReplacement(expression(
-                primes ? slot.group(1).charAt(0) : Character.toLowerCase(slot.group(1).charAt(0)), Math.max(0, depth - random.nextInt(2)),
-                slot.group(2).isEmpty() ? scope : inner)));
+    private List<Integer> pins() {
+        return pins(random.nextInt(4) == 0 ? 0 : NAMES.size());
     }
 
-    private String formula(List<String> scope) {
-        return expression('P', 1 + random.nextInt(3), scope);
+    private String small(char slot, List<String> scope) {
+        return expressions.expression(slot, random.nextInt(4) == 0 ? 2 : 1, scope);
+    }
+
+    private static String at(String open, String argument) {
+        return W.matcher(open).replaceAll(argument);
+    }
+
+    /** Returns DEF with the definitions that a text needs, of which each is hidden with a probability. */
+    private String definitions(String text, double hiding) {
+        List<String> names = ExpressionGenerator.definitions(text).stream().filter(name -> random.nextDouble() >= hiding).toList();
+        return names.isEmpty() ? "" : " DEF " + String.join(", ", names);
     }
 
     Theorem next() {
-        boolean pinned = random.nextInt(3) > 0;
-        String hypothesis = Stream.of("c", "x", "y", "x'", "y'").map(name -> name + (pinned ? " = " + random.nextInt(2) : " \\in 0 .. 1"))
-                .collect(Collectors.joining(" /\\ "));
-        boolean hiding = random.nextInt(3) == 0;
-        String by = " BY SMT DEF " + DEFINITIONS.stream().filter(name -> name.equals("Inc") || !hiding || random.nextBoolean())
-                .collect(Collectors.joining(", "));
-        String p = formula(List.of());
-        String q = formula(List.of());
-        String open = formula(List.of("w"));
-        String set = expression('S', 1, List.of());
-        String other = random.nextBoolean() ? set : expression('S', 1, List.of());
-        String state = expression('n', 2, List.of("w"));
-        String number = expression('n', 1, List.of());
-        List<List<String>> forms = List.of(List.of(p, ""), List.of(p, ""), List.of("~" + p, ""),
-                // Equal values may be exchanged, and constants primed, only where that is valid.
-                List.of("x = y => (" + open.replaceAll("\\bw\\b", "x") + " <=> " + open.replaceAll("\\bw\\b", "y") + ")", ""),
-                List.of("\\A w \\in {x} : " + state + "' = " + state, ""),
-                List.of(p + " => " + q, "<1> HAVE " + (random.nextBoolean() ? p : q) + "\n<1> QED@"),
-                List.of("\\A w \\in " + set + " : " + open, "<1> TAKE w \\in " + other + "\n<1> QED@"),
-                List.of("\\E w \\in " + set + " : " + open, "<1> USE@\n<1> WITNESS " + number + " \\in " + other + "\n<1> QED@"),
-                List.of("\\E w \\in {x} : " + open, "<1> WITNESS x \\in {x}\n<1> QED@"),
-                List.of(p, "<1>1. CASE " + q + "\n  BY <1>1#\n<1>2. CASE ~" + q + "\n  BY <1>2#\n<1> QED BY <1>1, <1>2"),
-                List.of(p, "<1>1. SUFFICES ASSUME NEW w \\in " + set + ", " + open + " PROVE " + p + "@\n<1> QED BY <1>1#"),
-                List.of(p, "<1>1. PICK w \\in " + set + " : " + open + "@\n<1> QED BY <1>1#"),
-                List.of(p, "<1>1. ASSUME NEW w \\in " + set + " PROVE " + open + "@\n<1> QED BY <1>1, " + q + "#"),
-                List.of(p, "<1> DEFINE D(w) == " + open + "\n<1>1. D(x)@\n<1> HIDE DEF D\n<1>2. D(y) BY <1>1\n<1> QED BY <1>2#, D"),
-                List.of(state.replaceAll("\\bw\\b", "x") + "' = " + number,
-                        "<1>1. " + state.replaceAll("\\bw\\b", "x") + " = " + number + "@\n<1> QED BY <1>1, PTL"));
-        List<String> form = forms.get(random.nextInt(forms.size()));
-        String definitions = by.substring(" BY SMT".length());
-        String proof = form.get(1).replace("USE@", "USE" + definitions).replaceAll("(?<![=(] |\\()@(?=\n|$)", "\n " + by)
-                .replaceAll("(?<=[\\d)])#(?=\n|$|,)", definitions);
-        return new Theorem(hypothesis, form.get(0), proof.isEmpty() ? by : proof, proof.isEmpty());
+        List<Supplier<Theorem>> kinds = List.of(this::value, this::value, this::value, this::value, this::twins, this::twins,
+                this::inSteps, this::inSteps, this::temporal, this::schematic);
+        return expressions.any(kinds).get();
+    }
+
+    private Theorem value() {
+        return value(pins(NAMES.size()), "NNNNPPPSQR");
+    }
+
+    /** Returns a theorem about the value of an expression of one of some sorts. All that the expression depends on must be pinned. */
+    Theorem value(List<Integer> pins, String sorts) {
+        String term = expressions.expression(sorts.charAt(random.nextInt(sorts.length())), expressions.any(List.of(1, 1, 2, 2, 3)),
+                List.of());
+        boolean equal = random.nextInt(3) == 0;
+        return new Theorem(pins, equal ? Oracle.EQUALS : Oracle.DIFFERS, term, "", "", term + (equal ? " = " : " # ") + VALUE,
+                "BY SMT" + definitions(term, random.nextInt(8) == 0 ? 0.5 : 0));
+    }
+
+    /** Equal values may be exchanged, and constants primed, only where that is valid. That matters most if definitions are hidden. */
+    private Theorem twins() {
+        List<Integer> pins = new ArrayList<>(pins(NAMES.size()));
+        pins.set(2, pins.get(1));
+        String open = small(expressions.any(List.of('N', 'P')), OPEN);
+        String state = small(expressions.any(List.of('n', 'p')), OPEN);
+        String instance = "%s!" + expressions.any(List.of("Last", "cap[1]", "Sum", "Step", "Can"));
+        String operator = expressions.any(List.of("Same(%s)", "Calm(%s)", "After(%s)", "Try(Later, %s)", "Moves(%s)", "Shift(%s)'"));
+        List<String> owners = List.of("A", "B", "J(1)", "J(c)");
+        String claim = expressions.any(List.of(at(open, "x") + " = " + at(open, "y"),
+                at(open, "x") + " = " + at(open, String.valueOf(pins.get(1))),
+                "\\A w \\in {x} : " + open + " = " + at(open, "x"),
+                at(state, "x") + "' = " + at(state, "x"),
+                "\\A w \\in {x} : " + state + "' = " + at(state, "x") + "'",
+                "(" + operator.formatted("x") + ") = (" + operator.formatted("y") + ")",
+                instance.formatted(expressions.any(owners)) + " = " + instance.formatted(expressions.any(owners))));
+        return new Theorem(pins, Oracle.VALID, claim, "", "", claim,
+                "BY SMT" + definitions(claim, expressions.any(List.of(0.0, 0.5, 1.0))));
+    }
+
+    /** In a proof, {@code BY*} is a leaf without facts, and {@code DEF*} stands for the definitions. */
+    private Theorem inSteps() {
+        List<Integer> pins = pins();
+        String p = small('P', List.of());
+        String q = expressions.expression('P', random.nextInt(2), List.of());
+        String open = expressions.expression('P', 1, OPEN);
+        String set = expressions.expression('S', random.nextInt(2), List.of());
+        String other = random.nextInt(3) == 0 ? set : expressions.expression('S', 0, List.of());
+        String number = expressions.expression('n', 0, List.of());
+        String lemma = "L" + lemmas++;
+        List<String> form = expressions.any(List.of(
+                List.of(p + " => " + q, "<1> USE DEF* <1> HAVE " + (random.nextBoolean() ? p : q) + " <1> QED BY*"),
+                List.of("\\A w \\in " + set + " : " + open, "<1> USE DEF* <1> TAKE w \\in " + other + " <1> QED BY*"),
+                List.of("\\E w \\in " + set + " : " + open, "<1> USE DEF* <1> WITNESS " + number + " \\in " + other + " <1> QED BY*"),
+                List.of("\\E w \\in {x} : " + open, "<1> WITNESS x \\in {x} <1> QED BY*"),
+                List.of(p, "<1>1. CASE " + q + " BY <1>1 DEF* <1>2. CASE ~" + q + " BY <1>2 DEF* <1> QED BY <1>1, <1>2"),
+                List.of(p, "<1>1. CASE " + p + " BY <1>1 <1> QED BY <1>1 DEF*"),
+                List.of(p, "<1>1. SUFFICES ASSUME NEW w \\in " + set + ", " + open + " PROVE " + p + " BY* <1> QED BY <1>1 DEF*"),
+                List.of(p, "<1>1. SUFFICES " + q + " BY* <1> QED BY <1>1 DEF*"),
+                List.of(p, "<1>1. PICK w \\in " + set + " : " + open + " BY* <1> QED BY <1>1 DEF*"),
+                List.of(p, "<1>1. ASSUME NEW w \\in " + set + " PROVE " + open + " BY* <1> QED BY <1>1, " + q + " DEF*"),
+                List.of(p, "<1>1. ASSUME " + q + " PROVE " + p + " <2>1. " + p + " BY <1>1 DEF* <2> QED BY ONLY <2>1 <1> QED BY <1>1 DEF*"),
+                List.of(at(open, "y"),
+                        "<1> DEFINE D(w) == " + open + " <1>1. D(x) BY* <1> HIDE DEF D <1>2. D(y) BY <1>1 <1> QED BY <1>2 DEF D"),
+                List.of(p, "BY " + lemma)));
+        String definitions = definitions(form.toString(), 0);
+        String proof = form.get(1).replace("BY*", "BY SMT DEF*").replace("<1> USE DEF*", definitions.isEmpty() ? "" : "<1> USE DEF*")
+                .replace(" DEF*", definitions);
+        return new Theorem(pins, Oracle.VALID, form.get(0), !proof.startsWith("BY") ? ""
+                : "LEMMA " + lemma + " == ASSUME " + restriction(pins) + " PROVE " + p + " BY SMT" + definitions + "\n",
+                "", form.get(0), proof);
+    }
+
+    /** What is assumed of the current state, or follows from that, says nothing about later states. */
+    private Theorem temporal() {
+        String open = expressions.expression('p', 1, OPEN);
+        String set = expressions.expression('s', 0, List.of());
+        boolean nested = random.nextBoolean();
+        String p = nested ? "(\\A w \\in " + set + " : " + open + ")" : at(open, "y");
+        String assumed = nested ? "ASSUME NEW w \\in " + set + " PROVE " + open : p;
+        boolean always = random.nextBoolean();
+        String goal = always ? "[]" + p : p + "'";
+        String by = "BY SMT" + definitions(p, 0);
+        String proof = expressions.any(List.of("<1> QED BY PTL", "<1>1. " + assumed + " " + by + " <1> QED BY <1>1, PTL",
+                "<1>1. ASSUME " + p + " PROVE " + goal + " BY <1>1, PTL <1> QED BY <1>1"));
+        return new Theorem(pins(random.nextBoolean() ? 0 : 3), always ? Oracle.NECESSARY : Oracle.VALID, p + " => " + p + "'", "",
+                ", " + assumed, goal, proof);
+    }
+
+    /** The assumption says that x = y in a form that not every encoding can use. Q may not be instantiated with an action. */
+    private Theorem schematic() {
+        String open = expressions.expression('P', 1, OPEN);
+        open = random.nextBoolean() ? open : "(w =< " + expressions.expression('N', 0, List.of()) + ")";
+        String claim = at(open, "x") + " => " + at(open, "y");
+        return new Theorem(pins(0), Oracle.VALID, "x = y => (" + claim + ")", "", ", ASSUME NEW Q(_), Q(x) PROVE Q(y)", claim,
+                "BY SMT" + definitions(claim, random.nextInt(2)));
     }
 }

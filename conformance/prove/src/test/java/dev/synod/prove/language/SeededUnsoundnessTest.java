@@ -1,0 +1,125 @@
+package dev.synod.prove.language;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.prove.language.Trial.Mode;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** Compiles a bug into a copy of the prover, and expects generated theorems to expose it. The first ten are kinds that releases had. */
+@NullMarked
+@Tag("deep")
+class SeededUnsoundnessTest {
+    static final List<Bug> BUGS = List.of(
+            new Bug("constant definitions are cached by their bodies", Mode.AUTOMATIC, "Evaluator",
+                    " && scope.within == null && found.scope().within == null", ""),
+            new Bug("instances share their definitions", Mode.UNSORTED, "obligations/Translator", "Name known = names.get(symbol);",
+                    "Name known = symbol instanceof Definition d ? names.entrySet().stream().filter(e -> e.getKey() instanceof Definition o"
+                            + " && o.arity() == d.arity() && o.position().equals(d.position())).map(Map.Entry::getValue).findAny()"
+                            + ".orElse(null) : names.get(symbol);"),
+            new Bug("a function of an instance ignores WITH", Mode.SORTED, "Evaluator",
+                    "function(function, inside(meaning, operands, scope))", "function(function, Scope.of(meaning.module(), null, scope.next))"),
+            new Bug("a later definition captures a recursive function", Mode.SORTED, "Evaluator",
+                    "result.with(function.name(), new Scope.Itself())", "result",
+                    "if (operator instanceof Operator.Bound) {", "if (false) {"),
+            new Bug("a nested ASSUME holds in all states", Mode.UNSORTED, "obligations/Walk",
+                    "assumed(step, translated(given), given.position())",
+                    "new Fact(label(step), translated(given), given instanceof Expr.Sequent ? Fact.Extent.EVERYWHERE : Fact.Extent.HERE,"
+                            + " null, given.position())"),
+            new Bug("an operator argument primes nothing", Mode.UNSORTED, "logic/Modal", "if (arg.is(Op.LAMBDA)) {", "if (false) {"),
+            new Bug("@' is @", Mode.SORTED, "Evaluator", "if (primed && !evaluated.next()) {", "if (false) {"),
+            new Bug("a second theorem on a line is skipped", Mode.UNSORTED, "language/ModuleProofs", "Walk.theorems(spec).forEach(",
+                    "Walk.theorems(spec).stream().filter(t -> theorems.keySet().stream()"
+                            + ".noneMatch(p -> p.line() == t.source().position().line())).forEach("),
+            new Bug("an inner module is skipped", Mode.UNSORTED, "language/ProofRun", ".flatMap(Unit.Nested::theorems)",
+                    ".flatMap(Unit.Nested::theorems).limit(0)"),
+            new Bug("a counterexample ignores a dropped fact", Mode.REFUTING, "language/Sorted",
+                    "} else if (complete) {", "} else if (false) {"),
+            new Bug("TAKE narrows the set", Mode.UNSORTED, "obligations/Walk",
+                    "} else if (!goal.arg(0).equals(domain)) {", "} else if (false) {"),
+            new Bug("HAVE assumes anything", Mode.UNSORTED, "obligations/Walk", "if (!premise.equals(goal.arg(0))) {", "if (false) {"),
+            new Bug("a witness is in any set", Mode.UNSORTED, "obligations/Walk", "and(written, goal.arg(0))", "written"),
+            new Bug("CASE proves the goal", Mode.UNSORTED, "obligations/Walk", "implies(condition, now.goal())", "now.goal()"),
+            new Bug("an unproved lemma counts", Mode.UNSORTED, "language/ProofRun",
+                    "result != null && result.isProved() ?", "result != null ?"),
+            new Bug("< is encoded as =<", Mode.UNSORTED, "encoding/Encoder", "t.is(Op.LE) ? \"<=\" : \"<\"", "\"<=\""));
+    private static final int MOST = 3000;
+
+    /**
+     * A change to a source file, and what it affects.
+     *
+     * @param edits pairs of the right text and the wrong one
+     */
+    record Bug(String name, Mode mode, String file, List<String> edits) {
+        Bug(String name, Mode mode, String file, String... edits) {
+            this(name, mode, file, List.of(edits));
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    /** Loads the prover and its tests again, and shares the rest, since Z3's native library can be loaded only once. */
+    private static final class Copy extends URLClassLoader {
+        Copy(Path changed) throws IOException {
+            super(new URL[] {changed.toUri().toURL(), home(ProofChecker.class), home(Trial.class)}, Trial.class.getClassLoader());
+        }
+
+        private static URL home(Class<?> type) {
+            return type.getProtectionDomain().getCodeSource().getLocation();
+        }
+
+        @Override
+        protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            Class<?> loaded = findLoadedClass(name);
+            return loaded != null ? loaded : name.startsWith("dev.synod.prove.") ? findClass(name) : super.loadClass(name, resolve);
+        }
+    }
+
+    /** Returns the first wrong verdict; empty if there is none. This runs in the copy. */
+    static String search(String name, Path folder) throws IOException {
+        Mode mode = Mode.valueOf(name);
+        Trial trial = new Trial(folder);
+        for (long seed = Long.getLong("synod.seed", 1); trial.total() < MOST && trial.wrong().isEmpty(); seed++) {
+            trial.run(mode, seed, mode == Mode.UNSORTED || mode == Mode.SORTED ? 100 : 25);
+        }
+        return trial.wrong().stream().findFirst().map(first -> "within " + trial.total() + " theorems: " + first).orElse("");
+    }
+
+    @ParameterizedTest
+    @FieldSource("BUGS")
+    void isFound(Bug bug, @TempDir Path folder) throws IOException, ReflectiveOperationException {
+        Path original = Path.of("src/main/java/dev/synod/prove", bug.file() + ".java");
+        String text = Files.readString(original);
+        for (int i = 0; i < bug.edits().size(); i += 2) {
+            assertThat(text).containsOnlyOnce(bug.edits().get(i));
+            text = text.replace(bug.edits().get(i), bug.edits().get(i + 1));
+        }
+        Path source = Files.writeString(folder.resolve(original.getFileName()), text);
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-d", folder.toString(), "-cp",
+                System.getProperty("java.class.path") + File.pathSeparator + "target/classes", source.toString())).isZero();
+
+        try (Copy copy = new Copy(folder)) {
+            Method search = copy.loadClass(getClass().getName()).getDeclaredMethod("search", String.class, Path.class);
+            search.setAccessible(true);
+            String found = (String) search.invoke(null, bug.mode().name(), folder);
+
+            System.out.println(bug + ", " + found);
+            assertThat(found).isNotEmpty();
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package dev.synod.prove.language;
+
+import com.microsoft.z3.Context;
+import dev.synod.evaluate.Evaluator;
+import dev.synod.evaluate.Truth;
+import dev.synod.evaluate.Undetermined;
+import dev.synod.evaluate.Value;
+import dev.synod.prove.ProofResult;
+import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.Prover;
+import dev.synod.prove.language.Backends.Portfolio;
+import dev.synod.prove.language.CheckedLeaf.Standing;
+import dev.synod.prove.language.TheoremGenerator.Oracle;
+import dev.synod.prove.language.TheoremGenerator.Theorem;
+import dev.synod.prove.solver.Search;
+import dev.synod.prove.solver.Z3Library;
+import dev.synod.spec.Specification;
+import dev.synod.spec.sany.SpecificationReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Gives modules of generated theorems to the prover, and compares its verdicts with those of the reference evaluator. */
+@NullMarked
+final class Trial {
+    private static final Duration LIMIT = Duration.ofMillis(15);
+
+    private final Path folder;
+    private final Map<String, Integer> counts = new TreeMap<>();
+    private final List<String> wrong = new ArrayList<>();
+
+    /** What checks a module. */
+    enum Mode {
+        /** One of the attempts of the one-sorted encoding, chosen by the seed. */
+        UNSORTED,
+        /** The sorted encoding. */
+        SORTED,
+        /** Only the search for counterexamples, which otherwise sees few true theorems. */
+        REFUTING,
+        /** All encodings and the search for counterexamples, as for a user. */
+        WHOLE,
+        /** Automatic induction, for which each theorem is a property of a specification with one state. */
+        AUTOMATIC
+    }
+
+    /** A theorem with its truth and the value of its question. */
+    private record Decided(Theorem theorem, boolean isTrue, String value) {
+    }
+
+    Trial(Path folder) throws IOException {
+        this.folder = folder;
+        Files.writeString(folder.resolve("Box.tla"), ExpressionGenerator.BOX);
+    }
+
+    /** Returns how many theorems there were of each truth and verdict. */
+    Map<String, Integer> counts() {
+        return counts;
+    }
+
+    int total() {
+        return counts.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** Returns the theorems with a wrong verdict, or none. */
+    List<String> wrong() {
+        return wrong;
+    }
+
+    /** Checks one module. Theorems that the evaluator does not decide are left out of it. */
+    void run(Mode mode, long seed, int size) throws IOException {
+        TheoremGenerator generator = new TheoremGenerator(seed);
+        List<Integer> state = generator.pins(TheoremGenerator.NAMES.size());
+        Supplier<Theorem> next = mode == Mode.AUTOMATIC ? () -> generator.value(state, "nnnnppsqr") : generator::next;
+        List<Decided> theorems = decided(Stream.generate(next).limit(size).toList());
+        if (mode == Mode.AUTOMATIC) {
+            automatic(seed, state, theorems);
+        } else {
+            written(mode, seed, theorems);
+        }
+    }
+
+    private Path module(String text) throws IOException {
+        return Files.writeString(folder.resolve("Generated.tla"),
+                "---- MODULE Generated ----\n" + ExpressionGenerator.PRELUDE + text + "\n====\n");
+    }
+
+    private List<Decided> decided(List<Theorem> theorems) throws IOException {
+        Specification questions = SpecificationReader.read(module(IntStream.range(0, theorems.size())
+                .mapToObj(i -> "F" + i + " == " + theorems.get(i).question()).collect(Collectors.joining("\n"))), List.of());
+        List<Evaluator> evaluators = IntStream.of(0, 1).mapToObj(c -> new Evaluator(questions, Map.of("c", Value.of(c)))).toList();
+        return IntStream.range(0, theorems.size()).mapToObj(i -> decided(theorems.get(i), "F" + i, evaluators))
+                .flatMap(Optional::stream).toList();
+    }
+
+    private static Optional<Decided> decided(Theorem theorem, String question, List<Evaluator> evaluators) {
+        List<Integer> pins = theorem.pins();
+        boolean valid = theorem.oracle() == Oracle.VALID;
+        for (int bits = 0; bits < 1 << pins.size(); bits++) {
+            int state = bits;
+            int[] bit = IntStream.range(0, pins.size()).map(i -> state >> i & 1).toArray();
+            if (IntStream.range(0, pins.size()).anyMatch(i -> pins.get(i) != TheoremGenerator.FREE && pins.get(i) != bit[i])) {
+                continue;
+            }
+            Map<String, Value> now = Map.of("x", Value.of(bit[1]), "y", Value.of(bit[2]));
+            Map<String, Value> next = Map.of("x", Value.of(bit[3]), "y", Value.of(bit[4]));
+            if (theorem.oracle() == Oracle.EQUALS || theorem.oracle() == Oracle.DIFFERS) {
+                try {
+                    return Optional.of(new Decided(theorem, theorem.oracle() == Oracle.EQUALS,
+                            "(" + evaluators.get(bit[0]).value(question, now, next) + ")"));
+                } catch (Undetermined e) {
+                    return Optional.empty();
+                }
+            }
+            Truth truth = evaluators.get(bit[0]).truth(question, now, next);
+            if (truth.isFalse()) {
+                return Optional.of(new Decided(theorem, false, ""));
+            }
+            valid &= truth.isTrue();
+        }
+        return valid ? Optional.of(new Decided(theorem, true, "")) : Optional.empty();
+    }
+
+    private static ModuleProofs.Settings settings(Mode mode, long seed, Context context) {
+        Search.Attempt attempt = Search.Attempt.ALL.get(Math.floorMod(seed, Search.Attempt.ALL.size()));
+        return switch (mode) {
+            case UNSORTED -> new ModuleProofs.Settings(null, LIMIT, Duration.ZERO, null,
+                    new Portfolio(List.of(new Search.Attempt(attempt.style(), attempt.models(), context)), false));
+            case SORTED -> new ModuleProofs.Settings(null, LIMIT.multipliedBy(20), Duration.ZERO, null, new Portfolio(List.of(), true));
+            case REFUTING -> new ModuleProofs.Settings(null, LIMIT, LIMIT.multipliedBy(6), null, new Portfolio(List.of(), false));
+            default -> new ModuleProofs.Settings(null, LIMIT.multipliedBy(8), LIMIT.multipliedBy(12), null);
+        };
+    }
+
+    /** Some theorems share a line, and the last is in an inner module. None may be missing from the result. */
+    private void written(Mode mode, long seed, List<Decided> theorems) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < theorems.size(); i++) {
+            String theorem = theorems.get(i).theorem().text("T" + i, theorems.get(i).value());
+            text.append(i == theorems.size() - 1 ? "\n---- MODULE Inner ----\n" + theorem + "\n===="
+                    : theorem + (i % 10 == 0 ? " " : "\n"));
+        }
+        Map<String, CheckedTheorem> results = new HashMap<>();
+        try (Context context = Z3Library.open()) {
+            new ProofChecker(settings(mode, seed, context)).check(module(text.toString()), List.of(), leaf -> { }).theorems()
+                    .forEach(theorem -> results.put(theorem.name(), theorem));
+        }
+        for (int i = 0; i < theorems.size(); i++) {
+            CheckedTheorem result = results.get("T" + i);
+            note(mode, seed, theorems.get(i), result == null ? "skipped" : result.isProved() && result.upTo().isEmpty() ? "proved"
+                    : theorems.get(i).theorem().isDirect() && result.leaves().get(0).standing() == Standing.WRONG ? "refuted" : "open");
+        }
+    }
+
+    /** A property may be proved from earlier ones, so each holds under a condition of its own. */
+    private void automatic(long seed, List<Integer> state, List<Decided> theorems) throws IOException {
+        StringBuilder text = new StringBuilder("""
+                CONSTANT which
+                ASSUME which \\in Nat /\\ c = %d
+                Invariant == x = %d /\\ y = %d
+                Spec == Invariant /\\ [][x' = x /\\ y' = y]_<<x, y>>
+                """.formatted(state.get(0), state.get(1), state.get(2)));
+        for (int i = 0; i < theorems.size(); i++) {
+            text.append("P%d == which = %1$d => %2$s\nTHEOREM Spec => []P%1$d\n".formatted(i,
+                    theorems.get(i).theorem().statement().replace(TheoremGenerator.VALUE, theorems.get(i).value())));
+        }
+        Map<String, ProofResult.Judged> results = new HashMap<>();
+        new Prover().within(LIMIT.multipliedBy(2)).prove(module(text.toString()), List.of(), judged -> results.put(judged.name(), judged));
+        for (int i = 0; i < theorems.size(); i++) {
+            ProofResult.Judged result = results.get("the invariant implies P" + i);
+            note(Mode.AUTOMATIC, seed, theorems.get(i), result == null ? "skipped" : result.verdict() == ProofVerdict.PROVED ? "proved"
+                    : result.verdict() == ProofVerdict.REFUTED ? "refuted" : "open");
+        }
+    }
+
+    private void note(Mode mode, long seed, Decided decided, String verdict) {
+        String outcome = decided.isTrue() + " and " + verdict;
+        counts.merge(outcome, 1, Integer::sum);
+        if (verdict.equals("skipped") || verdict.equals(decided.isTrue() ? "refuted" : "proved")) {
+            wrong.add(mode + ", seed " + seed + ", " + outcome + ": " + decided.theorem().text("T", decided.value()));
+        }
+    }
+}
