@@ -153,7 +153,7 @@ final class ProveCommand implements Callable<Integer> {
     }
 
     /**
-     * Suggests conjuncts for the invariant. Returns {@code UNKNOWN}, since the module as written is not judged, or {@code REFUTED} if there is a
+     * Suggests conjuncts for the invariant. Returns {@code PROVED} if the theorems are proved with them, and {@code REFUTED} if there is a
      * step that no suggestion forbids.
      */
     private ProofVerdict suggest(Prover prover, Path module, PrintWriter out) {
@@ -169,12 +169,14 @@ final class ProveCommand implements Callable<Integer> {
             out.println("    " + invariant + " ==");
             found.invariant().forEach(c -> out.print("      /\\ " + c.indent(9).stripLeading()));
         }
+        found.unchecked().forEach(theorem -> out.println("  Not checked, because only the form Spec => []P is: " + theorem));
         found.open().ifPresent(step -> {
             out.println("  No candidate excludes this counterexample:");
             step.story().forEach(line -> out.println("    " + line));
         });
         out.flush();
-        return found.open().isPresent() ? ProofVerdict.REFUTED : ProofVerdict.UNKNOWN;
+        return found.open().isPresent() ? ProofVerdict.REFUTED
+                : found.proved() && found.unchecked().isEmpty() ? ProofVerdict.PROVED : ProofVerdict.UNKNOWN;
     }
 
     /** Finds out which conjuncts the proof needs. Returns {@code UNKNOWN} if that is not known of each. */

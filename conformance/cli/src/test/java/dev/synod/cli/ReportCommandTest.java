@@ -80,6 +80,23 @@ class ReportCommandTest {
     }
 
     @Test
+    void aSuggestedInvariantProvesTheTheoremButEarnsNoBadge() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), "<project/>");
+        Path specs = Files.createDirectories(folder.resolve("specs"));
+        Files.writeString(specs.resolve("Lamp.tla"),
+                "---- MODULE Lamp ----\nVARIABLES on, was\nSpec == on = TRUE /\\ was = TRUE /\\ [][on' = was /\\ was' = on]_<<on, was>>\n====\n");
+        Files.writeString(specs.resolve("Lamp.cfg"), "SPECIFICATION Spec\n");
+        String proof = "---- MODULE Lamp_proof ----\nEXTENDS Lamp\nLit == on = TRUE\nTHEOREM Spec => []Lit\n%s\n====\n";
+        List<String> suggest = List.of("prove", "--suggest", "--specs", specs.toString());
+
+        Files.writeString(specs.resolve("Lamp_proof.tla"), proof.formatted(""));
+        assertThat(CommandRun.of(out, err, suggest).status()).isZero();
+        assertThat(proofBadge(specs, 0)).isEqualTo("NOT_RUN");
+        Files.writeString(specs.resolve("Lamp_proof.tla"), proof.formatted("THEOREM TRUE = FALSE"));
+        assertThat(CommandRun.of(out, err, suggest).status()).isEqualTo(3);
+    }
+
+    @Test
     void theProofBadgeComesFromTheLastProofOfTheCurrentModules() throws IOException {
         Files.writeString(folder.resolve("pom.xml"), "<project/>");
         Path specs = Files.createDirectories(folder.resolve("specs"));

@@ -133,6 +133,13 @@ record ProofModule(Formula init, Formula next, List<String> variables, List<Conj
                 properties, hints, others);
     }
 
+    /** Returns a module's theorems that a proof with any invariant leaves unproved. Hints for a given invariant are among them. */
+    static List<Unit.Theorem> besidesInvariance(Specification specification) {
+        return Stream.concat(specification.module().units(Unit.Theorem.class).filter(theorem -> !(theorem.statement() instanceof Formula.Apply claim
+                && claim.operator() == Builtin.IMPLIES && conjuncts(claim.arguments().get(1)).allMatch(f -> isApplied(f, Builtin.ALWAYS)))),
+                specification.module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems)).toList();
+    }
+
     /**
      * Returns the same with a weaker invariant.
      *

@@ -18,6 +18,7 @@ import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.spec.Specification;
+import dev.synod.spec.Unit;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -68,6 +69,7 @@ final class Suggesting {
     private final Duration limit;
     private List<String> given = List.of();
     private List<String> properties = List.of();
+    private List<Unit.Theorem> others = List.of();
     private Optional<Counterexample> open = Optional.empty();
 
     Suggesting(Specification specification, Path module, List<Path> library, Duration limit) {
@@ -86,7 +88,11 @@ final class Suggesting {
      */
     Suggestion suggest(String invariant, Set<String> without) {
         if (!invariant.equals(ProofModule.INVARIANT) || specification.find(specification.root(), invariant).isPresent()) {
-            given = names(ProofModule.of(specification, invariant).without(without).conjuncts());
+            ProofModule proof = ProofModule.of(specification, invariant);
+            given = names(proof.without(without).conjuncts());
+            others = proof.others();
+        } else {
+            others = ProofModule.besidesInvariance(specification);
         }
         Path folder = null;
         try {
@@ -131,7 +137,10 @@ final class Suggesting {
         if (inference == null) {
             return new Suggestion(List.of(), 0, 0, given, Optional.empty());
         }
-        boolean proved = Deadline.within(limit.multipliedBy(WHOLE), () -> converge(inference, spec, file), false);
+        boolean proved = Deadline.within(limit.multipliedBy(WHOLE), () -> converge(inference, spec, file), false)
+                // As after any proof, the properties are tested on reachable states.
+                && formulas.subList(given.size(), stated.size()).stream()
+                        .noneMatch(property -> reached.stream().anyMatch(sample -> BoolValue.FALSE.equals(sample.value(property))));
         if (proved) {
             Deadline.within(limit.multipliedBy(2), () -> {
                 inference.minimise(() -> failed(file, conjuncts(inference), Effort.GLANCE).isEmpty());
@@ -141,7 +150,8 @@ final class Suggesting {
         List<String> all = conjuncts(inference);
         return new Suggestion(all.stream().filter(text -> !given.contains(text)).toList(),
                 (int) Math.min(Integer.MAX_VALUE, inference.tried()),
-                inference.survivors(), all, open, proved);
+                inference.survivors(), all, proved ? Optional.empty() : open, proved,
+                others.stream().map(theorem -> theorem.named().orElse("the theorem at " + theorem.origin())).toList());
     }
 
     private List<String> conjuncts(Inference inference) {

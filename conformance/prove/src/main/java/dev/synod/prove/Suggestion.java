@@ -12,17 +12,19 @@ import java.util.Optional;
  * @param invariant  the conjuncts of the whole invariant, the given ones included, in the order in which the prover takes them
  * @param open       a counterexample that no candidate excludes
  * @param proved     whether the prover has shown that the whole invariant is inductive and implies the properties
+ * @param unchecked  the module's theorems that do not have the form {@code Spec => []P}, and so are not proved
  */
 public record Suggestion(List<String> conjuncts, int candidates, int reached, List<String> invariant, Optional<Counterexample> open,
-        boolean proved) {
+        boolean proved, List<String> unchecked) {
     /** Copies the lists. */
     public Suggestion {
         conjuncts = List.copyOf(conjuncts);
         invariant = List.copyOf(invariant);
+        unchecked = List.copyOf(unchecked);
     }
 
     /** Creates a suggestion that is not proved. */
     public Suggestion(List<String> conjuncts, int candidates, int reached, List<String> invariant, Optional<Counterexample> open) {
-        this(conjuncts, candidates, reached, invariant, open, false);
+        this(conjuncts, candidates, reached, invariant, open, false, List.of());
     }
 }
