@@ -6,6 +6,8 @@
 (*                                                                         *)
 (*   synod prove specs/traversal/lib/UniqueTree_proof.tla                  *)
 (*                                                                         *)
+(* Lesson: gallager-humblet-spira                                          *)
+(*                                                                         *)
 (* A set of edges connects the nodes if it crosses every cut. Weights are  *)
 (* positive, so a lightest such set has no edge to spare: it is a tree. Of *)
 (* two different ones, take the heaviest edge that only one of them has.   *)

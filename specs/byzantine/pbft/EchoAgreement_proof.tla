@@ -4,7 +4,7 @@
 (* processes and traitors. The algorithm is echo broadcast, which is also  *)
 (* PBFT's prepare phase for one view and sequence number.                  *)
 (*                                                                         *)
-(*   synod prove specs/lib/EchoAgreement_proof.tla                         *)
+(*   synod prove specs/byzantine/pbft/EchoAgreement_proof.tla              *)
 (*                                                                         *)
 (* A sender, who may be a traitor, tells each process some value. A loyal  *)
 (* process echoes only the first value that it is told, and decides a      *)
