@@ -360,6 +360,7 @@ public final class Report {
         node.put("family", algorithm.family());
         node.put("machine", algorithm.machine());
         proofs(node, algorithm.folder());
+        background(node, algorithm);
         algorithm.mutants().forEach(node.putArray("mutants")::add);
         AlgorithmProvider<?, ?> provider = Algorithms.all().stream()
                 .filter(a -> a.name().equals(algorithm.name())).findFirst().orElse(null);
@@ -415,11 +416,31 @@ public final class Report {
         boolean proved = !files.isEmpty();
         for (Path file : files) {
             ProofResults.Result result = new ProofResults(work).of(file);
-            proofs.addObject().put("module", file.getFileName().toString()).put("result", result.name());
+            proof(proofs, file, result);
             proved &= result == ProofResults.Result.PROVED;
             statuses.add(result == ProofResults.Result.REFUTED ? 1 : result == ProofResults.Result.UNKNOWN ? 3 : 0);
         }
         node.put("proof", proved);
+    }
+
+    private void proof(ArrayNode proofs, Path file, ProofResults.Result result) {
+        proofs.addObject().put("module", file.getFileName().toString()).put("result", result.name()).put("text", modules.key(file));
+    }
+
+    /** Adds the proofs in the family's library whose headers name the algorithm's lesson. They say nothing about its correctness. */
+    private void background(ObjectNode node, Algorithm algorithm) throws IOException {
+        ArrayNode proofs = node.putArray("background");
+        Path shared = algorithm.folder().resolveSibling("lib");
+        if (!Files.isDirectory(shared)) {
+            return;
+        }
+        try (var all = Files.list(shared)) {
+            for (Path file : all.filter(file -> file.toString().endsWith("_proof.tla")).sorted().toList()) {
+                if (Files.readString(file).contains("Lesson: " + algorithm.name() + " ")) {
+                    proof(proofs, file, new ProofResults(work).of(file.toAbsolutePath().normalize()));
+                }
+            }
+        }
     }
 
     /** Adds what was kept of the last audit, mutation, measurement and explorations of an algorithm. */

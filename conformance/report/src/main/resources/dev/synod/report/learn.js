@@ -83,6 +83,7 @@ function LearnPage({ algorithm, run, event }) {
         h(Lesson, { key: shown.id, algorithm, trace: shown, event: event === null ? shown.first : event, path: "learn/" + shown.id, leads: true }))
         : h("p", { class: "note" }, "No run of it is recorded. ", h("code", null, "synod run " + algorithm.name + " --out run.ndjson"))),
     h(WhyItWorks, { algorithm }),
+    h(LessonProofs, { algorithm }),
     mistake ? h("section", null, h("h2", null, "One small mistake"),
       h(RunChoice, { label: "Mistake", runs: wrong, value: mistake.id, onChoose: (id) => setMistake(wrong.find((t) => t.id === id)) }),
       h(Lesson, { key: mistake.id, algorithm, trace: mistake, event: null, path: null }),
@@ -102,6 +103,34 @@ function WhyItWorks({ algorithm }) {
   const all = explained(algorithm.module, /^WHY IT WORKS$/);
   return all.length === 0 ? null : h("section", null, h("h2", null, "Why it works"), h("dl", { class: "lessons" }, all.map((d) => h("div", { key: d.name },
     h("dt", null, h(Link, { to: "module/" + algorithm.module + "/line/" + d.line }, h("code", null, d.name))), h("dd", null, d.words)))));
+}
+
+function isInSteps(module) {
+  return moduleLines(module).some((line) => !line.comment && /^\s*<1>/.test(line.text));
+}
+
+/** The proofs of an algorithm, those in steps first. A proof that another extends comes after that one. */
+function LessonProofs({ algorithm }) {
+  const all = [...algorithm.proofs, ...algorithm.background || []];
+  const users = (proof) => all.filter((other) => other !== proof
+    && new RegExp("^EXTENDS .*\\b" + DATA.modules[proof.text].name + "\\b", "m").test(DATA.modules[other.text].text));
+  const depth = (proof, limit = all.length) => limit === 0 ? 0 : Math.max(0, ...users(proof).map((user) => 1 + depth(user, limit - 1)));
+  const sorted = [...all].sort((a, b) => isInSteps(b.text) - isInSteps(a.text) || depth(a) - depth(b));
+  return all.length === 0 ? null : h("section", { class: "proofs" }, h("h2", null, "Proofs"),
+    sorted.map((proof) => h(LessonProof, { key: proof.text, proof })));
+}
+
+/** A proof's header as text, the recorded result of checking it, and on demand the proof itself. */
+function LessonProof({ proof }) {
+  const [open, setOpen] = useState(false);
+  const module = DATA.modules[proof.text];
+  const paragraphs = chapters(proof.text)[0].paragraphs.filter((p) => !/^(synod |Lesson: )/.test(p));
+  return h("article", null, h("h3", null, h(Link, { to: "module/" + proof.text }, module.name)),
+    paragraphs.length ? h(Chapter, { chapter: { heading: null, paragraphs } }) : null,
+    h("p", { class: "note" }, h("code", null, "synod prove " + module.path), ": " + PROOFS[proof.result][1]),
+    h("details", { onToggle: (e) => setOpen(e.currentTarget.open) },
+      h("summary", null, isInSteps(proof.text) ? "The proof, step by step" : "The inductive invariant"),
+      open ? h(ModuleText, { module: proof.text, first: 1, last: moduleLines(proof.text).length }) : null));
 }
 
 /** A choice of one run among several; what is chosen says what it shows. */

@@ -558,6 +558,20 @@ class ReportPageTest {
                     .as("runs of " + algorithm.name()).contains("ok", "diverged");
         }
         assertThat(browser.complaints()).isEmpty();
+
+        Map.of("paxos", "ThreeCases", "synod", "Refinement", "gallager-humblet-spira", "UniqueTree", "lamport-clock", "ClockCondition",
+                "vector-clock", "StrongClockCondition", "chandy-lamport", "ConsistentCut", "two-locks", "Leaving").forEach((name, proof) -> {
+                    browser.run("location.hash = arguments[0]", "learn/" + name);
+                    browser.untilText(".proofs h3", proof + "_proof");
+                    assertThat(browser.text(".proofs article")).contains("not run", "step by step").doesNotContain("QED");
+                    browser.one(".proofs summary").click();
+                    browser.untilText(".proofs article", "QED");
+                });
+        browser.run("location.hash = 'learn/pbft'");
+        browser.untilText(".proofs", "Two quorums share more than F");
+        assertThat(browser.all(".proofs h3")).extracting(WebElement::getText)
+                .containsExactly("EchoAgreement_proof", "Pbft_proof", "Moves_proof", "Certificates_proof");
+        assertThat(browser.complaints()).isEmpty();
     }
 
     @ParameterizedTest
