@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
@@ -36,7 +37,7 @@ final class Registers {
     private static final String EXT = "TLCExt";
     private static final String NAMED = "s:";
     private static final String COMPOSITION = "-Dtlc2.tool.impl.Tool.cdot";
-    private static final Set<String> LACKING = Set.of("action", "spec", "revision", "all", "all:named");
+    private static final Set<String> LACKING = Set.of("action", "spec");
     private static final int NO_WORKER = -1;
     /** The named registers of each worker. What is set before the search is every worker's first value. */
     private static final Map<Integer, Map<String, Value>> BY_WORKER = new ConcurrentHashMap<>();
@@ -100,12 +101,28 @@ final class Registers {
         if (key.startsWith("-D")) {
             return new StringValue(key.equals(COMPOSITION) ? "true" : System.getProperty(key.substring(2), key));
         }
+        if (key.equals("revision")) {
+            return SearchFacts.revision();
+        }
+        if (key.equals("all:named") && searching) {
+            return allNamed();
+        }
         if (LACKING.contains(key)) {
             throw Launch.unsupported("TLCGet(\"" + key + "\")");
         }
         Value value = key.startsWith(NAMED) ? named(IdThread.GetId(0)).getOrDefault(key, named(NO_WORKER).get(key))
                 : searching ? SearchFacts.of(key) : null;
         return value != null ? value : tlc2.module.TLC.TLCGet(call.value(0));
+    }
+
+    /** Returns for each named register the values that the workers have. */
+    private static Value allNamed() {
+        Map<String, Value> all = new HashMap<>();
+        BY_WORKER.values().stream().flatMap(registers -> registers.keySet().stream()).distinct().toList().forEach(key ->
+                all.put(key, Call.tuple(IntStream.range(0, TLCGlobals.getNumWorkers())
+                        .mapToObj(worker -> named(worker).getOrDefault(key, named(NO_WORKER).get(key)))
+                        .filter(Objects::nonNull).toList())));
+        return Call.record(all);
     }
 
     private static Value set(Call call) {

@@ -1,8 +1,11 @@
 package tlc2.tool.extension;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tlc2.TLCGlobals;
@@ -12,6 +15,7 @@ import tlc2.tool.Simulator;
 import tlc2.util.FP64;
 import tlc2.util.IdThread;
 import tlc2.value.RandomEnumerableValues;
+import tlc2.value.impl.FcnRcdValue;
 import tlc2.value.impl.IntValue;
 import tlc2.value.impl.StringValue;
 import tlc2.value.impl.Value;
@@ -19,6 +23,8 @@ import tlc2.value.impl.Value;
 /** The settings and statistics of the running search, as {@code TLCGet} returns them. */
 @NullMarked
 final class SearchFacts {
+    private static final Instant FEATURES_OF = Instant.parse("2026-04-29T00:00:00Z");
+
     private SearchFacts() {
     }
 
@@ -28,10 +34,34 @@ final class SearchFacts {
         return switch (key) {
             case "config" -> Call.record(simulator != null ? settings(simulator) : settings(TLCGlobals.mainChecker));
             case "stats" -> Call.record(statistics());
+            case "all" -> registers(simulator != null ? ((List<?>) Members.get(Simulator.class, "workers", simulator)).toArray()
+                    : (Object[]) Members.get(AbstractChecker.class, "workers", TLCGlobals.mainChecker));
             case "generated" -> statistics().get(key);
             case "diameter" -> simulator != null ? statistics().get("traces") : null;
             default -> null;
         };
+    }
+
+    /** Specifications test the revision to see whether TLC has a feature, so it has the date of the TLC whose features Synod adds. */
+    static Value revision() {
+        return Call.record(Map.of("timestamp", IntValue.gen((int) FEATURES_OF.getEpochSecond()), "date",
+                new StringValue(FEATURES_OF.toString()), "calver", new StringValue("2026.04.29.000000"), "count", IntValue.gen(0),
+                "tag", new StringValue("synod")));
+    }
+
+    /** Returns for each numbered register the values that the workers have. */
+    private static Value registers(Object[] workers) {
+        Map<Integer, List<Value>> all = new TreeMap<>();
+        for (Object worker : workers) {
+            Object[] values = worker instanceof IdThread ? (Object[]) Members.get(IdThread.class, "localValues", worker) : new Object[0];
+            for (int i = 0; i < values.length; i++) {
+                if (values[i] instanceof Value value) {
+                    all.computeIfAbsent(i, index -> new ArrayList<>()).add(value);
+                }
+            }
+        }
+        return new FcnRcdValue(all.keySet().stream().map(IntValue::gen).toArray(Value[]::new),
+                all.values().stream().map(Call::tuple).toArray(Value[]::new), true);
     }
 
     private static Map<String, Value> settings(String mode, Object deadlock) {

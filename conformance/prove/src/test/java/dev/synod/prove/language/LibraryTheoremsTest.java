@@ -24,7 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The bundled theorems are axioms of the prover. The reference evaluator must find no small values for which one is false. */
 class LibraryTheoremsTest {
     private static final String VALUES = "<<0, 1, 2, -1, {}, {1}, {1, 2}, {0, 2}, <<>>, <<1>>, <<2, 1>>, <<1, 1>>, <<1, 2, 1>>, "
-            + "{{1}, {1, 2}}, {<<1, 2>>}, {<<1, 2>>, <<2, 1>>}>>";
+            + "{{1}, {1, 2}}, {<<1, 2>>}, {<<1, 2>>, <<2, 1>>}%s>>";
+    private static final String GRAPHS = ", [node |-> {0}, edge |-> {}], [node |-> {1, 2}, edge |-> {<<1, 2>>}], "
+            + "[node |-> {1, 2}, edge |-> {<<1, 2>>, <<2, 1>>}], [node |-> {0, 1, 2}, edge |-> {<<0, 1>>, <<2, 1>>}]";
     private static final List<List<String>> OPERATORS = List.of(List.of("o1", "o1 = 1", "o1 # {}", "1"),
             List.of("o1 + o2", "o1 - o2", "o1 < o2", "o1"), List.of("o1"));
 
@@ -49,7 +51,7 @@ class LibraryTheoremsTest {
     @org.junit.jupiter.params.ParameterizedTest
     @org.junit.jupiter.params.provider.ValueSource(strings = {"NaturalsInduction", "WellFoundedInduction", "FiniteSetTheorems",
         "FunctionTheorems", "SequenceTheorems", "SequencesExtTheorems", "FiniteSetsExtTheorems", "FoldsTheorems", "BagsTheorems",
-        "QuorumTheorems"})
+        "QuorumTheorems", "GraphTheorems"})
     void noBundledTheoremIsFalse(String module) throws IOException {
         assertThat(falseTheorems(module)).isEmpty();
     }
@@ -61,7 +63,7 @@ class LibraryTheoremsTest {
 
     private Set<String> falseTheorems(String module) throws IOException {
         List<Unit.Theorem> theorems = read(module, "").modules().get(module).units(Unit.Theorem.class).toList();
-        StringBuilder units = new StringBuilder("Small == " + VALUES + "\n");
+        StringBuilder units = new StringBuilder("Small == " + VALUES.formatted(module.equals("GraphTheorems") ? GRAPHS : "") + "\n");
         for (int i = 0; i < theorems.size() * 4; i++) {
             units.append("Probe").append(i).append(" ==\n").append(instances(theorems.get(i / 4).statement(), i % 4, true).indent(2));
         }

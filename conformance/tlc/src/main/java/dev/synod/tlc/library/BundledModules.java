@@ -25,8 +25,9 @@ public final class BundledModules {
             "BagsTheorems", "FiniteSetTheorems", "NaturalsInduction", "SequenceTheorems", "TLAPS", "WellFoundedInduction",
             // The community's
             "BagsExt", "Bitwise", "CSV", "Combinatorics", "DyadicRationals", "FiniteSetsExt", "FiniteSetsExtTheorems", "Folds",
-            "FoldsTheorems", "FunctionTheorems", "Functions", "GraphViz", "Graphs", "IOUtils", "Json", "Quorum", "QuorumTheorems",
-            "Relation", "SVG", "SequencesExt", "SequencesExtTheorems", "Statistics", "TLCExt", "UndirectedGraphs", "VectorClocks",
+            "FoldsTheorems", "FunctionTheorems", "Functions", "GraphTheorems", "GraphViz", "Graphs", "HTML", "IOUtils", "Json", "Quorum",
+            "QuorumTheorems", "Relation", "SVG", "SequencesExt", "SequencesExtTheorems", "ShiViz", "Statistics", "TLCExt",
+            "UndirectedGraphs", "VectorClocks",
             // Apalache's
             "Apalache", "Variants");
 

@@ -200,7 +200,8 @@ public final class Judgement {
             }
             ParserOutput.ParserError found = transcript.parser().error();
             return fitting(Set.of(ERROR_SPEC_PARSE), new CheckResult.SpecError(found.stage(), found.location(),
-                    found.message(), List.of(), details));
+                    found.message() + transcript.parser().missingModule().map(name -> NearbyModules.hint(name, run.module())).orElse(""),
+                    List.of(), details));
         }
         if (MessageCode.isConfiguration(code) || nested.stream().anyMatch(MessageCode::isConfiguration)) {
             Optional<CheckResult> keyword = newerKeyword(body);

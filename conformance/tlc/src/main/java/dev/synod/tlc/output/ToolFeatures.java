@@ -47,8 +47,8 @@ public final class ToolFeatures {
     static {
         library("the TLA+ proof system's library", "BagsTheorems_proofs", "FiniteSetTheorems_proofs", "NaturalsInduction_proofs", "PTL",
                 "RealTime_proofs", "SequenceTheorems_proofs", "SequencesTheorems", "WellFoundedInduction_proofs");
-        library("the CommunityModules", "DifferentialEquations", "FunctionTheorems_proofs", "GraphTheorems", "HTML", "KnuthYao", "LazySeq",
-                "MRDirectedGraphs", "ShiViz", "Strings", "TLCTrace");
+        library("the CommunityModules", "DifferentialEquations", "FunctionTheorems_proofs", "GraphTheorems_proofs", "KnuthYao", "LazySeq",
+                "MRDirectedGraphs", "Strings", "TLCTrace");
         library("a newer tla2tools", "_DotTrace", "_JsonTrace", "_Possible", "_TLAPlusCounterExample", "_TLCActionTrace", "_TLCTESpec",
                 "_TLCTrace", "_TLCTracePlain");
         library("Apalache's library", "Option");

@@ -147,6 +147,18 @@ class CurrentLanguageTest {
     }
 
     @Test
+    void theRevisionAndTheRegistersOfAllWorkersCanBeRead() throws Exception {
+        String definitions = WHEEL + """
+                ASSUME TLCGet("revision").timestamp >= 1700000000
+                Note == TLCSet(3, x) /\\ TLCSet("s:last", x + 10)
+                Seen == TLCGet("all") = 3 :> <<2>> /\\ TLCGet("all:named")["s:last"] = <<12>>
+                Unseen == TLCGet("all") = 3 :> <<1>>
+                """;
+        outcome(ResultKind.SUCCESS, definitions, "SPECIFICATION Spec INVARIANT Note POSTCONDITION Seen");
+        outcome(ResultKind.ASSUMPTION_FAILURE, definitions, "SPECIFICATION Spec INVARIANT Note POSTCONDITION Unseen");
+    }
+
+    @Test
     void whatIsMissingIsNotSupportedAndHasARemedy() throws Exception {
         ModelReport report = check(WHEEL + "Inv == TLCGet(\"action\").name # \"\"", "SPECIFICATION Spec INVARIANT Inv");
         assertThat(report.verdict()).isEqualTo(ModelVerdict.UNSUPPORTED);

@@ -116,6 +116,7 @@ class LibraryTest {
                 ASSUME TLCGetOrDefault(5, 7) = 7 /\\ TLCSet("s:a", 1) /\\ TLCGetAndSet("s:a", +, 2, 0) = 1 /\\ TLCGet("s:a") = 3
                 ASSUME IJson!ToJson([a |-> <<1, {TRUE}>>]) = "{\\"a\\":[1,[true]]}"
                 ASSUME IIOUtils!zeroPadN(IIOUtils!atoi("42"), 4) = "0042"
+                ASSUME IHTML!HTMLFrame("a", <<IHTML!HTMLNewLine>>) = "<div id=\\"a\\">\\n<br>\\n</div>"
                 ASSUME ISVG!SVGElemToString(ISVG!SVGElem("g", [a_b |-> "1"], <<>>, "t")) = "<g a-b='1'>t</g>"
                 """);
     }

@@ -233,6 +233,17 @@ class TlcTest {
     }
 
     @Test
+    void missingModuleElsewhereInTheProjectIsNamed() throws IOException {
+        Path common = Files.createDirectories(folder.resolve("common"));
+        Path model = Files.createDirectories(folder.resolve("models/small"));
+        Files.writeString(common.resolve("Basics.tla"), "---- MODULE Basics ----\n====\n");
+        CheckResult.SpecError error = expect(CheckResult.SpecError.class, check(ModelRun.of(
+                Files.writeString(model.resolve("MC.tla"), "---- MODULE MC ----\nEXTENDS Basics\n====\n"),
+                Files.writeString(model.resolve("MC.cfg"), ""))));
+        assertThat(error.message()).contains("There is one in " + common + ";", "--library");
+    }
+
+    @Test
     void noInitialStateIsNotASuccess() {
         CheckResult.SpecError error = expect(CheckResult.SpecError.class,
                 check(Specs.run("NoInitialState", "NoInitialState")));
