@@ -54,6 +54,7 @@ public final class Replayer implements Closeable {
     private static final int MAX_LOADED = 4;
     private static final Verdict STOPPED = new Verdict.Unknown("too many states to follow them all", List.of());
     /** The reasons for an unknown verdict that a search for one behaviour can overcome. */
+    private static final Verdict CROWDED = new Verdict.Unknown("too costly to follow all states", List.of());
     private static final Pattern TOO_MANY_STATES =
             Pattern.compile("^(more than|no explanation was found).*the limit --(candidates|hidden-steps|hidden-reach) ");
 
@@ -65,10 +66,10 @@ public final class Replayer implements Closeable {
     private Duration timeLimit = Duration.ofSeconds(TIME_LIMIT_SECONDS);
     private Examination examination = Examination.NONE;
     private KnownDivergences known = KnownDivergences.NONE;
-    /** Whether to search for one behaviour that explains the trace, instead of following all. */
-    private boolean oneWitness;
-    /** Whether to stop as soon as states are dropped, because a search for one behaviour is then likely to be quicker. */
-    private boolean hasty;
+    private Search search = Search.ALL;
+
+    /** Which behaviours a pass over a trace follows. A pass over all may stop where a search for one is likely to be quicker. */
+    private enum Search { ALL, ALL_UNTIL_CROWDED, ALL_UNTIL_DROPPED, ONE_BRIEFLY, ONE }
     /** The argument by whose value the events are separated, or null. */
     private String by;
     private SpecConfiguration configuration = SpecConfiguration.NONE;
@@ -239,15 +240,14 @@ public final class Replayer implements Closeable {
             return replayMerged(List.of(trace), formats);
         }
         boolean searchable = known == KnownDivergences.NONE && Files.isRegularFile(trace);
-        hasty = searchable && examination.properties().isEmpty() && !examination.coverage();
-        ReplayResult all;
-        try {
-            all = replayOnce(trace, formats);
-        } finally {
-            hasty = false;
+        ReplayResult all = replayOnce(!searchable || !examination.properties().isEmpty() || examination.coverage() ? Search.ALL
+                : examination.opinion() ? Search.ALL_UNTIL_DROPPED : Search.ALL_UNTIL_CROWDED, trace, formats);
+        if (all.verdict().equals(CROWDED)) {
+            ReplayResult quick = replayOnce(Search.ONE_BRIEFLY, trace, formats);
+            all = quick.verdict() instanceof Verdict.Unknown ? replayOnce(Search.ALL_UNTIL_DROPPED, trace, formats) : quick;
         }
         boolean stopped = all.verdict().equals(STOPPED);
-        ReplayResult one = stopped ? witnessed(trace, formats) : null;
+        ReplayResult one = stopped ? replayOnce(Search.ONE, trace, formats) : null;
         if (one != null && !(one.verdict() instanceof Verdict.Unknown)) {
             return one;
         }
@@ -256,13 +256,16 @@ public final class Replayer implements Closeable {
         if (!searchable || !(all.verdict() instanceof Verdict.Unknown unknown) || !TOO_MANY_STATES.matcher(unknown.reason()).find()) {
             return all;
         }
-        one = one != null ? one : witnessed(trace, formats);
+        one = one != null ? one : replayOnce(Search.ONE, trace, formats);
         return one.verdict() instanceof Verdict.Unknown && one.events() <= all.events() ? all : one;
     }
 
-    private ReplayResult witnessed(Path trace, TraceFormats formats) {
-        try (Replayer replayer = changed(copy -> copy.oneWitness = true)) {
-            return replayer.replayOnce(trace, formats);
+    private ReplayResult replayOnce(Search how, Path trace, TraceFormats formats) {
+        search = how;
+        try {
+            return replayOnce(trace, formats);
+        } finally {
+            search = Search.ALL;
         }
     }
 
@@ -433,7 +436,7 @@ public final class Replayer implements Closeable {
                 watchdog.stop();
                 listener.explained(0, session);
             }
-            if (verdict == null && oneWitness) {
+            if (verdict == null && (search == Search.ONE || search == Search.ONE_BRIEFLY)) {
                 return witnessed(reader, session, watchdog);
             }
             for (TraceEvent event = verdict == null ? reader.next() : null; event != null;
@@ -443,7 +446,8 @@ public final class Replayer implements Closeable {
                     opinion.expect(event);
                 }
                 verdict = session.accept(event, reader.line());
-                verdict = verdict == null && hasty && session.hasDroppedStates() ? STOPPED : verdict;
+                verdict = verdict != null || search == Search.ALL ? verdict : session.hasDroppedStates() ? STOPPED
+                        : search == Search.ALL_UNTIL_CROWDED && session.isCrowded() ? CROWDED : null;
                 if (verdict == null) {
                     events++;
                     if (opinion != null && opinion.hasInvariants()) {
@@ -475,7 +479,7 @@ public final class Replayer implements Closeable {
         return new Followed(verdict, events, met, stopped);
     }
 
-    private static Followed witnessed(TraceSource reader, SpecChecker.Session session, Watchdog watchdog) {
+    private Followed witnessed(TraceSource reader, SpecChecker.Session session, Watchdog watchdog) {
         List<TraceEvent> events = new ArrayList<>();
         LongStream.Builder lines = LongStream.builder();
         for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
@@ -483,7 +487,7 @@ public final class Replayer implements Closeable {
             lines.add(reader.line());
         }
         watchdog.start();
-        SpecChecker.Witness found = session.witness(events, lines.build().toArray());
+        SpecChecker.Witness found = session.witness(events, lines.build().toArray(), search == Search.ONE_BRIEFLY);
         Verdict verdict = found.verdict() == null ? session.ended(reader.ending(), events.size(), reader.line()) : found.verdict();
         watchdog.stop();
         return new Followed(verdict, found.events(), List.of(), false);

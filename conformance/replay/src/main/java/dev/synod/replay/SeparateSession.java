@@ -33,6 +33,7 @@ final class SeparateSession implements SpecChecker.Session {
     /** The parts that need no further events: they are explained to their ends, or their end could not be guessed. */
     private final Set<Value> left = new HashSet<>();
     private Verdict.Unknown undecided;
+    private boolean crowded;
 
     /**
      * @param fresh    a session of the whole specification, which is made of parts
@@ -84,6 +85,7 @@ final class SeparateSession implements SpecChecker.Session {
             return null;
         }
         Verdict verdict = explain ? part.accept(event, line) : part.advance(event, line);
+        crowded |= part.isCrowded();
         if (verdict instanceof Verdict.Unknown unknown) {
             // Another part may still diverge, and then the trace does.
             left.add(value);
@@ -105,23 +107,34 @@ final class SeparateSession implements SpecChecker.Session {
         return fresh.part(argument, value);
     }
 
-    /** Searches each part for one behaviour. A part without one leaves the verdict to {@link #accept}. */
     @Override
-    public SpecChecker.Witness witness(List<TraceEvent> events, long[] lines) {
+    public boolean isCrowded() {
+        return crowded;
+    }
+
+    /** Searches each part for one behaviour, and reports the earliest divergence. An undecided part leaves the rest to {@link #accept}. */
+    @Override
+    public SpecChecker.Witness witness(List<TraceEvent> events, long[] lines, boolean brief) {
         Map<Value, List<Integer>> positions = new LinkedHashMap<>();
         for (int i = 0; i < events.size(); i++) {
             positions.computeIfAbsent(partOf(events.get(i), lines[i]), value -> new ArrayList<>()).add(i);
         }
+        SpecChecker.Witness earliest = new SpecChecker.Witness(events.size(), null);
+        SpecChecker.Witness open = null;
         for (Map.Entry<Value, List<Integer>> entry : positions.entrySet()) {
             SpecChecker.Session part = parts.computeIfAbsent(entry.getKey(), this::part);
-            List<Integer> own = entry.getValue();
-            if (!left.contains(entry.getKey()) && part.witness(own.stream().map(events::get).toList(),
-                    own.stream().mapToLong(i -> lines[i]).toArray()).verdict() != null) {
-                return new SpecChecker.Witness(0, new Verdict.Unknown("no explanation was found for the events with " + argument + " = "
+            long end = earliest.events();
+            List<Integer> own = entry.getValue().stream().filter(i -> i < end).toList();
+            SpecChecker.Witness found = left.contains(entry.getKey()) ? new SpecChecker.Witness(own.size(), null)
+                    : part.witness(own.stream().map(events::get).toList(), own.stream().mapToLong(i -> lines[i]).toArray(), brief);
+            if (found.verdict() instanceof Verdict.Diverged) {
+                earliest = new SpecChecker.Witness(own.get((int) found.events()), found.verdict());
+            } else if (found.verdict() != null && open == null) {
+                open = new SpecChecker.Witness(0, new Verdict.Unknown("no explanation was found for the events with " + argument + " = "
                         + entry.getKey(), List.of()));
             }
         }
-        return new SpecChecker.Witness(events.size(), null);
+        return earliest.verdict() != null || open == null ? earliest : open;
     }
 
     @Override

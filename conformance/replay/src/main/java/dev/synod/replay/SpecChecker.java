@@ -106,6 +106,11 @@ public interface SpecChecker {
          */
         Verdict begin();
 
+        /** Returns whether following all states has become so costly that a search for one behaviour is worth a try. */
+        default boolean isCrowded() {
+            return false;
+        }
+
         /** Returns whether there were more states than the limit on candidates, so that the trace can no longer be refuted. */
         default boolean hasDroppedStates() {
             return false;
@@ -226,8 +231,9 @@ public interface SpecChecker {
          * Searches depth-first for one behaviour that explains all events, right after {@link #begin}.
          *
          * @param lines the line of each event
+         * @param brief whether to give up early, because another search is still to come
          */
-        default Witness witness(List<TraceEvent> events, long[] lines) {
+        default Witness witness(List<TraceEvent> events, long[] lines, boolean brief) {
             return new Witness(0, new Verdict.Unknown("no search for one behaviour was made", List.of()));
         }
 

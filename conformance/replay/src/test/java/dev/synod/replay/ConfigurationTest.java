@@ -113,7 +113,25 @@ class ConfigurationTest {
         Files.writeString(folder.resolve("Doors.tla"), "---- MODULE Doors ----\nEXTENDS Gate\nCONSTANT Door\n====\n");
         String config = "\uFEFFSPECIFICATION Spec\r\nCONSTANTS N = 3 front = front Door = {front}\r\nPROPERTIES\r\n";
         assertThat(result("Doors.tla", config, "{\"v\":3}\n").verdict()).isInstanceOf(Verdict.Ok.class);
-        assertThat(configuration("CONSTANT back = back Door = {front}").declaresModelValue("back")).isFalse();
+        assertThat(result("Doors.tla", config + "CONSTANT unused = unused", "{\"v\":3}\n").verdict()).isInstanceOf(Verdict.Ok.class);
+        assertThat(result("Doors.tla", config + "CONSTANT unused = 1", "{\"v\":3}\n").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void anOperatorMayBeGivenArgumentByArgument() throws IOException {
+        Files.writeString(folder.resolve("Hops.tla"), """
+                ---- MODULE Hops ----
+                EXTENDS Naturals
+                CONSTANT Hop(_, _)
+                VARIABLE x
+                Kind(n) == "none"
+                Spec == x = 0 /\\ [][x' = Hop(x, Kind(x))]_x
+                ====
+                """);
+        String config = "CONSTANTS Hop(0, far) = 5 Hop(5, {1, 2}) = 6 Kind(0) = far Kind(5) = {1, 2}";
+        assertThat(result("Hops.tla", config, "{\"v\":5}\n{\"v\":6}\n").verdict()).isInstanceOf(Verdict.Ok.class);
+        assertThat(result("Hops.tla", config, "{\"v\":5}\n{\"v\":7}\n").verdict()).isInstanceOf(Verdict.Diverged.class);
+        assertThat(result("Hops.tla", config, "{\"v\":5}\n{\"v\":6}\n{\"v\":6}\n").verdict()).isInstanceOf(Verdict.Unknown.class);
     }
 
     @Test

@@ -50,12 +50,16 @@ class HistoryOracleTest {
     private void compare(Replayer replayer, Path file, boolean map, Set<Boolean> seen) throws IOException {
         List<Call> calls = new ArrayList<>();
         Map<Integer, String> lines = new TreeMap<>();
+        String string = "";
         for (int p = 0; p < 7; p++) {
-            String function = map ? any("get", "put", "append", "append") : any("read", "write", "write", "cas", "cas");
-            int start = 10 * random.nextInt(10) + p;
-            Call call = new Call(function, any("1", "2", "3"), function.equals("get") ? any("a", "b", "ab", "ba", "aab")
+            String function = map ? any("get", "get", "put", "append", "append") : any("read", "write", "write", "cas", "cas");
+            // Most gets return what the calls before them in this loop have left, and their times are roughly in that order.
+            int start = 10 * (map ? p + random.nextInt(4) : random.nextInt(10)) + p;
+            Call call = new Call(function, any("1", "2", "3"),
+                    function.equals("get") ? any(string, string, string, any("a", "b", "ab", "ba", "aab"))
                     : map ? any("a", "b") : any("1", "2", "3"), start,
-                    random.nextInt(3) == 0 ? Integer.MAX_VALUE : start + 10 * (1 + random.nextInt(5)));
+                    random.nextInt(map ? 8 : 3) == 0 ? Integer.MAX_VALUE : start + 10 * (1 + random.nextInt(5)));
+            string = function.equals("put") ? call.value() : function.equals("append") ? string + call.value() : string;
             calls.add(call);
             String line = "{:process " + p + " :type :%s :f :" + function + " :value "
                     + (map ? '"' + call.value() + '"' : function.equals("cas") ? "[" + call.expected() + " " + call.value() + "]"
@@ -76,7 +80,7 @@ class HistoryOracleTest {
         try (Replayer replayer = Replayer.of(new SpecFolders(List.of()))) {
             for (boolean map : new boolean[] {false, true}) {
                 Set<Boolean> seen = new HashSet<>();
-                for (int round = 0; round < (map ? ROUNDS / 2 : ROUNDS * 10); round++) {
+                for (int round = 0; round < (map ? ROUNDS : ROUNDS * 10); round++) {
                     compare(replayer, folder.resolve("history.edn"), map, seen);
                 }
                 assertThat(seen).hasSize(2);

@@ -117,6 +117,9 @@ class RealLogsTest {
         expect(replay(null, text.replace("State ", "@!@!@STARTMSG 2217:4 @!@!@\n")), 0);
         expect(replay(null, text.replace("loans = 1", "loans = 2")), 1);
         expect(replay(null, text + "Back to state 1: <Return>\n"), 1);
+        String first = text.substring(0, text.indexOf("State 2"));
+        expect(replay(null, first), 0);
+        expect(replay(null, first.replace("loans = 0", "loans = 1")), 1);
         String aliased = text.replace("/\\ loans", "/\\ size = 7\n/\\ loans");
         expect(replay(null, aliased), 0);
         expect(replay(null, aliased.replace("loans = 1", "loans = 2")), 1);

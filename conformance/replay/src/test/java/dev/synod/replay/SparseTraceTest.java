@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.PropertyChoice;
+import dev.synod.trace.reader.Mapping;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,20 @@ class SparseTraceTest {
             Add(k) == \\E coin \\in {2, 5, 11} : purse' = [purse EXCEPT ![k] = @ + coin]
             Show(k, sum) == sum = purse[k] /\\ UNCHANGED purse
             Next == \\E k \\in Key : Add(k) \\/ \\E sum \\in 0..99 : Show(k, sum)
+            ====
+            """;
+    /** Stir has no end of successors. */
+    private static final String TALLY = """
+            ---- MODULE Tally ----
+            EXTENDS Naturals
+            VARIABLES round, pot
+            Init == round = 0 /\\ pot = <<0, 0, 0>>
+            Stir == \\E k \\in 1..3, more \\in 1..2 : pot' = [pot EXCEPT ![k] = @ + more] /\\ UNCHANGED round
+            Raise == pot[1] >= 0 /\\ round' = round + 1 /\\ UNCHANGED pot
+            Look == pot[2] > 0 /\\ UNCHANGED <<round, pot>>
+            Reset == IF pot[1] >= 0 THEN round = 3 /\\ round' = 0 /\\ UNCHANGED pot ELSE FALSE
+            Jump == LET to == pot[3] IN \\E r \\in {to} : round' = r /\\ UNCHANGED pot
+            Next == Stir \\/ Raise \\/ Look \\/ Reset \\/ Jump
             ====
             """;
     private static final String POST = """
@@ -96,6 +112,48 @@ class SparseTraceTest {
             assertThat(judging.replay(purse(4, 8)).verdict()).isInstanceOfSatisfying(Verdict.Unknown.class,
                     unknown -> assertThat(unknown.reason()).contains("keeps Small", "only one behaviour"));
         }
+    }
+
+    private ReplayResult logged(String mapping, String log) throws IOException {
+        Path keys = Files.writeString(folder.resolve("m.json"), ("{'format':'synod-mapping/1'," + mapping + "}").replace('\'', '"'));
+        try (Replayer replayer = Replayer.ofModule(Files.writeString(folder.resolve("Tally.tla"), TALLY))) {
+            return replayer.replay(Files.writeString(folder.resolve("run.log"), log.replace('\'', '"')),
+                    TraceFormats.of(Mapping.of(keys), Map.of()));
+        }
+    }
+
+    @Test
+    void aStepThatTheLoggedValuesRuleOutDivergesWithoutAnExhaustedSearch() throws IOException {
+        String mapping = "'hidden':['Stir'],'action':'/e','variables':{'round':{'at':'/round'}}";
+        String start = "{'e':'Raise','round':1}\n{'e':'Look','round':1}\n{'e':'Raise','round':2}\n";
+        assertThat(logged(mapping, start + "{'e':'Jump','round':6}\n").verdict()).isInstanceOf(Verdict.Ok.class);
+        for (String last : List.of("{'e':'Raise','round':4}", "{'e':'Look','round':3}", "{'e':'Reset','round':0}")) {
+            assertThat(logged(mapping, start + last + "\n").verdict()).as(last).isInstanceOfSatisfying(Verdict.Diverged.class,
+                    diverged -> assertThat(diverged.divergence().event().n()).isEqualTo(4));
+        }
+    }
+
+    @Test
+    void aVariableThatSomeEventLeavesOpenRulesNothingOut() throws IOException {
+        String mapping = "'hidden':['Stir'],'absent':'any','action':'/e','variables':{'round':{'at':'/round'}}";
+        assertThat(logged(mapping, "{'e':'Raise','round':1}\n{'e':'Look'}\n{'e':'Jump'}\n{'e':'Raise','round':8}\n").verdict())
+                .isInstanceOf(Verdict.Ok.class);
+    }
+
+    @Test
+    void aStepIfEnabledIsLeftOutOnlyWhereItIsImpossible() throws IOException {
+        String mapping = "'variables':{'round':{'at':'/round'}},'rules':[{'steps':['Raise',{'action':'Reset','%s':true}]}]";
+        String reset = "{'round':1}\n{'round':2}\n{'round':0}\n";
+        String kept = "{'round':1}\n{'round':2}\n{'round':3}\n";
+        assertThat(logged(mapping.formatted("ifEnabled"), reset).verdict()).isInstanceOf(Verdict.Ok.class);
+        assertThat(logged(mapping.formatted("ifEnabled"), kept).verdict()).isInstanceOf(Verdict.Diverged.class);
+        assertThat(logged(mapping.formatted("optional"), kept).verdict()).isInstanceOf(Verdict.Ok.class);
+    }
+
+    @Test
+    void aLoggedNameMustNotHideOneOfTheSpecification() throws IOException {
+        assertThat(logged("'action':'/e','let':{'round':'/round'},'checks':['round > 0']", "{'e':'Raise','round':-5}\n").verdict())
+                .isInstanceOfSatisfying(Verdict.Malformed.class, malformed -> assertThat(malformed.toString()).contains("round under"));
     }
 
     private Path purses(int first, int second) throws IOException {

@@ -19,7 +19,8 @@ import java.util.Map;
  * what it does not understand is an error with its line.
  *
  * @param file          the file, as errors call it
- * @param values        the constants with a value ({@code RM = {r1, r2}}), in order
+ * @param values        the constants with a value ({@code RM = {r1, r2}}), in order; an operator that is given argument by argument
+ *                      ({@code F(1) = 2}) has a function as its value
  * @param substitutions the names that a definition takes the place of ({@code Ballot <- MCBallot}), in order
  * @param within        those that a definition takes the place of in one module only ({@code Op <- [Module]Def})
  * @param names         the names under every other keyword, in order; a keyword that is written in several ways is here
@@ -118,10 +119,16 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
         Map<String, TlaValue> values = new LinkedHashMap<>();
         Map<String, String> substitutions = new LinkedHashMap<>();
         List<Within> within = new ArrayList<>();
+        Map<String, String> tables = new LinkedHashMap<>();
         for (Statements.Assignment constant : read.constants()) {
             String name = constant.name().text();
-            if (!constant.replaces() && !isModelValueInModule(constant, read)) {
-                values.put(name, value(file, constant));
+            if (!constant.arguments().isEmpty() && !constant.replaces() && constant.module().isEmpty()) {
+                String arguments = constant.target().substring(name.length() + 1, constant.target().length() - 1);
+                tables.merge(name, (isSeveral(arguments) ? "<<" + arguments + ">>" : arguments) + " :> " + constant.valueText(),
+                        (first, more) -> first + " @@ " + more);
+                values.put(name, value(file, constant, "(" + tables.get(name) + ")"));
+            } else if (!constant.replaces() && !isModelValueInModule(constant, read)) {
+                values.put(name, value(file, constant, constant.valueText()));
             } else if (constant.module().isEmpty()) {
                 substitutions.put(name, constant.valueText());
             } else {
@@ -137,19 +144,23 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
                 !other.replaces() && other.target().equals(constant.valueText()) && other.valueText().equals(constant.valueText()));
     }
 
-    private static TlaValue value(String file, Statements.Assignment constant) {
+    private static boolean isSeveral(String arguments) {
+        return TlaValue.parse(arguments) instanceof TlaValue.Unread;
+    }
+
+    private static TlaValue value(String file, Statements.Assignment constant, String value) {
         String text = constant.target() + " " + constant.given();
         String shown = text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
-        if (!constant.arguments().isEmpty() || !constant.module().isEmpty()) {
+        if (!constant.module().isEmpty()) {
             throw error(file, constant.name(), shown,
-                    "NAME = VALUE or NAME <- DEFINITION; values of an operator argument by argument, or in one module, are for TLC only");
+                    "NAME = VALUE or NAME <- DEFINITION; a value in one module is for TLC only");
         }
-        TlaValue value = TlaValue.parse(constant.valueText());
-        if (value instanceof TlaValue.Unread) {
+        TlaValue parsed = TlaValue.parse(value);
+        if (parsed instanceof TlaValue.Unread) {
             throw error(file, constant.name(), shown, "a value: a number, a string, a model value, TRUE, "
                     + "FALSE, or a set of such, nested less than 256 deep");
         }
-        return value;
+        return parsed;
     }
 
     private static Map<Keyword, List<String>> names(String file, Statements read) {

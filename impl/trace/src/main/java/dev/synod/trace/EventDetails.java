@@ -17,23 +17,25 @@ import org.jspecify.annotations.Nullable;
  * @param stutter    whether the event is a stuttering step: it has no action and changes no variable
  * @param time       when the step happened, or null if that was not logged
  * @param optional   whether the step may not have happened; in that case nothing else that the event says applies
+ * @param ifEnabled  whether an optional step did happen unless it was impossible
  */
 @NullMarked
 public record EventDetails(List<Check> checks, Map<String, Value> bindings, boolean othersOpen, boolean stutter, @Nullable Time time,
-        boolean optional) {
+        boolean optional, boolean ifEnabled) {
 
     /** The details of an event that has none. */
     public static final EventDetails NONE = new EventDetails(List.of(), Map.of(), false, false, null);
 
-    /** Copies the collections and keeps their order. */
+    /** Copies the collections and keeps their order. A step that happens only if it is enabled is optional. */
     public EventDetails {
+        optional |= ifEnabled;
         checks = List.copyOf(checks);
         bindings = bindings.isEmpty() ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(bindings));
     }
 
     /** Creates the details of a step that did happen. */
     public EventDetails(List<Check> checks, Map<String, Value> bindings, boolean othersOpen, boolean stutter, @Nullable Time time) {
-        this(checks, bindings, othersOpen, stutter, time, false);
+        this(checks, bindings, othersOpen, stutter, time, false, false);
     }
 
     /**
@@ -73,7 +75,7 @@ public record EventDetails(List<Check> checks, Map<String, Value> bindings, bool
 
     /** Returns these details with another time; null for none. */
     public EventDetails withTime(@Nullable Time other) {
-        return new EventDetails(checks, bindings, othersOpen, stutter, other, optional);
+        return new EventDetails(checks, bindings, othersOpen, stutter, other, optional, ifEnabled);
     }
 
     /** Writes the keys of an event's line that differ from their defaults. */
@@ -97,7 +99,7 @@ public record EventDetails(List<Check> checks, Map<String, Value> bindings, bool
             json.bool(true);
         }
         if (optional) {
-            json.field("optional");
+            json.field(ifEnabled ? "ifEnabled" : "optional");
             json.bool(true);
         }
         if (time != null && time.start == time.end) {

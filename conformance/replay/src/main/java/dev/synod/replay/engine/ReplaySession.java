@@ -134,6 +134,11 @@ public final class ReplaySession implements SpecChecker.Session {
     }
 
     @Override
+    public boolean isCrowded() {
+        return search.isCrowded();
+    }
+
+    @Override
     public boolean hasDroppedStates() {
         return search.hasDroppedStates();
     }
@@ -149,9 +154,9 @@ public final class ReplaySession implements SpecChecker.Session {
     }
 
     @Override
-    public SpecChecker.Witness witness(List<TraceEvent> events, long[] lines) {
+    public SpecChecker.Witness witness(List<TraceEvent> events, long[] lines, boolean brief) {
         try {
-            TraceSearch.Searched searched = search.witness(events, lines);
+            TraceSearch.Searched searched = search.witness(events, lines, brief);
             return new SpecChecker.Witness(searched.events(), searched.outcome() instanceof TraceSearch.Refused refused
                     ? new Refutation(specification, assignment.second(), search).of(refused, lines[searched.events()], true)
                     : searched.outcome() instanceof TraceSearch.Undecided undecided ? undecided.verdict() : null);

@@ -1,6 +1,7 @@
 package dev.synod.replay.result;
 
 import dev.synod.trace.TraceHeader;
+import dev.synod.trace.Value;
 import dev.synod.trace.reader.SkippedLines;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -161,9 +162,10 @@ public record ReplayResult(
         return lines.hiddenStep(logged);
     }
 
-    /** Returns whether the trace is ok only since it has no events: one filter too many leaves none. */
+    /** Returns whether the trace is ok only since it has no events: one filter too many leaves none. One state of TLC's is checked. */
     public boolean saysNothing() {
-        return verdict instanceof Verdict.Ok && events == 0;
+        return verdict instanceof Verdict.Ok && events == 0
+                && (header == null || !Value.of("TLC").equals(header.source().get("tool")));
     }
 
     /** Returns the exit status: that of the verdict, and "unknown" (3) for a trace without events. */

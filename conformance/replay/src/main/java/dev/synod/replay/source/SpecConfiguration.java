@@ -150,15 +150,9 @@ public record SpecConfiguration(String file, Map<String, Value> constants, Map<S
         return constants.containsKey(name) || substitutions.containsKey(name);
     }
 
-    /** Returns whether the configuration says {@code name = name} to declare a model value that another constant contains. */
+    /** Returns whether the configuration says {@code name = name} to declare a model value, which the module need not know. */
     public boolean declaresModelValue(String name) {
-        Value model = new Value.Model(name);
-        return model.equals(constants.get(name))
-                && constants.entrySet().stream().anyMatch(other -> !other.getKey().equals(name) && contains(other.getValue(), model));
-    }
-
-    private static boolean contains(Value value, Value part) {
-        return value.equals(part) || value instanceof Value.SetOf set && set.elements().stream().anyMatch(e -> contains(e, part));
+        return new Value.Model(name).equals(constants.get(name));
     }
 
     /** Returns what error messages call this configuration. */

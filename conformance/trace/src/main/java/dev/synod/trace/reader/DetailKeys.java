@@ -41,7 +41,7 @@ final class DetailKeys {
             checks.add(check(check));
         }
         return event.withState(state).withDetails(new EventDetails(checks, bindings.fields(), flag(keys, "others", Value.of("any")),
-                stutter, time(keys.get("time")), flag(keys, "optional", Value.of(true))));
+                stutter, time(keys.get("time")), flag(keys, "optional", Value.of(true)), flag(keys, "ifEnabled", Value.of(true))));
     }
 
     private static boolean flag(Map<String, Value> keys, String key, Value set) throws Mismatch {

@@ -36,12 +36,25 @@ final class HistoryReader implements TraceSource {
     /** Each call at its invocation, and again at its completion. */
     private final List<Call> moments = new ArrayList<>();
     private final Map<String, Long> skipped = new LinkedHashMap<>();
+    private final Map<String, Writes> registers = new HashMap<>();
     private final boolean cutShort;
     private final boolean independent;
     private final boolean withoutEffect;
     private int next;
     private long events;
     private long line = 1;
+
+    /** The writes of one register so far, in moments. */
+    private static final class Writes {
+        /** For each value, the latest end of a write that has started. */
+        private final Map<Value, Long> lastEnd = new HashMap<>();
+        /** The latest start of a write that has ended. */
+        private long latestStart;
+
+        Writes(@Nullable Value initial) {
+            lastEnd.put(initial, 0L);
+        }
+    }
 
     private static final class Call {
         private final String process;
@@ -52,6 +65,11 @@ final class HistoryReader implements TraceSource {
         private String outcome = "info";
         private long completed;
         private boolean started;
+        /** The numbers of its moments, from 1. */
+        private long start;
+        private long end = Long.MAX_VALUE;
+        /** Every write that ended before this moment was overwritten when the call started. */
+        private long overwrittenBefore;
 
         Call(JsonNode invocation, long line) {
             this.process = invocation.path("process").asText();
@@ -154,6 +172,7 @@ final class HistoryReader implements TraceSource {
         if (call.outcome.equals("ok")) {
             call.value = call.reads() || record.hasNonNull("value") ? record.path("value") : call.value;
             moments.add(call);
+            call.end = moments.size();
         }
     }
 
@@ -166,7 +185,23 @@ final class HistoryReader implements TraceSource {
         return key.isMissingNode() ? ONLY_KEY : key.isTextual() ? key.textValue() : key.toString();
     }
 
-    private Value operation(Call call) {
+    /** Notes when a value is written, and says of a call that returns whether the value it needs is certainly not there. */
+    private void noteWrites(Call call, boolean returns, Map<String, Value> operation, Map<String, Value> args) {
+        Writes writes = registers.computeIfAbsent(key(call), key -> new Writes(header.constants().get("Initial")));
+        Value needed = operation.get(call.reads() ? "value" : "expected");
+        if (returns) {
+            args.put("stale", Value.of(needed != null && writes.lastEnd.getOrDefault(needed, -1L) < call.overwrittenBefore));
+            writes.latestStart = call.reads() ? writes.latestStart : Math.max(writes.latestStart, call.start);
+            return;
+        }
+        call.start = next;
+        call.overwrittenBefore = writes.latestStart;
+        if (!call.reads()) {
+            writes.lastEnd.merge(operation.get("value"), call.end, Math::max);
+        }
+    }
+
+    private Value.Rec operation(Call call) {
         JsonNode value = independent ? call.value.path(1) : call.value;
         boolean cas = call.function.equals("cas");
         if (cas && !isPair(value) || MAP.contains(call.function) && !value.isTextual() && !(call.reads() && value.isNull())) {
@@ -201,7 +236,11 @@ final class HistoryReader implements TraceSource {
                     args.put("p", Value.of(call.process));
                 }
                 args.put("k", Value.of(key(call)));
-                args.put("op", operation(call));
+                Value.Rec operation = operation(call);
+                args.put("op", operation);
+                if (REGISTER.contains(call.function)) {
+                    noteWrites(call, returns, operation.fields(), args);
+                }
                 line = returns ? call.completed : call.invoked;
                 return new TraceEvent(++events, call.process, null, returns ? "Return" : ok ? "Invoke" : "Abandon", args, Map.of());
             }

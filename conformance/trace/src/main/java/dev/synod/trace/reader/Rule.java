@@ -25,13 +25,14 @@ record Rule(Condition when, List<Step> steps) {
      * @param action    its action; null for a stuttering step, or for any action
      * @param arguments its arguments; null for those that the mapping gives for the action
      * @param optional  whether it may not have happened
+     * @param ifEnabled whether it did happen unless it was impossible
      * @param here      its place in the mapping
      */
     record Step(Condition when, @Nullable String action, boolean stutter, @Nullable Map<String, Place> arguments, Expressions expressions,
-            boolean optional, boolean othersOpen, String here) {
+            boolean optional, boolean ifEnabled, boolean othersOpen, String here) {
 
         static Step of(@Nullable String action, boolean stutter) {
-            return new Step(Condition.ALWAYS, action, stutter, null, Expressions.NONE, false, false, "");
+            return new Step(Condition.ALWAYS, action, stutter, null, Expressions.NONE, false, false, false, "");
         }
     }
 

@@ -79,9 +79,10 @@ final class RuleKeys {
     /** Reads a step; one that may be repeated is as many optional steps. */
     private List<Rule.Step> steps(JsonNode json, String here, Condition when) {
         if (json.isTextual()) {
-            return List.of(new Rule.Step(when, json.textValue(), false, null, Rule.Expressions.NONE, false, false, here));
+            return List.of(new Rule.Step(when, json.textValue(), false, null, Rule.Expressions.NONE, false, false, false, here));
         }
-        text.object(json, here, "when", "action", "stutter", "arguments", "checks", "let", "others", "optional", "upTo");
+        text.object(json, here, "when", "action", "stutter", "arguments", "checks", "let", "others", "optional", "ifEnabled", "upTo");
+        boolean ifEnabled = text.flag(json, here, "ifEnabled");
         boolean stutter = text.flag(json, here, "stutter");
         if (stutter ? json.has("action") || json.has("arguments") : !json.has("action") && !json.has("checks")) {
             throw text.error(here, stutter ? "a stuttering step with an action or arguments" : "a step that says nothing",
@@ -93,8 +94,8 @@ final class RuleKeys {
         }
         return Collections.nCopies(most.asInt(1), new Rule.Step(when, json.has("action") ? text.text(json, here, "action", null) : null,
                 stutter, json.has("arguments") ? arguments(json.get("arguments"), here + "/arguments") : null, expressions(json, here),
-                text.flag(json, here, "optional") || json.has("upTo"), text.oneOf(json, here, "others", "unchanged", "any").equals("any"),
-                here));
+                text.flag(json, here, "optional") || json.has("upTo") || ifEnabled, ifEnabled,
+                text.oneOf(json, here, "others", "unchanged", "any").equals("any"), here));
     }
 
     /** Reads the arguments of an action. A name with dots is a field of a record. */

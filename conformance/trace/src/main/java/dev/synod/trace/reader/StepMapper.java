@@ -75,7 +75,7 @@ final class StepMapper {
         }
         try {
             return new EventDetails(checks, bindings, step.othersOpen(), step.stutter(), keys.time == null ? null : keys.time.of(json),
-                    step.optional());
+                    step.optional(), step.ifEnabled());
         } catch (Mismatch e) {
             throw new TraceFormatException(trace, line, 0, e.found(), e.expected(), "Correct the mapping's \"time\"");
         }

@@ -458,7 +458,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
                     unique(failure == null, key);
                     failure = failure();
                 }
-                case "checks", "let", "others", "stutter", "optional", "time", "unlogged" ->
+                case "checks", "let", "others", "stutter", "optional", "ifEnabled", "time", "unlogged" ->
                         unique(details.put(key, value()) == null, key);
                 case "format" -> throw error(column(), "a second header", "an event or the footer",
                         "One file holds one trace");

@@ -50,6 +50,13 @@ public final class Checks {
     private final Map<String, Parsed> parsed = new HashMap<>();
     private final Set<String> mentioned = new HashSet<>();
 
+    private final Map<Use, Parsed> used = new HashMap<>();
+    private final Set<Use> prepared = new HashSet<>();
+
+    /** An expression with all that decides which of its words are parameters. */
+    private record Use(String expression, @Nullable String action, Plan plan, Set<String> bindings) {
+    }
+
     private record Parsed(Engine engine, Evaluator evaluator, Definition definition, List<String> variables) {
     }
 
@@ -85,6 +92,16 @@ public final class Checks {
 
     /** Parses an event's checks, or throws a {@link SpecException}. */
     void prepare(TraceEvent event, Plan plan) {
+        Set<String> names = event.details().bindings().keySet();
+        if (event.details().checks().stream().allMatch(check -> prepared.contains(new Use(check.expression() + check.before(),
+                event.action(), plan, names)))) {
+            return;
+        }
+        for (String name : names) {
+            if (specification.engine().spec().names().containsKey(name)) {
+                throw new SpecException("the name " + name + " under \"let\", which the specification defines too. Choose another");
+            }
+        }
         if (parsed.isEmpty()) {
             // Each parse reads the whole specification again, so the parameters of the expected expressions are guessed.
             tryToParse(Stream.concat(event.details().checks().stream().map(check -> definition(check, event, plan)),
@@ -105,6 +122,7 @@ public final class Checks {
                         + "primes as \"before\"");
             }
             mentioned.addAll(own.variables());
+            prepared.add(new Use(check.expression() + check.before(), event.action(), plan, names));
         }
     }
 
@@ -136,6 +154,11 @@ public final class Checks {
         }
     }
 
+    private Parsed parsed(Check check, TraceEvent event, Plan plan) {
+        return used.computeIfAbsent(new Use(check.expression(), event.action(), plan, event.details().bindings().keySet()),
+                use -> Objects.requireNonNull(parsed.get(definition(check, event, plan))));
+    }
+
     /** Returns whether a check of an event so far depends on a variable. */
     boolean mention(String variable) {
         return mentioned.contains(variable);
@@ -145,7 +168,7 @@ public final class Checks {
     public @Nullable Failure failure(DecodedEvent decoded, Plan plan, Context context, State from, State to) {
         TraceEvent event = decoded.event();
         for (Check check : event.details().checks()) {
-            Parsed own = Objects.requireNonNull(parsed.get(definition(check, event, plan)));
+            Parsed own = parsed(check, event, plan);
             Context bound = own.engine().top();
             for (Symbol.Bound parameter : own.definition().parameters()) {
                 bound = bound.bind(parameter, argument(parameter.name(), decoded, plan, context, from, to));

@@ -101,7 +101,7 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
                     }
                 }
             }
-            if (event.event().details().optional()) {
+            if (event.mayBeLeftOut(!explained && notes.missed() == null)) {
                 State kept = after.keep(state);
                 if (histories != null) {
                     histories.step(state, kept, occasion, new int[0]);

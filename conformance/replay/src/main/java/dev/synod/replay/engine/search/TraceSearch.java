@@ -41,6 +41,9 @@ public final class TraceSearch {
     private static final int MANY = 4;
     /** The greatest number of events for which symmetry is not looked for again after none was found. */
     private static final int MAX_WAIT = 64;
+    /** Up to so many states before an event are no burden. */
+    private static final int FEW = 16;
+    private static final int CROWDED = 2_000;
     private static final int[] NOTHING = {};
 
     /**
@@ -119,6 +122,8 @@ public final class TraceSearch {
     private boolean reduced;
     /** Whether an event was seen that the analyses behind the reductions do not account for. */
     private boolean detailed;
+    /** The states before each event, summed over the events with more than a few. */
+    private long crowd;
 
     /** @param trace what errors call it */
     public TraceSearch(Assignment assignment, String trace, TraceHeader header) {
@@ -219,6 +224,11 @@ public final class TraceSearch {
     /** Returns whether states were dropped because there were too many. Those that a reduction leaves out do not count. */
     public boolean hasDroppedStates() {
         return lost != null && !reduced && (lost.contains(candidatesLimit()) || candidates.states().size() > limits.candidates() / 2);
+    }
+
+    /** Returns whether following all states has become so costly that a search for one behaviour is worth a try. */
+    public boolean isCrowded() {
+        return crowd > CROWDED;
     }
 
     /** Returns how many events each action explained. */
@@ -352,6 +362,7 @@ public final class TraceSearch {
         HiddenSteps.Reached before = hidden.isEmpty() ? new HiddenSteps.Reached(candidates, List.of())
                 : behindHiddenSteps(decoded, line);
         ReducedStates known = before.states();
+        crowd += known.states().size() > FEW ? known.states().size() : 0;
         ReducedStates after;
         try {
             if (reduced) {
@@ -680,17 +691,20 @@ public final class TraceSearch {
      * Looks for one behaviour that explains all events, from the initial states.
      *
      * @param lines the line of each event
+     * @param brief whether to give up early, because another search is still to come
      */
-    public Searched witness(List<TraceEvent> events, long[] lines) {
+    public Searched witness(List<TraceEvent> events, long[] lines, boolean brief) {
         SearchNotes notes = new SearchNotes();
         WitnessSteps steps = new WitnessSteps(specification, reader, successors, hidden, events, lines, notes);
-        WitnessSearch search = new WitnessSearch(steps, events.size(), limits, !hidden.isEmpty(), notes);
+        steps.begin(candidates.states());
+        WitnessSearch search = new WitnessSearch(steps, events.size(), limits,
+                (long) (brief ? 2 : WitnessSearch.EFFORT) * limits.candidates(), !hidden.isEmpty(), notes);
         WitnessSearch.Node last = search.find(candidates.states());
         int at = search.furthest();
         if (last == null) {
             candidates = ReducedStates.of(search.furthestStates());
             TraceEvent event = events.get(at);
-            return new Searched(at, notes.missed() == null ? new Refused(steps.decoded(at, candidates.states().get(0)), candidates)
+            return new Searched(at, search.isRefuted() ? new Refused(steps.decoded(at, candidates.states().get(0)), candidates)
                     : new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " (" + event.describe()
                             + "), but " + notes.missed(), toBlame())));
         }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class WitnessSearch {
     /** How many states may be stored without progress, for each that the limit on candidates allows. */
-    private static final int EFFORT = 30;
+    static final int EFFORT = 30;
     /** The number of positions that are kept for backtracking. */
     private static final int WINDOW = 5_000;
     private static final int MOST_CHANGES = 24;
@@ -49,6 +49,9 @@ final class WitnessSearch {
 
         /** Reports the hidden steps. */
         void hidden(State from, Found found);
+
+        /** Returns whether the log alone rules out the event at a position. It is asked once of each position, in their order. */
+        boolean isImpossible(int position, State from);
     }
 
     /** Receives a step. */
@@ -90,8 +93,13 @@ final class WitnessSearch {
     private long tasks;
     private long stored;
     private @Nullable Node witness;
+    private final long effort;
+    private int examined;
+    private boolean impossible;
 
-    WitnessSearch(Steps steps, int length, ReplayLimits limits, boolean hasHidden, SearchNotes notes) {
+    /** Prepares a search that gives up after it has stored {@code effort} states without progress. */
+    WitnessSearch(Steps steps, int length, ReplayLimits limits, long effort, boolean hasHidden, SearchNotes notes) {
+        this.effort = effort;
         this.steps = steps;
         this.length = length;
         this.limits = limits;
@@ -103,7 +111,10 @@ final class WitnessSearch {
     @Nullable Node find(List<State> initial) {
         initial.forEach(state -> add(0, new Node(state, null, "", new int[0], 0, new long[0])));
         while (witness == null && !waiting.isEmpty()) {
-            if (stored > (long) EFFORT * limits.candidates()) {
+            if (examined == furthest && steps.isImpossible(examined++, furthestStates().get(0))) {
+                impossible = true;
+                break;
+            } else if (stored > effort) {
                 notes.miss("a search for one explanation gave up after " + stored + " states without progress "
                         + ReplayLimits.limit("candidates", limits.candidates()));
                 break;
@@ -118,6 +129,11 @@ final class WitnessSearch {
             }
         }
         return witness;
+    }
+
+    /** Returns whether it is certain that no behaviour explains more events than {@link #furthest}. */
+    boolean isRefuted() {
+        return impossible || notes.missed() == null;
     }
 
     /** Returns the number of events that some behaviour explains. */

@@ -1,6 +1,7 @@
 package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
+import dev.synod.engine.Variable;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.source.SpecException;
@@ -9,9 +10,11 @@ import dev.synod.trace.TraceFormatException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,8 @@ final class WitnessSteps implements WitnessSearch.Steps {
     private final long[] lines;
     private final SearchNotes notes;
     private final Map<Integer, DecodedEvent> decoded = new HashMap<>();
+    /** The variables whose values may differ between the behaviours that explain the events so far. */
+    private final Set<Variable> open = new HashSet<>();
 
     WitnessSteps(LoadedSpecification specification, EventReader reader, Successors successors, List<Plan> hidden, List<TraceEvent> events,
             long[] lines, SearchNotes notes) {
@@ -37,6 +42,34 @@ final class WitnessSteps implements WitnessSearch.Steps {
         this.events = events;
         this.lines = lines;
         this.notes = notes;
+    }
+
+    /** Notes the variables in which the initial states differ, and those that a hidden step may change. */
+    void begin(List<State> initial) {
+        State first = initial.get(0);
+        State kept = hidden.isEmpty() ? first : reader.unchanged(first);
+        specification.variables().values().stream().filter(variable -> kept.find(variable) == null
+                || initial.stream().anyMatch(state -> !state.get(variable).equals(first.get(variable)))).forEach(open::add);
+    }
+
+    @Override
+    public boolean isImpossible(int position, State from) {
+        DecodedEvent event = decoded(position, from);
+        State given;
+        try {
+            given = reader.given(from, event.event(), event.node(), lines[position]);
+        } catch (SpecException | TraceFormatException e) {
+            given = specification.unknown();
+        }
+        boolean optional = event.event().details().optional();
+        for (Variable variable : specification.variables().values()) {
+            if (given.find(variable) == null || optional && !given.get(variable).equals(from.get(variable))) {
+                open.add(variable);
+            }
+        }
+        LoggedGuards guards = new LoggedGuards(specification, open, from, given);
+        return !optional && !event.plans().isEmpty()
+                && event.plans().stream().noneMatch(plan -> guards.mayAllow(plan, event.event().action(), reader.arguments(event, plan)));
     }
 
     DecodedEvent decoded(int position, State state) {
@@ -55,18 +88,26 @@ final class WitnessSteps implements WitnessSearch.Steps {
         } else if (event.plans().isEmpty() && specification.isUndivided(Objects.requireNonNull(event.event().action()))) {
             notes.miss(event.event().action() + " is applied inside of another action in a way that the replay cannot take apart");
         }
+        SearchNotes own = new SearchNotes();
+        boolean[] taken = {false};
         try {
             State given = reader.given(from, event.event(), event.node(), lines[position]);
             Successors.Demands demands = reader.demands(event, from, given, lines[position]);
             for (Plan plan : event.plans()) {
                 successors.find(new Successors.Question(plan, event.event().action(), reader.arguments(event, plan), () ->
                         reader.hints(event),
-                        from, given, null, demands), notes, (next, places, context) -> found.step(next, plan.disjunct().name(), places));
+                        from, given, null, demands), own, (next, places, context) -> {
+                            taken[0] = true;
+                            found.step(next, plan.disjunct().name(), places);
+                        });
             }
         } catch (SpecException | TraceFormatException e) {
-            notes.miss("the changes of event " + event.event().n() + " do not fit a state: " + e.getMessage());
+            own.miss("the changes of event " + event.event().n() + " do not fit a state: " + e.getMessage());
         }
-        if (event.event().details().optional()) {
+        if (own.missed() != null) {
+            notes.miss(own.missed());
+        }
+        if (event.mayBeLeftOut(!taken[0] && own.missed() == null)) {
             found.step(from, "", new int[0]);
         }
     }

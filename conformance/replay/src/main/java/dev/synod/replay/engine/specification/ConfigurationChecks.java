@@ -28,7 +28,7 @@ record ConfigurationChecks(Path module, ResolvedSpec root, TraceHeader header, S
         List<String> declared = root.constants().stream().map(Declared::name).toList();
         String listed = declared.isEmpty() ? "none" : String.join(", ", declared);
         for (Declared constant : root.constants()) {
-            if (constant.arity() > 0 && !configuration.substitutions().containsKey(constant.name())) {
+            if (constant.arity() > 0 && !configuration.gives(constant.name())) {
                 throw new SpecException(module + ": the constant operator " + constant.name()
                         + " cannot be given by a trace's header. Define "
                         + "it in a module that extends this one, or name a definition for it in a configuration (--cfg)");
@@ -59,11 +59,17 @@ record ConfigurationChecks(Path module, ResolvedSpec root, TraceHeader header, S
         }
         for (String given : header.constants().keySet()) {
             boolean configured = configuration.constants().containsKey(given);
-            if (!declared.contains(given) && !configuration.declaresModelValue(given) && !(configured && defines(given))) {
+            if (!declared.contains(given) && !configuration.declaresModelValue(given)
+                    && !(configured && root.definition(given).isPresent())) {
                 throw new SpecException((configured ? configuration.file() : "the header") + " gives a value for " + given
                         + ", which is no constant of " + module + ". Its constants are " + listed);
             }
         }
+    }
+
+    /** Returns the number of parameters of a constant or definition; 0 for any other name. */
+    int arity(String name) {
+        return root.names().containsKey(name) ? root.names().get(name).arity() : 0;
     }
 
     private void replacement(String name, String definition, int arity) {

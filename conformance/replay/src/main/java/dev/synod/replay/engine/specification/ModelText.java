@@ -67,6 +67,12 @@ public final class ModelText {
         return count == 0 ? "" : IntStream.range(0, count).mapToObj(i -> PREFIX + "p" + i).collect(Collectors.joining(", ", "(", ")"));
     }
 
+    /** Returns the definition that takes a name's place. If it has parameters, it looks them up in the value, which is a function. */
+    static String lookup(String name, int arity, String value) {
+        String parameters = parameters(arity);
+        return PREFIX + name + parameters + " == " + value + parameters.replace('(', '[').replace(')', ']') + "\n";
+    }
+
     /** Returns the definitions that make sets smaller and actions FALSE, and notes which names they replace. */
     static String bounds(SpecBounds bounds, ConfigurationChecks checks, Map<String, String> replaced) {
         StringBuilder text = new StringBuilder();
@@ -103,7 +109,7 @@ public final class ModelText {
         StringBuilder definitions = new StringBuilder();
         header.constants().forEach((name, value) -> {
             if (root.names().containsKey(name)) {
-                definitions.append(PREFIX).append(name).append(" == ").append(text(value)).append('\n');
+                definitions.append(lookup(name, checks.arity(name), text(value)));
                 constant.accept(name + " <- " + PREFIX + name);
             }
         });

@@ -103,7 +103,7 @@ public final class SpecLoader {
         library.check(names);
         passedOver = library.passedOver(names, read.standard(), places);
         Map<String, String> bounded = new LinkedHashMap<>();
-        boundDefinitions = ModelText.bounds(bounds, checks, bounded);
+        boundDefinitions = tables(bounded) + ModelText.bounds(bounds, checks, bounded);
         overrides = overrides(bounded);
         ResolvedSpec spec = resolve(properties == null ? "" : instance(properties));
         List<String> words = new ArrayList<>();
@@ -140,14 +140,31 @@ public final class SpecLoader {
         }
     }
 
+    /** Returns the definitions of the operators that the configuration gives argument by argument, and notes which they replace. */
+    private String tables(Map<String, String> replaced) {
+        StringBuilder text = new StringBuilder();
+        for (String name : configuration.constants().keySet()) {
+            if (checks.arity(name) > 0) {
+                text.append("CONSTANT ").append(holder(name)).append('\n').append(ModelText.lookup(name, checks.arity(name), holder(name)));
+                replaced.put(name, PREFIX + name);
+            }
+        }
+        return text.toString();
+    }
+
+    /** Returns the constant that holds the value which a name is given. */
+    private String holder(String name) {
+        return checks.arity(name) > 0 ? PREFIX + "Table_" + name : name;
+    }
+
     private Overrides overrides(Map<String, String> bounded) {
         Map<Name, String> replaced = new LinkedHashMap<>();
         configuration.substitutions().forEach((name, definition) -> replaced.put(Name.of(name), definition));
         configuration.within().forEach(w -> replaced.put(new Name(w.module(), w.name()), w.definition()));
         bounded.forEach((name, definition) -> replaced.put(Name.of(name), definition));
         return new Overrides(replaced, Stream.concat(header.constants().keySet().stream(), Stream.ofNullable(header.nullConstant()))
-                .filter(name -> root.definition(name).isPresent() && !configuration.substitutions().containsKey(name)).map(Name::of)
-                .collect(Collectors.toSet()));
+                .filter(name -> root.definition(name).isPresent() && checks.arity(name) == 0
+                        && !configuration.substitutions().containsKey(name)).map(Name::of).collect(Collectors.toSet()));
     }
 
     private ResolvedSpec read(String definitions) {
@@ -226,7 +243,7 @@ public final class SpecLoader {
         } else if (nothing != null && configuration.substitutions().containsKey(nothing)) {
             header.constants().forEach((name, value) -> {
                 try {
-                    constants.put(name, values.decode(value));
+                    constants.put(holder(name), values.decode(value));
                 } catch (SpecException e) {
                     // It may contain null, which has no value yet.
                     constants.remove(name);
@@ -241,7 +258,7 @@ public final class SpecLoader {
             constants.put(nothing, atoms.model(ModelText.nullName(nothing)));
             values.nullIs(constants.get(nothing));
         }
-        header.constants().forEach((name, value) -> constants.put(name, values.decode(value)));
+        header.constants().forEach((name, value) -> constants.put(holder(name), values.decode(value)));
     }
 
     private void checkAssumptions() {

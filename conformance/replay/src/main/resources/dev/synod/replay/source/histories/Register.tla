@@ -56,9 +56,11 @@ Linearize(p, k) ==
   /\ waiting' = [waiting EXCEPT ![k] = Rest(@, {p}, waiting[k][p].value)]
   /\ UNCHANGED abandoned
 
-(* The call returns, which it can only after it has taken effect. *)
-Return(p, k, op) ==
+(* The call returns, which it can only after it has taken effect.  It is stale if the times of the calls alone show that   *)
+(* the value it needs was never written or was overwritten.  Then the first conjunct is false too, but only a search shows it. *)
+Return(p, k, op, stale) ==
   /\ p \notin DOMAIN waiting[k]
+  /\ ~stale
   /\ UNCHANGED vars
 
 (* A process starts a call whose outcome it will never learn. *)
@@ -84,7 +86,7 @@ Fail(k) == UNCHANGED vars
 
 Next ==
   \E k \in Key :
-    \/ \E p \in Process, op \in Operation : Invoke(p, k, op) \/ Return(p, k, op)
+    \/ \E p \in Process, op \in Operation : Invoke(p, k, op) \/ \E stale \in BOOLEAN : Return(p, k, op, stale)
     \/ \E op \in Operation : Abandon(k, op)
     \/ Fail(k)
     \/ \E p \in DOMAIN waiting[k] : Linearize(p, k)
