@@ -41,10 +41,10 @@ HTMLSVG(name, view, style, drawing) == Element("svg", Pair("id", name) \o Pair("
 \* Arrows between two elements need the script LeaderLine.
 LOCAL Lookup(name) == "document.getElementById(\"" \o name \o "\")"
 HTMLJSLineElems(start, end) == Lookup(start) \o ", " \o Lookup(end)
-LOCAL Arrow(start, end, colour, width, more) ==
-  "new LeaderLine(" \o HTMLJSLineElems(start, end) \o ", {color: '" \o colour \o "', size: " \o width \o more \o "})"
-HTMLJSLine(start, end, colour, width) == Arrow(start, end, colour, width, "")
-HTMLJSLineDash(start, end, colour, width) == Arrow(start, end, colour, width, ",  dash: true")
+LOCAL Arrow(start, end, options) == "new LeaderLine(" \o HTMLJSLineElems(start, end) \o ", " \o options \o ")"
+LOCAL Pen(colour, width) == "color: '" \o colour \o "', size: " \o width
+HTMLJSLine(start, end, colour, width) == Arrow(start, end, "{" \o Pen(colour, width) \o "}")
+HTMLJSLineDash(start, end, colour, width) == Arrow(start, end, " {" \o Pen(colour, width) \o ", dash: true}")
 
 HTMLJSNavigationKey(letter, address) == "if(key == '" \o letter \o "'){\nwindow.location.replace(\"" \o address \o "\");\n}"
 HTMLJSKeyListener(handlers) == "window.onkeyup = function(event) {\nlet key = event.key.toUpperCase();\n" \o Lines(handlers) \o "\n}"
