@@ -1064,7 +1064,7 @@ public final class Evaluator extends Semantics {
         } else if (other != null) {
             return found(other, arguments, root);
         } else if (s.frame.around == null && constants.containsKey(name)) {
-            return new Known(constants.get(name));
+            return constant(name, arguments);
         } else if (found == null) {
             // A constant or variable of a module that this one extends is not known by its place.
             return declared(name, arguments, s);
@@ -1143,10 +1143,17 @@ public final class Evaluator extends Semantics {
                 : value((Expression) applied(meaning, List.of()));
     }
 
+    /** Returns a given value. That of an operator is the function from its arguments to its results. */
+    private Meaning constant(String name, List<Meaning> arguments) {
+        List<Value> values = arguments.stream().map(this::value).toList();
+        return new Known(values.isEmpty() ? constants.get(name)
+                : StandardOperators.function(constants.get(name)).apply(values.size() == 1 ? values.get(0) : Value.tuple(values)));
+    }
+
     /** Returns what a constant or variable stands for. */
     private Meaning declared(String name, List<Meaning> arguments, Scope s) {
         if (s.frame.around == null && constants.containsKey(name)) {
-            return new Known(constants.get(name));
+            return constant(name, arguments);
         } else if (s.frame.around == null) {
             reads++;
             return new Known(moment.variable(name));

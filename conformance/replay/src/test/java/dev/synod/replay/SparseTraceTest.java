@@ -115,8 +115,12 @@ class SparseTraceTest {
     }
 
     private ReplayResult logged(String mapping, String log) throws IOException {
+        return logged(TALLY, mapping, log);
+    }
+
+    private ReplayResult logged(String module, String mapping, String log) throws IOException {
         Path keys = Files.writeString(folder.resolve("m.json"), ("{'format':'synod-mapping/1'," + mapping + "}").replace('\'', '"'));
-        try (Replayer replayer = Replayer.ofModule(Files.writeString(folder.resolve("Tally.tla"), TALLY))) {
+        try (Replayer replayer = Replayer.ofModule(Files.writeString(folder.resolve(module.split(" ")[2] + ".tla"), module))) {
             return replayer.replay(Files.writeString(folder.resolve("run.log"), log.replace('\'', '"')),
                     TraceFormats.of(Mapping.of(keys), Map.of()));
         }
@@ -154,6 +158,25 @@ class SparseTraceTest {
     void aLoggedNameMustNotHideOneOfTheSpecification() throws IOException {
         assertThat(logged("'action':'/e','let':{'round':'/round'},'checks':['round > 0']", "{'e':'Raise','round':-5}\n").verdict())
                 .isInstanceOfSatisfying(Verdict.Malformed.class, malformed -> assertThat(malformed.toString()).contains("round under"));
+    }
+
+    @Test
+    void aFieldThatTheSpecificationLacksIsAnErrorOfTheMapping() throws IOException {
+        String log = "{'e':'Note','n':2}\n";
+        assertThat(logged(POST, "'action':'/e','arguments':{'Note':{'m.n':'/n'}}", log).verdict()).isInstanceOf(Verdict.Ok.class);
+        for (String keys : List.of("'arguments':{'Note':{'m.num':'/n'}}", "'checks':[{'expr':'m.num','at':'/n'}]")) {
+            assertThat(logged(POST, "'action':'/e'," + keys, log).verdict()).as(keys).isInstanceOfSatisfying(Verdict.Malformed.class,
+                    malformed -> assertThat(malformed.toString()).contains("the field num", "kind, n"));
+        }
+    }
+
+    @Test
+    void aConditionThatNeverHoldsIsReported() throws IOException {
+        String mapping = "'action':'/e','checks':[{'expr':'round','at':'/round','when':{'/e':'%s'}}]";
+        assertThat(logged(mapping.formatted("raise"), "{'e':'Raise','round':7}\n").warnings())
+                .anyMatch(warning -> warning.contains("held for no event") && warning.contains("raise"));
+        assertThat(logged(mapping.formatted("Raise"), "{'e':'Raise','round':1}\n").warnings())
+                .noneMatch(warning -> warning.contains("held for no event"));
     }
 
     private Path purses(int first, int second) throws IOException {

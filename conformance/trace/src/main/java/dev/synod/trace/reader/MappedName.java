@@ -16,7 +16,7 @@ import java.util.Locale;
 public record MappedName(Kind kind, String name, String action, String mapping, int line, String at) {
 
     /** What a name stands for. */
-    public enum Kind { VARIABLE, ACTION, ARGUMENT }
+    public enum Kind { VARIABLE, ACTION, ARGUMENT, FIELD }
 
     /** Returns the error that the specification does not have it; the caller throws it. */
     public TraceFormatException unknown(String expected) {

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.stream.Stream;
 
 /**
  * Reads a log that another program wrote, as a mapping says. Of a log with one record a line it holds one line in memory.
@@ -25,6 +26,8 @@ public final class MappedReader implements TraceSource {
     private final Queue<TraceEvent> coming = new ArrayDeque<>();
     private final SkipWatch skips;
     private final PointerWatch pointers;
+    private final ConditionWatch conditions;
+    private final boolean part;
     private long events;
     private boolean complete;
     /** Whether some event says anything about its step. */
@@ -41,6 +44,8 @@ public final class MappedReader implements TraceSource {
         this.header = mapping.header(constants, Map.of());
         this.skips = new SkipWatch(mapping, mapper);
         this.pointers = new PointerWatch(mapping);
+        this.conditions = new ConditionWatch(mapping.keys());
+        this.part = part;
         this.live = live;
         // A variable that no line gives has not changed.
         this.constrains = !mapping.variables().isEmpty() && !mapping.absentIsUnlogged();
@@ -144,6 +149,7 @@ public final class MappedReader implements TraceSource {
         TraceEvent last = steps.get(steps.size() - 1);
         skips.met(last, json);
         pointers.met(last.action(), json);
+        conditions.met(rule, json);
         if (order != null) {
             order.check(steps.get(0), line);
         }
@@ -169,7 +175,9 @@ public final class MappedReader implements TraceSource {
 
     @Override
     public List<String> notes() {
-        return records.notes();
+        // Another log of the same run may satisfy a condition.
+        return part || !exhausted && !complete ? records.notes()
+                : Stream.concat(records.notes().stream(), conditions.notes().stream()).toList();
     }
 
     @Override

@@ -163,7 +163,7 @@ public final class Mapping implements dev.synod.trace.Mapping {
                 names.add(name(Kind.ACTION, action, null, here));
             }
             places.keySet().forEach(argument ->
-                    names.add(name(Kind.ARGUMENT, argument, action.equals(OTHERS) ? null : action, here + "/" + argument)));
+                    names.addAll(argument(argument, action.equals(OTHERS) ? null : action, here + "/" + argument)));
         });
         for (Variable variable : keys.variables) {
             String here = "/variables/" + variable.name();
@@ -173,12 +173,27 @@ public final class Mapping implements dev.synod.trace.Mapping {
         keys.allRules().flatMap(rule -> rule.steps().stream()).filter(step -> step.action() != null).distinct().forEach(step -> {
             names.add(name(Kind.ACTION, step.action(), null, step.here()));
             Stream.ofNullable(step.arguments()).flatMap(places -> places.keySet().stream()).forEach(argument ->
-                    names.add(name(Kind.ARGUMENT, argument, step.action(), step.here() + "/arguments/" + argument)));
+                    names.addAll(argument(argument, step.action(), step.here() + "/arguments/" + argument)));
+            names.addAll(fields(step.expressions(), step.here() + "/checks"));
         });
+        names.addAll(fields(keys.expressions, "/checks"));
         keys.initial.keySet().forEach(variable -> names.add(name(Kind.VARIABLE, variable, null, "/initial/" + variable)));
         Stream.concat(keys.before.stream().map(action -> name(Kind.ACTION, action, null, "/before")),
                 keys.hidden.stream().map(action -> name(Kind.ACTION, action, null, "/hidden"))).forEach(names::add);
         return names;
+    }
+
+    /** Returns the names of an argument and of the fields after its dots. */
+    private List<MappedName> argument(String path, String action, String here) {
+        return Stream.concat(Stream.of(name(Kind.ARGUMENT, path, action, here)), Stream.of(path.split("\\.")).skip(1)
+                .filter(field -> !field.matches("\\d+")).map(field -> name(Kind.FIELD, field, null, here))).toList();
+    }
+
+    /** Returns the fields that checks select, unless they may be fields of a logged record. */
+    private List<MappedName> fields(Rule.Expressions expressions, String here) {
+        return expressions.checks().stream().filter(check -> check.words().stream()
+                        .noneMatch(word -> expressions.names().containsKey(word) || keys.expressions.names().containsKey(word)))
+                .flatMap(check -> check.fields().stream()).map(field -> name(Kind.FIELD, field, null, here)).toList();
     }
 
     private List<MappedName> actions(Places places, String here) {

@@ -43,6 +43,13 @@ record Rule(Condition when, List<Step> steps) {
      */
     record Check(Condition when, String expression, Place value, boolean before, Set<String> words) {
         private static final Pattern WORD = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|(?<![.\\\\\\w])(\\w++)(?!\\s*+\\|->)|\\.\\.(\\w++)");
+        private static final Pattern FIELD = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|(?<!\\.)\\.([A-Za-z_]\\w*+)");
+
+        /** Returns the fields that the expression selects, except those of records that it writes itself. */
+        List<String> fields() {
+            return FIELD.matcher(expression).results().map(field -> field.group(1)).filter(Objects::nonNull)
+                    .filter(field -> !Pattern.compile("\\b" + field + "\"?\\s*(\\|->|:)").matcher(expression).find()).toList();
+        }
 
         static Check of(Condition when, String expression, Place value, boolean before) {
             return new Check(when, expression, value, before, WORD.matcher(expression).results()

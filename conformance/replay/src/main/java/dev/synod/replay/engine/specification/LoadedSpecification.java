@@ -40,6 +40,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -131,6 +132,23 @@ public final class LoadedSpecification {
                             || part instanceof Expr.Call call && call.symbol().name().equals("ToString")));
             return found[0];
         });
+    }
+
+    /** Returns the fields of the records that the module's definitions write. */
+    Set<String> fields() {
+        Set<String> fields = new TreeSet<>();
+        Set<Definition> entered = new HashSet<>();
+        engine().spec().names().values().stream().filter(Definition.class::isInstance).map(Definition.class::cast)
+                .forEach(definition -> Exprs.reach(definition.body(), entered,
+                        part -> fields.addAll(part instanceof Expr.Fields record ? record.names() : List.of())));
+        return fields;
+    }
+
+    /** Returns whether a value of the specification may have a field or key. */
+    boolean mayHaveField(String name) {
+        return mayHaveString(name) || fields().contains(name)
+                || Pattern.compile("\\b" + Pattern.quote(name) + "\\b")
+                        .matcher(source.header().constants() + " " + source.header().initial()).find();
     }
 
     /** Returns notes on the specification that belong to no verdict, a sentence each. */

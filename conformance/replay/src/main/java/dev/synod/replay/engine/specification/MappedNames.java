@@ -21,6 +21,8 @@ public final class MappedNames {
         for (MappedName name : names) {
             if (name.kind() == Kind.VARIABLE && !specification.variables().containsKey(name.name())) {
                 throw name.unknown("a variable of " + specification.module() + ": " + listed(specification.variables().keySet()));
+            } else if (name.kind() == Kind.FIELD && !specification.mayHaveField(name.name())) {
+                throw name.unknown("a field of a record of " + specification.module() + ": " + listed(specification.fields()));
             } else if (name.kind() == Kind.ACTION && !isAction(name.name())) {
                 throw name.unknown("an action of " + specification.module() + ": " + listed(specification.actions()));
             } else if (name.kind() == Kind.ACTION && specification.isMereConjunct(name.name(), names.stream()
