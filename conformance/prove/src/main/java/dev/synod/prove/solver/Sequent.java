@@ -12,8 +12,11 @@ import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.spec.resolved.Level;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -28,9 +31,16 @@ record Sequent(List<Term> facts, Term goal) {
         List<Term> all = new ArrayList<>();
         facts.forEach(fact -> assume(fact, all));
         Term rest = goal;
+        boolean whole = true;
         while (rest.is(Op.IMPLIES) || rest.is(Op.ALL) || rest.is(Op.SCHEMA) || rest.is(Op.AND) && rest.args().size() == 1) {
             if (rest.is(Op.IMPLIES)) {
                 assume(rest.arg(0), all);
+            } else if (rest.is(Op.ALL) && whole) {
+                // Once it is opened, the goal is no longer recognised among the facts.
+                if (new Sequent(all, rest).isTrivial()) {
+                    return new Sequent(List.of(), Terms.TRUE);
+                }
+                whole = false;
             } else if (rest.is(Op.SCHEMA)) {
                 Name operator = new Name(rest.name().toString(), rest.name().arity(), Level.CONSTANT, Name.Kind.OPERATOR, null);
                 List<Term> parameters = Stream.generate(Modal::parameter).limit(operator.arity()).toList();
@@ -52,8 +62,36 @@ record Sequent(List<Term> facts, Term goal) {
         }
     }
 
+    /**
+     * Returns whether the goal is among the facts, up to modus ponens and equations between names. That settles stuttering steps, in
+     * which the solver may fail to match a formula with alternating quantifiers to its copy for the next state.
+     */
     boolean isTrivial() {
-        return goal.is(Op.TRUE) || facts.containsAll(Terms.conjuncts(goal));
+        if (goal.is(Op.TRUE)) {
+            return true;
+        }
+        Map<Name, Term> equal = new HashMap<>();
+        facts.stream().filter(fact -> fact.is(Op.EQ)).forEach(fact -> equate(fact.arg(0), fact.arg(1), equal));
+        Set<Term> known = new HashSet<>();
+        facts.forEach(fact -> known.addAll(Terms.conjuncts(Terms.substitute(fact, equal))));
+        for (int before = 0; before < known.size();) {
+            before = known.size();
+            List.copyOf(known).stream().filter(fact -> fact.is(Op.IMPLIES) && known.containsAll(Terms.conjuncts(fact.arg(0))))
+                    .forEach(fact -> known.addAll(Terms.conjuncts(fact.arg(1))));
+        }
+        return known.containsAll(Terms.conjuncts(Terms.substitute(goal, equal)));
+    }
+
+    /** Notes which names an equation makes equal. Each is mapped to one representative. */
+    private static void equate(Term left, Term right, Map<Name, Term> equal) {
+        if (left.is(Op.TUPLE) && right.is(Op.TUPLE) && left.args().size() == right.args().size()) {
+            IntStream.range(0, left.args().size()).forEach(i -> equate(left.arg(i), right.arg(i), equal));
+        } else if (Stream.of(left, right).allMatch(side -> side.is(Op.CALL) && side.args().isEmpty() && side.isRigid())) {
+            Term from = Terms.substitute(left, equal);
+            Map<Name, Term> one = Map.of(from.name(), Terms.substitute(right, equal));
+            equal.replaceAll((name, value) -> Terms.substitute(value, one));
+            equal.putAll(one);
+        }
     }
 
     /** Returns sequents that together imply this one, by the goal's conjuncts or a fact's disjuncts; empty if there are none. */

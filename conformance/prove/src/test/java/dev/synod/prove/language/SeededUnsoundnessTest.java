@@ -1,6 +1,7 @@
 package dev.synod.prove.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.prove.language.Trial.Mode;
 import java.io.File;
@@ -103,6 +104,7 @@ class SeededUnsoundnessTest {
     @ParameterizedTest
     @FieldSource("BUGS")
     void isFound(Bug bug, @TempDir Path folder) throws IOException, ReflectiveOperationException {
+        assumeTrue(bug.name().contains(System.getProperty("synod.bug", "")));
         Path original = Path.of("src/main/java/dev/synod/prove", bug.file() + ".java");
         String text = Files.readString(original);
         for (int i = 0; i < bug.edits().size(); i += 2) {

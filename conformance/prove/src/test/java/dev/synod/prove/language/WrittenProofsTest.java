@@ -221,6 +221,24 @@ class WrittenProofsTest {
     }
 
     @Test
+    void stutteringNeedsNoSolver() throws IOException {
+        Path file = Files.writeString(folder.resolve("Count.tla"), MODULE.formatted("""
+                P == \\A a \\in x : \\E b \\in y : \\A c \\in b : a \\in c
+                USE DEF P, vars
+                THEOREM Stutters == P /\\ UNCHANGED vars => P' OBVIOUS
+                THEOREM ThroughAThird == ASSUME NEW z, x' = z, x = z, y = y', Inv, Inv => P PROVE P' OBVIOUS
+                THEOREM WrongForOneVariable == P /\\ UNCHANGED x => P' OBVIOUS
+                THEOREM WrongIfExchanged == P /\\ vars' = <<y, x>> => P' OBVIOUS
+                THEOREM WrongForAHiddenDefinition == Inv /\\ UNCHANGED x => Inv' OBVIOUS
+                THEOREM WrongWithoutThePremise == ASSUME UNCHANGED vars, Inv => P PROVE P' OBVIOUS"""));
+        ProofChecker checker = new ProofChecker(new ModuleProofs.Settings(null, Duration.ofSeconds(10), Duration.ZERO, null,
+                new Backends.Portfolio(List.of(), false)));
+
+        assertThat(checker.check(file, List.of(), leaf -> { }).theorems())
+                .allSatisfy(t -> assertThat(t.isProved()).as(t.toString()).isEqualTo(!t.name().startsWith("Wrong")));
+    }
+
+    @Test
     void localDefinitionsOfOtherModulesNeedNoDef() throws IOException {
         Files.writeString(folder.resolve("Tools.tla"), """
                 ---- MODULE Tools ----
