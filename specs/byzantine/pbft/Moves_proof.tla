@@ -152,7 +152,8 @@ LEMMA Receiving ==
          /\ m.type = "Vote" => m.vote \in AllVotes
          /\ m.type = "Checkpoint" => m.checkpoint \in AllCheckpoints
          /\ m.type = "ViewChange" => m.change \in AllReports
-         /\ m.type = "NewView" => m.beginning.says.changes \subseteq AllReports /\ m.beginning.says.votes \subseteq AllVotes
+         /\ m.type = "NewView" => /\ m.beginning.says.changes \subseteq AllReports
+                                  /\ m.beginning.says.votes \subseteq AllVotes
   BY DEF Bounded, AllVotes, AllCheckpoints, AllReports, VotesOf, CheckpointsOf, ReportsOf
 
 \* Votes, checkpoints and reports cannot be taken for other statements.
@@ -474,7 +475,8 @@ LEMMA Preparing ==
 <1>3. /\ s \in Endorsements(p, x) /\ Cast(p, {s}, {m.vote}) /\ active[p] /\ x.view = view[p]
       /\ UNCHANGED <<view, active, prepared, changes, serving, client, traitors>>
   BY <1>1, OfProposals DEF Prepare, Endorsements, Phase
-<1>4. {t \in {s} \cup {m.vote} : t.says.phase = "prePrepare"} = {Signed(Primary(view[p]), x)} /\ \A t \in {m.vote} : t.says = x
+<1>4. /\ {t \in {s} \cup {m.vote} : t.says.phase = "prePrepare"} = {Signed(Primary(view[p]), x)}
+      /\ \A t \in {m.vote} : t.says = x
   BY <1>1, OfProposals DEF Signed, As
 <1> HIDE DEF x, s
 <1> QED
@@ -622,7 +624,8 @@ LEMMA Settling ==
          /\ log' \in [Replica -> SUBSET Vote] /\ prepared' \in [Replica -> SUBSET Vote]
          /\ checkpoints' \in [Replica -> SUBSET Checkpoint] /\ stable' \in [Replica -> SUBSET Checkpoint]
          /\ service' \in [Replica -> Service]
-         /\ prepared'[p] \subseteq AllVotes /\ checkpoints'[p] \subseteq AllCheckpoints /\ stable'[p] \subseteq AllCheckpoints
+         /\ prepared'[p] \subseteq AllVotes /\ checkpoints'[p] \subseteq AllCheckpoints
+         /\ stable'[p] \subseteq AllCheckpoints
          /\ \A q \in Replica \ {p} : UNCHANGED <<log[q], prepared[q], service[q], checkpoints[q], stable[q]>>
          /\ \A x \in Proposal : Covers(stable[p], prepared[p], x) => Covers(stable'[p], prepared'[p], x)
 <1> DEFINE h == Height(D)
@@ -707,7 +710,8 @@ LEMMA Leaving ==
 <1>6. Endorsed(p)' = Endorsed(p) /\ Commits(p)' = Commits(p)
   BY <1>3, NoNewVotes
 <1>7. Obeys(p)
-  BY <1>3, <1>6 DEF Obeys, EndorsesByTheRules, Leaves, CommitsByTheRules, ReportsByTheRules, Adds, ChangeView, WellFormed, Types
+  BY <1>3, <1>6
+  DEF Obeys, EndorsesByTheRules, Leaves, CommitsByTheRules, ReportsByTheRules, Adds, ChangeView, WellFormed, Types
 <1> QED
   BY <1>1, <1>3, <1>4, <1>5, <1>7, Honest, 0 \in Nat
 
@@ -765,7 +769,8 @@ LEMMA Entering ==
 <1>10. Types' /\ traitors' = traitors /\ \A q \in Replica \ {p} : UNCHANGED Own(q)
   BY <1>1, <1>2, <1>3, <1>9, Settling DEF Types, Own
 <1>11. /\ Low(p)' = Height(D) /\ log'[p] = After(L, Height(D)) /\ AboveLow(p)'
-       /\ prepared'[p] \subseteq AllVotes /\ checkpoints'[p] \subseteq AllCheckpoints /\ stable'[p] \subseteq AllCheckpoints
+       /\ prepared'[p] \subseteq AllVotes /\ checkpoints'[p] \subseteq AllCheckpoints
+       /\ stable'[p] \subseteq AllCheckpoints
        /\ \A x \in Proposal : Covers(stable[p], prepared[p], x) => Covers(stable'[p], prepared'[p], x)
   BY ONLY WellFormed, <1>1, <1>2, <1>3, <1>9, Settling
 <1>12. Sound(p)'
@@ -792,7 +797,8 @@ LEMMA BeginningAView ==
            M == {BeginningOf(p, v, V)}
 <1>1. Bounded /\ Types /\ v \in Nat /\ V \in SUBSET AllReports /\ V \subseteq Change /\ p = Primary(v)
   BY OfReplicas DEF Reports, Holds, Types, NewView
-<1>2. \A s \in S : \E n \in KeptNumbers(V) : Renewal(v, V, n) \in Proposal /\ s = Signed(p, As(Renewal(v, V, n), "prePrepare"))
+<1>2. \A s \in S : \E n \in KeptNumbers(V) :
+        Renewal(v, V, n) \in Proposal /\ s = Signed(p, As(Renewal(v, V, n), "prePrepare"))
   BY <1>1, Renewals, OfProposals
 <1>3. S \subseteq Vote
   BY <1>2, OfProposals DEF Phase
@@ -811,7 +817,8 @@ LEMMA BeginningAView ==
     BY DEF For, NewView, MayBegin
   <2> QED
     BY <1>1, <1>4, <2>1 DEF HasBegun, NewView, Types
-<1>8. /\ view' \in [Replica -> Nat] /\ view'[p] = v /\ changes' \in [Replica -> SUBSET Change] /\ changes'[p] \subseteq AllReports
+<1>8. /\ view' \in [Replica -> Nat] /\ view'[p] = v /\ changes' \in [Replica -> SUBSET Change]
+      /\ changes'[p] \subseteq AllReports
       /\ \A q \in Replica \ {p} : view'[q] = view[q] /\ changes'[q] = changes[q]
   BY <1>1 DEF NewView, Types
 <1>9. \A s \in S : \E n \in KeptNumbers(V) : s \in Endorsements(p, Renewal(v, V, n))
@@ -836,8 +843,10 @@ LEMMA JoiningAView ==
       /\ m.beginning.says.votes = Renewed(v, V)
   BY DEF ReceiveNewView, client
 <1> HIDE DEF v, V
-<1>3. \A s \in S : \E n \in KeptNumbers(V) : Renewal(v, V, n) \in Proposal /\ s = Signed(p, As(Renewal(v, V, n), "prepare"))
-  <2>1. \A t \in m.beginning.says.votes : \E n \in KeptNumbers(V) : Renewal(v, V, n) \in Proposal /\ t.says = Renewal(v, V, n)
+<1>3. \A s \in S : \E n \in KeptNumbers(V) :
+        Renewal(v, V, n) \in Proposal /\ s = Signed(p, As(Renewal(v, V, n), "prepare"))
+  <2>1. \A t \in m.beginning.says.votes : \E n \in KeptNumbers(V) :
+          Renewal(v, V, n) \in Proposal /\ t.says = Renewal(v, V, n)
     BY <1>1, <1>2, Renewals DEF Signed
   <2> QED
     BY <2>1, OfProposals DEF After, Phase
@@ -852,7 +861,8 @@ LEMMA JoiningAView ==
     BY <1>1, <1>2 DEF For, Types
   <2> QED
     BY <2>1 DEF HasBegun
-<1>6. /\ view' \in [Replica -> Nat] /\ view'[p] = v /\ changes' \in [Replica -> SUBSET Change] /\ changes'[p] \subseteq AllReports
+<1>6. /\ view' \in [Replica -> Nat] /\ view'[p] = v /\ changes' \in [Replica -> SUBSET Change]
+      /\ changes'[p] \subseteq AllReports
       /\ \A q \in Replica \ {p} : view'[q] = view[q] /\ changes'[q] = changes[q]
   BY <1>1, <1>2, OfReplicas DEF Types, Holds
 <1>7. \A s \in S : (\E n \in KeptNumbers(V) : s \in Endorsements(p, Renewal(v, V, n))) /\ s.says.phase # "prePrepare"
@@ -868,12 +878,14 @@ LEMMA Retransmitting ==
            S == {s \in log[p] : s.by = p}
            C == {d \in checkpoints[p] \cup stable[p] : d.by = p}
            R == IF active[p] THEN {} ELSE {c}
-           M == {VoteOf(s) : s \in S} \cup {CheckpointOf(d) : d \in C} \cup {[type |-> "ViewChange", change |-> r] : r \in R}
+           M == {VoteOf(s) : s \in S} \cup {CheckpointOf(d) : d \in C}
+                  \cup {[type |-> "ViewChange", change |-> r] : r \in R}
 <1>1. msgs' = msgs \cup M
   BY OfReplicas DEF Retransmit, SentAll, HasBegun, For
 <1>2. S \subseteq Vote /\ S \subseteq AllVotes /\ C \subseteq Checkpoint /\ C \subseteq AllCheckpoints
   BY OfReplicas DEF Types, Holds
-<1>3. \A r \in R : r = c /\ r \in Change /\ r.by = p /\ r.says.prepared \subseteq AllVotes /\ r.says.stable \subseteq AllCheckpoints
+<1>3. \A r \in R :
+        r = c /\ r \in Change /\ r.by = p /\ r.says.prepared \subseteq AllVotes /\ r.says.stable \subseteq AllCheckpoints
   BY OfReplicas, OwnReport
 <1> HIDE DEF S, C, R
 <1>4. M \in SUBSET Message
@@ -914,7 +926,7 @@ THEOREM EachStep == WellFormed /\ [Next]_vars => WellFormed' /\ Moves
 <1>1. UNCHANGED vars => Step
   BY Idle, SendingNothing DEF vars, voting, serving, WellFormed, Types
 <1> QED
-  BY <1>1, Proposing, Answering, Preparing, Storing, Committing, Executing, Stabilizing, Leaving, BeginningAView, JoiningAView,
-     Retransmitting, Betraying, Clients
+  BY <1>1, Proposing, Answering, Preparing, Storing, Committing, Executing, Stabilizing, Leaving,
+     BeginningAView, JoiningAView, Retransmitting, Betraying, Clients
   DEF Next, AwaitPrimary
 =============================================================================

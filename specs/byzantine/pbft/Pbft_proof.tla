@@ -135,7 +135,8 @@ LEMMA Stays ==
   PROVE  /\ Loyal' \subseteq Loyal
          /\ \A p \in Loyal' : view'[p] \in Nat /\ view[p] =< view'[p] /\ Endorsed(p) \subseteq Endorsed(p)'
          /\ \A x \in Proposal : (MayBePrepared(x) => MayBePrepared(x)') /\ (Dead(x) => Dead(x)')
-<1>1. Loyal' \subseteq Loyal /\ \A p \in Loyal' : view'[p] \in Nat /\ view[p] =< view'[p] /\ Endorsed(p) \subseteq Endorsed(p)'
+<1>1. /\ Loyal' \subseteq Loyal
+      /\ \A p \in Loyal' : view'[p] \in Nat /\ view[p] =< view'[p] /\ Endorsed(p) \subseteq Endorsed(p)'
   BY DEF Moves, Loyal, Obeys, EndorsesByTheRules, Rests, Leaves, Endorses, Enters, SameView, WellFormed, Types
 <1>2. \A x \in Proposal : MayBePrepared(x) => MayBePrepared(x)'
   BY <1>1, Basics DEF MayBePrepared, Loyal
@@ -215,7 +216,8 @@ THEOREM AlwaysInvariant == Spec => []Invariant
     BY <1>1, AtFirst DEF Endorsed, Commits
   <2> QED
     BY <1>1, <2>1, AtFirst, OfProposals
-    DEF Invariant, Loyal, EndorsedOnce, EndorsedAreTaken, CommitsAreKept, ReportsAreComplete, EndorsedAreSafe, FreeAreSafe
+    DEF Invariant, Loyal, EndorsedOnce, EndorsedAreTaken, CommitsAreKept, ReportsAreComplete,
+        EndorsedAreSafe, FreeAreSafe
 <1>2. Invariant /\ [Next]_vars => Invariant'
   BY EachStep, Inductive DEF Invariant
 <1> QED

@@ -103,7 +103,8 @@ LEMMA EachStep ==
   <2> QED
     BY <1>1, <2>1, <2>2 DEF SendTransfer, Moves
 <1>2. ASSUME NEW p \in Process, NEW q \in Into(p), NEW m \in Arriving(chan, q, p)
-      PROVE  chan[<<q, p>>] # << >> /\ m = Head(chan[<<q, p>>]) /\ m \in Message /\ Tail(chan[<<q, p>>]) \in Seq(Message)
+      PROVE  /\ chan[<<q, p>>] # << >> /\ m = Head(chan[<<q, p>>]) /\ m \in Message
+             /\ Tail(chan[<<q, p>>]) \in Seq(Message)
   BY DEF Arriving
 <1>3. ASSUME NEW p \in Process, NEW q \in Into(p), NEW m \in Arriving(chan, q, p), ReceiveTransfer(p, q, m),
              receivedBefore' = Counted(receivedBefore, <<q, p>>, p), UNCHANGED sentBefore
