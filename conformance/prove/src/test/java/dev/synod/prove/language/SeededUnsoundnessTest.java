@@ -31,7 +31,8 @@ class SeededUnsoundnessTest {
                             + " && o.arity() == d.arity() && o.position().equals(d.position())).map(Map.Entry::getValue).findAny()"
                             + ".orElse(null) : names.get(symbol);"),
             new Bug("a function of an instance ignores WITH", Mode.SORTED, "Evaluator",
-                    "function(function, inside(meaning, operands, scope))", "function(function, Scope.of(meaning.module(), null, scope.next))"),
+                    "function(function, inside(meaning, operands, scope))",
+                    "function(function, Scope.of(meaning.module(), null, scope.next))"),
             new Bug("a later definition captures a recursive function", Mode.SORTED, "Evaluator",
                     "result.with(function.name(), new Scope.Itself())", "result",
                     "if (operator instanceof Operator.Bound) {", "if (false) {"),
