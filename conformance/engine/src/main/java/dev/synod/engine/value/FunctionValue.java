@@ -66,8 +66,9 @@ public abstract class FunctionValue extends Value {
     public final Value apply(Value argument) {
         Value value = get(argument);
         if (value == null) {
-            throw new EvalException(Atom.isString(argument) && domain() instanceof ArraySet names && ValueText.isRecord(names)
-                    ? "the record " + ValueText.brief(this) + " has no field " + ((Atom) argument).text()
+            throw new EvalException(Atom.isString(argument) && domain() instanceof ArraySet names
+                    && !names.isEmpty() && names.allMatch(Atom::isString)
+                    ? "the record has no field " + ((Atom) argument).text() + "; its fields are " + ValueText.brief(names)
                     : ValueText.brief(argument) + " is not in the domain of " + ValueText.brief(this));
         }
         return value;
