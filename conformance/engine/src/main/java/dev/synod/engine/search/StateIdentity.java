@@ -3,18 +3,15 @@ package dev.synod.engine.search;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.value.FunctionValue;
-import dev.synod.engine.value.Renaming;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.resolved.Expr;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 
 /** Computes the fingerprint by which a model tells states apart: that of its view, and the least under its symmetry. */
@@ -22,7 +19,8 @@ import org.jspecify.annotations.NullMarked;
 public final class StateIdentity {
     private final Model model;
     private final Evaluator evaluator;
-    private final List<UnaryOperator<Value>> permutations = new ArrayList<>();
+    private final ImageHashes images;
+    private final boolean symmetric;
 
     /** Creates an object for one thread. */
     public StateIdentity(Model model, Evaluator evaluator) {
@@ -45,32 +43,20 @@ public final class StateIdentity {
                 product.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
                 if (seen.add(product)) {
                     group.add(product);
-                    permutations.add(atom -> product.getOrDefault(atom, atom));
                 }
             }
         }
+        images = new ImageHashes(group);
+        symmetric = group.size() > 1;
     }
 
     /** Returns the fingerprint of a complete state. */
     public long of(State state) {
-        if (permutations.isEmpty() && model.view() == null) {
+        if (!symmetric && model.view() == null) {
             return state.hash();
         }
         Value[] values = model.view() == null ? state.toArray()
                 : new Value[] {evaluator.value(model.view(), model.engine().top(), state, model.engine().unknown())};
-        long[] least = Arrays.stream(values).mapToLong(Value::hash).toArray();
-        for (UnaryOperator<Value> permutation : permutations) {
-            // Most images lose at their first variable.
-            boolean better = false;
-            for (int i = 0; i < values.length; i++) {
-                long hash = Renaming.apply(values[i], permutation).hash();
-                if (!better && hash > least[i]) {
-                    break;
-                }
-                better |= hash < least[i];
-                least[i] = hash;
-            }
-        }
-        return Arrays.stream(least).reduce(0, (hash, next) -> Value.mix(hash + Value.mix(next)));
+        return symmetric ? images.least(values) : new State(values).hash();
     }
 }
