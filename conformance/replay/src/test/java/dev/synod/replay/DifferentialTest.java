@@ -98,6 +98,7 @@ class DifferentialTest {
         <T> T ask(String name, BiFunction<dev.synod.engine.Evaluator, Expr, T> question) {
             dev.synod.engine.Evaluator evaluator = new dev.synod.engine.Evaluator(engine);
             evaluator.watch().limit(NANOSECONDS);
+            evaluator.watch().alwaysRemember();
             try {
                 return question.apply(evaluator, engine.spec().definition(name).orElseThrow().body());
             } catch (EvalException | LimitException | SpecException e) {
@@ -113,6 +114,12 @@ class DifferentialTest {
         }
 
         void expression(String name, Map<String, Value> now, Map<String, Value> next) {
+            // What the engine remembers from other states must not show in the answer.
+            for (String variable : next.keySet()) {
+                Map<String, Value> near = new TreeMap<>(now);
+                near.put(variable, next.get(variable));
+                value(name, near, next);
+            }
             compare("expression", name, () -> value(name, now, next), now, next);
         }
 

@@ -186,7 +186,9 @@ class WrongVerdictsTest {
         }
     }
 
-    private static final String SLOW = "RECURSIVE Fib(_); Fib(n) == IF n < 2 THEN n ELSE Fib(n - 1) + Fib(n - 2); ";
+    /** No two calls have the same arguments, so remembering their values does not help. */
+    private static final String SLOW = "RECURSIVE Tree(_, _); "
+            + "Tree(n, k) == IF n < 2 THEN n ELSE Tree(n - 1, 2 * k) + Tree(n - 2, 2 * k + 1); Fib(n) == Tree(n, 1); ";
 
     @Test
     void unusedDefinitionsAreNotEvaluated() throws IOException {

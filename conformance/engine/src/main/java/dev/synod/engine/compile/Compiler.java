@@ -8,6 +8,7 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Symbol;
 import java.math.BigInteger;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
@@ -35,8 +36,19 @@ final class Compiler extends Unit {
         if (probes != null) {
             return probes.around(expr, term);
         }
-        return compiled.reads() == 0 && compiled.lowestSlot() == Integer.MAX_VALUE && !(term instanceof Term.Fixed || term instanceof Once)
-                ? new Once(term, false) : term;
+        if (compiled.reads() == 0 && compiled.lowestSlot() == Integer.MAX_VALUE) {
+            return term instanceof Term.Fixed || term instanceof Once ? term : new Once(term, false);
+        }
+        Globals shared = globals;
+        return mayBeCostly(expr) ? new Memo(term, () -> Inputs.of(expr, scope, mode, shared), shared) : term;
+    }
+
+    /** Returns whether an expression loops, recurses, or tests a whole variable against a set as a type invariant does. */
+    private static boolean mayBeCostly(Expr expr) {
+        return expr instanceof Expr.Bind
+                || expr instanceof Expr.Call call && call.symbol() instanceof Definition used && used.kind() == Definition.Kind.RECURSIVE
+                || (expr.is(Builtin.IN) || expr.is(Builtin.SUBSET_OF)) && expr.parts().get(0) instanceof Expr.Call element
+                && element.symbol() instanceof Symbol.Declared;
     }
 
     private Term dispatch(Expr expr, Scope scope, Mode mode) {

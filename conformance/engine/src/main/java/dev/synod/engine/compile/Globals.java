@@ -21,6 +21,8 @@ public final class Globals {
     private final Map<String, Value> constants;
     private final Map<Declared, Integer> indices = new HashMap<>();
     private final int variables;
+    /** How many more entries the tables of all {@link Memo}s may have. */
+    private long entriesLeft = Math.min(1 << 19, Runtime.getRuntime().maxMemory() >> 13);
 
     /** Takes the values of constants by name. That of a constant operator is a function on the tuples of its arguments. */
     public Globals(List<Declared> variables, Map<String, Value> constants, Atoms atoms, Library library) {
@@ -38,6 +40,13 @@ public final class Globals {
     /** Returns the index of a variable. The variables of instances that ENABLED binds follow those of the specification. */
     synchronized int index(Declared variable) {
         return indices.computeIfAbsent(variable, key -> indices.size());
+    }
+
+    /** Takes entries from the budget, or returns them if the count is negative. Returns whether there were enough. */
+    synchronized boolean reserveEntries(int count) {
+        boolean enough = count <= entriesLeft;
+        entriesLeft -= enough ? count : 0;
+        return enough;
     }
 
     synchronized int width() {

@@ -13,9 +13,12 @@ import org.jspecify.annotations.Nullable;
 /** The time budget of evaluations, and what they have met that a diagnostic or a reduction must know. One thread uses it at a time. */
 @NullMarked
 public final class Watch {
+    static final int SAMPLE_EVERY = 32;
     private static final int CLOCK_EVERY = 1023;
 
     private int ticks;
+    private int sampler;
+    private boolean alwaysRemembers;
     private boolean limited;
     private long deadline;
     private boolean late;
@@ -60,6 +63,26 @@ public final class Watch {
                 throw new LimitException("the evaluation takes too long");
             }
         }
+    }
+
+    /** Makes every term that can remember its values do so at once, whatever that costs. Tests use it. */
+    public void alwaysRemember() {
+        alwaysRemembers = true;
+    }
+
+    boolean alwaysRemembers() {
+        return alwaysRemembers;
+    }
+
+    /** Returns whether an evaluation is one of those that are timed. The choice has no short period, which a loop could match. */
+    boolean isSampled() {
+        sampler = sampler * 1_664_525 + 1_013_904_223;
+        return sampler >>> Integer.SIZE - Integer.numberOfTrailingZeros(SAMPLE_EVERY) == 0 || alwaysRemembers;
+    }
+
+    /** Returns whether a remembered value may stand for an evaluation, which it may not while choices are being watched. */
+    boolean mayRemember() {
+        return !thorough && tellsApart == null;
     }
 
     /** Starts to look out for evaluations that depend on the order of values that pass a test, or on a string's characters. */

@@ -3,12 +3,15 @@ package dev.synod.engine.value;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The integers from one number to another. */
 @NullMarked
 final class Interval extends LazySet {
     final IntValue low;
     final IntValue high;
+    /** The elements of a short interval, once they were asked for. */
+    private @Nullable ArraySet few;
 
     /** The interval is not empty. */
     Interval(IntValue low, IntValue high) {
@@ -34,12 +37,18 @@ final class Interval extends LazySet {
 
     @Override
     public ArraySet explicit() {
+        ArraySet known = few;
+        if (known != null) {
+            return known;
+        }
         LimitException.checkSize(bound());
         Value[] all = new Value[(int) bound()];
         for (int i = 0; i < all.length; i++) {
             all[i] = low.plus(IntValue.of(i));
         }
-        return low.isSmall() && high.isSmall() ? new ArraySet(all) : ArraySet.of(all);
+        known = low.isSmall() && high.isSmall() ? new ArraySet(all) : ArraySet.of(all);
+        few = all.length <= SMALL ? known : null;
+        return known;
     }
 
     @Override
