@@ -1,0 +1,131 @@
+package dev.synod.cli.bench;
+
+import dev.synod.cli.options.SynodVersion;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Folders;
+import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.check.ResultKind;
+import dev.synod.tlc.manifest.Expectation;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelFinder;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Measures the engine's enumeration of states against TLC's. */
+@Command(name = "search", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
+        description = "Benchmark the state enumeration behind check --second-opinion against TLC: whole processes with the same heap.",
+        footer = {"", "The models must hold, and have no PROPERTY, of which only TLC would check all."})
+@NullMarked
+final class BenchSearchCommand implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    @Parameters(paramLabel = "PATH", arity = "1..*", description = "Manifests, folders or modules.")
+    private List<Path> paths = List.of();
+
+    @Option(names = "--model", paramLabel = "NAME", description = "Only models of this name; * stands for any text. Repeatable.")
+    private List<String> names = List.of();
+
+    @Option(names = "--rounds", paramLabel = "N", description = "How often everything is measured. Default: 5")
+    private int rounds = 5;
+
+    @Option(names = "--heap", paramLabel = "MB", description = "The heap of each process, in MiB. Default: 1024")
+    private int heap = 1024;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        List<Model> models = ModelFinder.filter(paths.stream().flatMap(path -> ModelFinder.models(path).stream()).toList(), names);
+        if (rounds < 1 || heap < 1 || models.isEmpty()) {
+            throw new UnusableInputException("synod bench search", models.size() + " models, " + rounds + " rounds and " + heap + " MiB",
+                    "1 or more of each", "ask for more");
+        }
+        for (Model model : models) {
+            if (!Configuration.parse(model.config().place(), model.config().text()).names(Configuration.Keyword.PROPERTY).isEmpty()) {
+                throw new UnusableInputException(model.name(), "a PROPERTY", "invariants only", "choose other models with --model");
+            }
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.printf(Locale.ROOT, "%-44s %11s %8s %8s %9s %7s %7s%n", "median of " + rounds, "states", "TLC", "engine", "2 workers", "ratio",
+                "of 2");
+        double[] logarithms = new double[2];
+        for (Model model : models) {
+            double[][] seconds = new double[3][rounds];
+            long states = 0;
+            for (int round = 0; round < rounds; round++) {
+                long start = System.nanoTime();
+                states = byTlc(model);
+                seconds[0][round] = (System.nanoTime() - start) / 1e9;
+                seconds[1][round] = byEngine(model, 1, states);
+                seconds[2][round] = byEngine(model, 2, states);
+            }
+            double[] medians = Arrays.stream(seconds).mapToDouble(all -> Arrays.stream(all).sorted().toArray()[rounds / 2]).toArray();
+            out.printf(Locale.ROOT, "%-44s %,11d %6.1f s %6.1f s %7.1f s %7.2f %7.2f%n", model.name(), states, medians[0], medians[1],
+                    medians[2], medians[0] / medians[1], medians[1] / medians[2]);
+            out.flush();
+            Arrays.setAll(logarithms, i -> logarithms[i] + Math.log(medians[i] / medians[i + 1]) / models.size());
+        }
+        out.printf(Locale.ROOT, "%-84s %7.2f %7.2f%n", "geometric mean", Math.exp(logarithms[0]), Math.exp(logarithms[1]));
+        out.flush();
+        return 0;
+    }
+
+    /** Returns the number of states. */
+    private long byTlc(Model model) throws IOException, InterruptedException {
+        Path work = Files.createTempDirectory("synod-bench-");
+        try {
+            // Without its manifest's time, no model counts as so short that TLC would run without the optimizing compiler.
+            Model plain = Model.of(model.module(), model.config().file(work), Expectation.success());
+            return new Checker(new CheckSettings(TlaTools.bundled(), List.of(), true, true, Optional.empty(), OptionalInt.of(1),
+                    OptionalInt.of(heap), 1, work), CheckListener.NONE).check(List.of(plain)).models().get(0).outcome()
+                    .filter(outcome -> outcome.kind() == ResultKind.SUCCESS).map(Outcome::distinct)
+                    .orElseThrow(() -> new UnusableInputException(model.name(), "a model that TLC does not find to hold", "one that holds",
+                            "look at it with synod check, or leave it out"));
+        } finally {
+            Folders.delete(work);
+        }
+    }
+
+    /** Returns the time. */
+    private double byEngine(Model model, int workers, long states) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseParallelGC",
+                "-Xmx" + heap + "m", "-cp", System.getProperty("java.class.path"), SearchProcess.class.getName(), model.module().toString(),
+                Integer.toString(workers)).redirectErrorStream(true).start();
+        try {
+            try (OutputStream input = process.getOutputStream()) {
+                input.write(model.config().text().getBytes(StandardCharsets.UTF_8));
+            }
+            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            process.waitFor();
+            if (!printed.lines().toList().contains(Long.toString(states))) {
+                throw new UnusableInputException(model.name(), "the engine's answer \"" + printed + '"', "TLC's count of " + states
+                        + " states", "look at it with synod check --second-opinion, or leave it out");
+            }
+            return (System.nanoTime() - start) / 1e9;
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BenchSearchCommandTest {
+    @TempDir
+    private Path folder;
+
+    private CommandRun bench(String checks) throws IOException {
+        Files.writeString(folder.resolve("M.cfg"), "INIT Init NEXT Next " + checks);
+        return CommandRun.of("bench", "search", "--rounds", "1", Files.writeString(folder.resolve("M.tla"), """
+                ---- MODULE M ----
+                EXTENDS Naturals
+                VARIABLE x
+                Init == x = 0
+                Next == x' = (x + 1) % 7
+                Small == x < 7
+                ====
+                """).toString());
+    }
+
+    @Test
+    @Tag("sweep")
+    void bothSearchesAreTimed() throws IOException {
+        assertThat(bench("INVARIANT Small").all()).containsPattern("M +7( +\\d+\\.\\d s){3}( +\\d+\\.\\d\\d){2}")
+                .contains("geometric mean");
+    }
+
+    @Test
+    void aModelThatOnlyTlcWouldCheckInFullIsRefused() throws IOException {
+        assertThat(bench("PROPERTY Small").all()).contains("a PROPERTY", "invariants only");
+    }
+}
