@@ -1,5 +1,6 @@
 package dev.synod.cli;
 
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,6 +60,15 @@ class FloorsTest {
     @ArchTest
     static final ArchRule NO_CIRCLE_OF_PACKAGES = slices().matching("dev.synod.(**)").should().beFreeOfCycles()
             .ignoreDependency(FORWARDER, DescribedPredicate.alwaysTrue()).ignoreDependency(DescribedPredicate.alwaysTrue(), FORWARDER);
+
+    @ArchTest
+    static final ArchRule NO_CLASS_OF_TLC_IN_THE_TOOLS = noClasses()
+            .that().resideInAnyPackage("dev.synod.engine..", "dev.synod.replay..", "dev.synod.explore..", "dev.synod.prove..")
+            .should().dependOnClassesThat().resideInAnyPackage("tlc2..", "tla2sany..");
+
+    @ArchTest
+    static final ArchRule THE_RESOLVED_FORM_STANDS_ALONE = noClasses().that().resideInAPackage("dev.synod.spec.resolved")
+            .should().dependOnClassesThat().resideInAnyPackage("dev.synod.tlc..", "dev.synod.spec.sany", "tlc2..", "tla2sany..");
 
     @ArchTest
     static void noCircleOfFiles(JavaClasses classes) {

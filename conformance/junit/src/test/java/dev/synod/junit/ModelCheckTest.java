@@ -29,6 +29,18 @@ class ModelCheckTest {
         assertThat(Right.SEEN).containsExactly(166L, 12L);
     }
 
+    static final class CheckedTwice {
+        @ModelCheck(value = "src/test/specs/clock", models = "clock/MCClock", secondOpinion = true)
+        void theEngineAgrees(ModelReport report) {
+            assertThat(report.notes()).contains("second opinion: no safety violation in 166 distinct states");
+        }
+    }
+
+    @Test
+    void aSecondOpinionIsInTheReport() {
+        Kit.run("junit-jupiter", CheckedTwice.class).testEvents().assertStatistics(s -> s.started(1).succeeded(1));
+    }
+
     static final class OneSibling {
         @ModelCheck(value = "../../specs/election/chang-roberts", models = "winsWithASmallerIdentity")
         void comesOutAsExpected() {

@@ -7,6 +7,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,6 +81,22 @@ class CheckMojoTest {
         assertThat(folder.resolve("target/junit/TEST-synod.light.xml")).exists();
         mojo.execute();
         assertThat(log.lines).anySatisfy(line -> assertThat(line).contains("ok, up to date"));
+    }
+
+    @Test
+    void aSecondOpinionThatDisagreesFailsTheBuild() throws Exception {
+        Files.writeString(folder.resolve("specs/light/manifest.json"), MANIFEST.replaceFirst(",\\s*\"distinctStates\": 2", ""));
+        set("secondOpinion", true);
+        mojo.execute();
+        assertThat(folder.resolve("target/synod/report.json")).content().contains("second opinion: no safety violation in 2 distinct");
+
+        // TLC's recorded result stands for one in which it has invented a state.
+        try (Stream<Path> results = Files.list(folder.resolve("target/synod/results"))) {
+            Path result = results.findFirst().orElseThrow();
+            Files.writeString(result, Files.readString(result).replaceFirst("(\"distinct\" ?: ?)2", "$13"));
+        }
+        assertThatThrownBy(mojo::execute).hasMessageContaining("light/Light");
+        assertThat(log.lines).anyMatch(line -> line.contains("TLC finds 3 distinct states, but the engine finds 2"));
     }
 
     @Test
