@@ -218,6 +218,8 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile</arg>
+              <!-- Linking each concatenation at run time slows the start of every command. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
             <failOnWarning>${compiler.failOnWarning}</failOnWarning>
           </configuration>

@@ -7,6 +7,7 @@ import dev.synod.cli.terminal.SafeOutput;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.UsageStory;
 import dev.synod.files.OutputException;
+import dev.synod.spec.sany.SanyParser;
 import dev.synod.tlc.UnusableInputException;
 import java.util.List;
 import picocli.CommandLine;
@@ -26,6 +27,9 @@ public final class Main {
      * @param arguments the command and its options
      */
     public static void main(String[] arguments) {
+        if (arguments.length > 1 && arguments[0].equals("replay")) {
+            SanyParser.preload();
+        }
         CommandLine line = arguments.length == 0 ? commandLine() : commandLine(arguments[0]);
         line.setOut(SafeOutput.to(System.out));
         line.setErr(SafeOutput.to(System.err));

@@ -1,10 +1,12 @@
 package dev.synod.spec.sany;
 
 import dev.synod.tlc.library.BundledModules;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 import tla2sany.drivers.FrontEndException;
 import tla2sany.drivers.SANY;
 import tla2sany.modanalyzer.SpecObj;
+import tla2sany.parser.TLAplusParser;
 import tla2sany.semantic.Errors;
 import tla2sany.semantic.ModuleNode;
 import util.FilenameToStream;
@@ -22,6 +25,14 @@ import util.ToolIO;
 
 /** Parses modules. */
 public final class SanyParser {
+
+    private static final String SAMPLE = """
+            ---- MODULE Sample ----
+            VARIABLE x
+            Next(p) == /\\ \\E m \\in {y \\in x : y.a = "a"} : x' = [x EXCEPT ![p] = IF m > 1 THEN <<m>> ELSE [a |-> 1]]
+                       /\\ LET z == CHOOSE y \\in x : TRUE IN UNCHANGED z
+            ====
+            """;
 
     private SanyParser() {}
 
@@ -60,6 +71,27 @@ public final class SanyParser {
         } finally {
             ToolIO.out = before;
             ToolIO.err = errorsBefore;
+        }
+    }
+
+    /** Starts to load the parser on another core, for a program that is starting and will soon parse a module. */
+    public static void preload() {
+        if (Runtime.getRuntime().availableProcessors() > 1) {
+            Thread loader = new Thread(SanyParser::load, "synod-parser-loader");
+            loader.setDaemon(true);
+            loader.start();
+        }
+    }
+
+    /** Parses a text, and touches no file, so that nothing is left behind if the program ends meanwhile. */
+    private static synchronized void load() {
+        try {
+            // Looking for a module that does not exist fills the parser's tables.
+            parse("no module", new ModuleFiles(Path.of("no folder"), List.of(), name -> null), parsed -> parsed);
+            new TLAplusParser(new ByteArrayInputStream(SAMPLE.getBytes(StandardCharsets.UTF_8))).parse();
+            Class.forName("util.TLAFlightRecorder").getMethod("message", String.class).invoke(null, "");
+        } catch (Exception | LinkageError e) {
+            // Another release of the parser loads its classes when they are used.
         }
     }
 

@@ -1,0 +1,80 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The shell script, with a stand-in for Java that logs its arguments and writes the archive of classes that it is asked for. */
+@DisabledOnOs(OS.WINDOWS)
+class LauncherTest {
+    private static final String JAVA = """
+            #!/bin/sh
+            echo "$*" >>"$JAVA_HOME/calls"
+            case $* in
+                *ArchiveClassesAtExit*) [ ! -e "$JAVA_HOME/broken" ] && echo classes >archive.jsa ;;
+                *"my trace") cat; exit 1 ;;
+            esac
+            """;
+
+    @TempDir
+    private Path folder;
+    private Path home;
+
+    @BeforeEach
+    void install() throws IOException {
+        home = Files.createDirectories(folder.resolve("my tools/bin")).getParent();
+        Files.copy(Path.of("src/main/assembly/synod"), home.resolve("bin/synod"));
+        Files.writeString(home.resolve("synod.jar"), "a jar");
+        assertThat(Files.writeString(home.resolve("bin/java"), JAVA).toFile().setExecutable(true)).isTrue();
+    }
+
+    /** Returns the calls of Java. The command's input, output and exit status must pass through. */
+    private List<String> replay() throws IOException, InterruptedException {
+        Files.deleteIfExists(home.resolve("calls"));
+        ProcessBuilder builder = new ProcessBuilder("sh", home.resolve("bin/synod").toString(), "replay", "my trace")
+                .redirectErrorStream(true).redirectInput(Files.writeString(folder.resolve("input"), "events").toFile());
+        builder.environment().put("JAVA_HOME", home.toString());
+        builder.environment().put("XDG_CACHE_HOME", home.resolve("cache").toString());
+        Process process = builder.start();
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("events");
+        assertThat(process.waitFor()).isEqualTo(1);
+        return Files.readAllLines(home.resolve("calls"));
+    }
+
+    @Test
+    void anArchiveIsMadeOnceForEachJar() throws IOException, InterruptedException {
+        assertThat(replay()).hasSize(3).last().asString().contains("SharedArchiveFile");
+        assertThat(replay()).singleElement().asString().contains("SharedArchiveFile");
+
+        Files.writeString(home.resolve("synod.jar"), "another jar");
+        assertThat(replay()).hasSize(3);
+        try (Stream<Path> files = Files.list(home.resolve("cache/synod/classes"))) {
+            assertThat(files).singleElement().asString().endsWith(".jsa");
+        }
+    }
+
+    @Test
+    void aJavaThatMakesNoArchiveIsNotAskedAgain() throws IOException, InterruptedException {
+        Files.createFile(home.resolve("broken"));
+
+        assertThat(replay()).hasSize(3);
+        assertThat(replay()).singleElement().asString().doesNotContain("SharedArchiveFile");
+    }
+
+    @Test
+    void aCacheThatCannotBeWrittenIsDoneWithout() throws IOException, InterruptedException {
+        Files.createFile(home.resolve("cache"));
+
+        assertThat(replay()).singleElement().asString().doesNotContain("SharedArchiveFile");
+    }
+}
