@@ -64,6 +64,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <asm.version>9.11.1</asm.version>
+    <pitest.version>1.30.2</pitest.version>
     <commonmark.version>0.24.0</commonmark.version>
     <jgraphx.version>4.2.2</jgraphx.version>
     <progressbar.version>0.10.2</progressbar.version>
@@ -152,6 +153,11 @@
       <dependency><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId><version>${apiguardian.version}</version></dependency>
       <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${byte-buddy.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
+      <dependency>
+        <groupId>org.pitest</groupId><artifactId>pitest</artifactId><version>${pitest.version}</version>
+        <!-- The jar contains its own copy of ASM. -->
+        <exclusions><exclusion><groupId>org.ow2.asm</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>com.github.vlsi.mxgraph</groupId><artifactId>jgraphx</artifactId><version>${jgraphx.version}</version></dependency>
       <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId><version>${progressbar.version}</version></dependency>

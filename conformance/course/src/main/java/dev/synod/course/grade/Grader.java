@@ -13,6 +13,7 @@ import dev.synod.course.submission.RefusedSubmissionException;
 import dev.synod.course.submission.Sandbox;
 import dev.synod.course.submission.Submission;
 import dev.synod.course.submission.SubmittedMachines;
+import dev.synod.explore.bytecode.BytecodeMutant;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.Folders;
 import java.io.Closeable;
@@ -133,9 +134,15 @@ public final class Grader implements Closeable {
                 submission.files(), replayers));
     }
 
+    /** Returns the mutants of the reference's classes. */
+    List<BytecodeMutant> mutants(Map<String, byte[]> compiled) {
+        return BytecodeMutant.of(compiled, name -> Optional.ofNullable(trusted.given().get(name)), BytecodeMutant.LOGIC);
+    }
+
     /** Returns whether a mutant of the reference loses points. */
-    boolean kills(BytecodeMutant mutant, Submission reference) throws InterruptedException {
-        Map<String, byte[]> classes = new HashMap<>(mutant.classes());
+    boolean kills(BytecodeMutant mutant, Map<String, byte[]> compiled, Submission reference) throws InterruptedException {
+        Map<String, byte[]> classes = new HashMap<>(compiled);
+        classes.put(mutant.className(), mutant.bytes().get());
         classes.putAll(trusted.given());
         try (SubmittedMachines machines = new SubmittedMachines(sandbox, lab.provider(), classes, false)) {
             for (Criterion criterion : lab.criteria()) {

@@ -5,11 +5,13 @@ import dev.synod.course.lab.Lab;
 import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.RefusedSubmissionException;
 import dev.synod.course.submission.Submission;
+import dev.synod.explore.bytecode.BytecodeMutant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -84,10 +86,11 @@ public record LabCheck(List<String> lines, boolean good) {
             if (!grade.full()) {
                 return new LabCheck(new GradeFiles(grade).lines(), false);
             }
-            List<BytecodeMutant> mutants = BytecodeMutant.of(grader.compiled(reference));
+            Map<String, byte[]> compiled = grader.compiled(reference);
+            List<BytecodeMutant> mutants = grader.mutants(compiled);
             List<String> lines = new ArrayList<>();
             for (BytecodeMutant mutant : mutants) {
-                if (!grader.kills(mutant, reference)) {
+                if (!grader.kills(mutant, compiled, reference)) {
                     lines.add("  survives: " + mutant.description());
                 }
             }

@@ -59,7 +59,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -461,15 +460,13 @@ public class Audit {
     }
 
     /** Returns whether the events that a replay has counted are steps of the specification. */
-    private static boolean isFollowed(Outcome outcome) {
+    static boolean isFollowed(Outcome outcome) {
         return outcome.asExpected() && Set.of("ok", "diverged").contains(outcome.result().verdict().word());
     }
 
     /** Returns the runs in whose states steps are compared: some of all schedules, beginning with the last, which is of the largest size. */
     private List<Schedule> compared(AlgorithmProvider<?, ?> algorithm, int schedules, long seed, long steps) {
-        List<Schedule> all = Sizes.schedules(algorithm, schedules, seed, steps);
-        int count = explored ? MANY_COMPARED : FEW_COMPARED;
-        return Stream.concat(IntStream.range(0, count).mapToObj(i -> all.get(schedules - 1 - i * (schedules - 1) / count)),
+        return Stream.concat(Sizes.spread(Sizes.schedules(algorithm, schedules, seed, steps), explored ? MANY_COMPARED : FEW_COMPARED).stream(),
                 explored ? Sizes.more(algorithm, seed + schedules, steps).stream() : Stream.empty()).toList();
     }
 

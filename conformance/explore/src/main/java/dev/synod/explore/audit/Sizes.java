@@ -49,6 +49,11 @@ final class Sizes {
         return schedules;
     }
 
+    /** Returns some schedules at equal distances, from the last one backwards. */
+    static List<Schedule> spread(List<Schedule> all, int count) {
+        return IntStream.range(0, count).mapToObj(i -> all.get(all.size() - 1 - i * (all.size() - 1) / count)).toList();
+    }
+
     /** Returns further schedules of the derived size alone, for an audit that may take long. */
     static List<Schedule> more(AlgorithmProvider<?, ?> algorithm, long seed, long steps) {
         return derived(algorithm).map(derived -> of(derived,

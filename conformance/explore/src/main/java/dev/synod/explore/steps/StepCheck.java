@@ -49,12 +49,13 @@ public final class StepCheck<S extends Record, M> {
     private static final int TREASON_ONE_IN = 4;
 
     private final AlgorithmProvider<S, M> algorithm;
-    private final Path module;
+    private final Specification specification;
     private final Comparison.Tally tally = new Comparison.Tally();
-    private final Map<Set<String>, ResolvedSpec> specs = new HashMap<>();
     private final Map<List<Object>, Comparison<S>> comparisons = new HashMap<>();
     private String origin = "";
     private int followed;
+    private Optional<String> unsupported = Optional.empty();
+    private List<String> difference = List.of();
 
     /**
      * The outcome.
@@ -70,9 +71,27 @@ public final class StepCheck<S extends Record, M> {
             List<String> difference) {
     }
 
-    private StepCheck(AlgorithmProvider<S, M> algorithm, Path module) {
+    /** A specification that is read once, however many checks use it. */
+    public static final class Specification {
+        private final Path module;
+        private final Map<Set<String>, ResolvedSpec> read = new HashMap<>();
+
+        /** Creates the specification in a file. */
+        public Specification(Path module) {
+            this.module = module;
+        }
+
+        private ResolvedSpec withConstants(Set<String> constants) {
+            return read.computeIfAbsent(constants, names -> ResolvedReader.read(module,
+                    SharedModules.library(module, List.of()).stream().filter(Files::isDirectory).toList(),
+                    new Overrides(Map.of(), names.stream().map(Overrides.Name::of).collect(Collectors.toSet())), false));
+        }
+    }
+
+    /** Creates a check that has compared nothing yet. */
+    public StepCheck(AlgorithmProvider<S, M> algorithm, Specification specification) {
         this.algorithm = algorithm;
-        this.module = module;
+        this.specification = specification;
     }
 
     /**
@@ -85,19 +104,37 @@ public final class StepCheck<S extends Record, M> {
      */
     public static <S extends Record, M> Result run(AlgorithmProvider<S, M> algorithm, Path module, Map<Path, Long> traces,
             List<Schedule> schedules, int walks) {
-        StepCheck<S, M> check = new StepCheck<>(algorithm, module);
-        try {
-            traces.forEach((trace, events) -> check.recorded(trace, events, walks));
-            schedules.forEach(schedule -> check.simulated(schedule, walks));
-            return check.result(Optional.empty(), List.of());
-        } catch (DifferenceException e) {
-            return check.result(Optional.empty(), check.story(e));
-        } catch (UnsupportedException | ResolutionException | EvalException | LimitException e) {
-            return check.result(Optional.of(Printable.line(String.valueOf(e.getMessage()))), List.of());
-        }
+        StepCheck<S, M> check = new StepCheck<>(algorithm, new Specification(module));
+        traces.forEach((trace, events) -> check.recorded(trace, events, walks));
+        schedules.forEach(schedule -> check.simulated(schedule, walks));
+        return check.result();
     }
 
-    private Result result(Optional<String> unsupported, List<String> difference) {
+    /** Compares steps along the first events of a recorded trace and on walks from them. Returns whether no difference is known. */
+    public boolean recorded(Path trace, long events, int walks) {
+        return attempt(() -> follow(trace, events, walks));
+    }
+
+    /** Compares steps along a simulated run and on walks from it. Returns whether no difference is known. */
+    public boolean simulated(Schedule schedule, int walks) {
+        return attempt(() -> follow(schedule, walks));
+    }
+
+    private boolean attempt(Runnable comparing) {
+        try {
+            if (difference.isEmpty() && unsupported.isEmpty()) {
+                comparing.run();
+            }
+        } catch (DifferenceException e) {
+            difference = story(e);
+        } catch (UnsupportedException | ResolutionException | EvalException | LimitException e) {
+            unsupported = Optional.of(Printable.line(String.valueOf(e.getMessage())));
+        }
+        return difference.isEmpty();
+    }
+
+    /** Returns the outcome of all comparisons so far. */
+    public Result result() {
         List<String> notCompared = comparisons.values().stream().flatMap(comparison -> comparison.ensemble().actions().stream())
                 .filter(action -> !action.isEnvironment()).map(MachineAction::name).distinct().sorted()
                 .filter(action -> !tally.agreed.contains(action) || tally.skipped.containsKey(action))
@@ -110,13 +147,11 @@ public final class StepCheck<S extends Record, M> {
             Machine<S, M> machine = ensemble.machines().get(0);
             Set<String> constants = new HashSet<>(machine.constants().keySet());
             Optional.ofNullable(machine.nullConstant()).ifPresent(constants::add);
-            return new Comparison<>(specs.computeIfAbsent(constants, names -> ResolvedReader.read(module,
-                    SharedModules.library(module, List.of()).stream().filter(Files::isDirectory).toList(),
-                    new Overrides(Map.of(), names.stream().map(Overrides.Name::of).collect(Collectors.toSet())), false)), ensemble, tally);
+            return new Comparison<>(specification.withConstants(constants), ensemble, tally);
         });
     }
 
-    private void recorded(Path trace, long events, int walks) {
+    private void follow(Path trace, long events, int walks) {
         origin = "the recorded trace " + Words.path(trace);
         try (TraceReader reader = TraceReader.of(trace)) {
             Optional<Ensemble<S, M>> ensemble = RecordedRun.ensemble(algorithm, reader.header());
@@ -146,7 +181,7 @@ public final class StepCheck<S extends Record, M> {
         }
     }
 
-    private void simulated(Schedule schedule, int walks) {
+    private void follow(Schedule schedule, int walks) {
         origin = "synod run " + algorithm.name() + " " + schedule.arguments();
         Comparison<S> comparison = comparison(schedule.of(algorithm).ensemble());
         List<StepEvent<S>> events = new ArrayList<>();
@@ -218,12 +253,12 @@ public final class StepCheck<S extends Record, M> {
                 .map(lie -> world.after(node, lie, taken))).orElse(world);
     }
 
-    private List<String> story(DifferenceException difference) {
-        List<String> story = new ArrayList<>(difference.lines.stream().map(Printable::line).toList());
+    private List<String> story(DifferenceException found) {
+        List<String> story = new ArrayList<>(found.lines.stream().map(Printable::line).toList());
         story.set(0, algorithm.name() + ": " + story.get(0));
-        story.add("  after     " + Words.of(difference.world.steps(), "step") + " of " + origin);
+        story.add("  after     " + Words.of(found.world.steps(), "step") + " of " + origin);
         int at = story.size();
-        for (World.Past<?> past = difference.world.past(); past != null && story.size() < at + STEPS_SHOWN; past = past.before()) {
+        for (World.Past<?> past = found.world.past(); past != null && story.size() < at + STEPS_SHOWN; past = past.before()) {
             story.add(at, String.format(Locale.ROOT, "  %8d  %s", past.count(), Printable.line(past.step().toString())));
         }
         return story;

@@ -1,0 +1,81 @@
+package dev.synod.explore.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.explore.bytecode.BytecodeMutant;
+import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.runtime.Algorithms;
+import dev.synod.runtime.system.Chance;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Measures the conformance checks with PIT's mutants of the machines. The properties {@code synod.seed} and {@code synod.mutants} choose
+ * the sample of each algorithm, and {@code synod.algorithms} is a regular expression for their names.
+ */
+@NullMarked
+@Isolated
+class MachineMutationTest {
+
+    private static final Path SURVIVORS = Path.of("src/test/resources/surviving-mutants.tsv");
+    private static final long SEED = Long.getLong("synod.seed", 1);
+    private static final int SAMPLE = Integer.getInteger("synod.mutants", 15);
+
+    static Stream<String> algorithms() {
+        return Algorithms.all().stream().map(AlgorithmProvider::name).filter(name -> name.matches(System.getProperty("synod.algorithms", ".*")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("algorithms")
+    @Tag("deep")
+    void everySurvivorIsListed(String name) throws IOException {
+        AlgorithmProvider<?, ?> algorithm = Algorithms.named(name);
+        List<BytecodeMutant> all = MachineCode.mutants(algorithm);
+        Map<String, Integer> killed = new TreeMap<>();
+        List<String> survivors = new ArrayList<>();
+        try (MutantChecks checks = new MutantChecks(algorithm)) {
+            // Each mutant draws its own rank, so that an edit of the machine changes little of the sample.
+            for (BytecodeMutant mutant : all.stream().sorted(Comparator.comparingInt(
+                    each -> new Chance(SEED).split(name + each.name()).below(Integer.MAX_VALUE))).limit(SAMPLE).toList()) {
+                checks.killer(mutant).ifPresentOrElse(check -> killed.merge(check, 1, Integer::sum), () -> {
+                    survivors.add(mutant.name());
+                    System.out.println(name + "\t" + mutant.name() + "\tsurvives at " + mutant.description());
+                });
+            }
+        }
+        System.out.println(name + ": " + Math.min(SAMPLE, all.size()) + " of " + all.size() + " mutants with seed " + SEED + ", "
+                + survivors.size() + " survive, killed by " + killed);
+
+        assertThat(killed).isNotEmpty();
+        assertThat(survivors).isSubsetOf(Files.readAllLines(SURVIVORS).stream().map(line -> line.split("\t"))
+                .filter(fields -> fields[0].equals(name)).map(fields -> fields[1]).toList());
+    }
+
+    @Test
+    @Tag("sweep")
+    void aMutantIsKilledAndTheUnchangedClassSurvives() {
+        AlgorithmProvider<?, ?> algorithm = Algorithms.named("lamport-clock");
+        BytecodeMutant mutant = MachineCode.mutants(algorithm).stream().filter(each -> each.name().contains("addition")).findFirst().orElseThrow();
+        BytecodeMutant same = new BytecodeMutant("same", "", mutant.className(), mutant.method(),
+                () -> MutantLoader.FILES.find(mutant.className()).orElseThrow());
+
+        try (MutantChecks checks = new MutantChecks(algorithm)) {
+            assertThat(checks.killer(mutant)).isEqualTo(Optional.of("trace validation"));
+            assertThat(checks.killer(same)).isEmpty();
+        }
+    }
+}
