@@ -76,6 +76,9 @@ public class Audit {
     /** How many of the schedules supply states in which steps are compared, without and with exploration. */
     private static final int FEW_COMPARED = 3;
     private static final int MANY_COMPARED = 40;
+    /** With exploration, the most instances of actions in the guided search, and the most states of each search from a deep state. */
+    static final int GUIDED_STEPS = 150_000;
+    static final int DEEP_STATES = 60;
     /** So wide is the table: a terminal of 80 columns has room for what Maven puts before each line. */
     private static final int WIDTH = 73;
     /** What has a longer name has its result on the next line. */
@@ -284,7 +287,7 @@ public class Audit {
         });
         if (explored || schedules >= Sizes.FULL) {
             examine("enabled steps", rows, stories, () -> enabledSteps(algorithm, valid,
-                    compared(algorithm, Math.max(schedules, Sizes.FULL), seed, steps), rows, stories));
+                    compared(algorithm, Math.max(schedules, Sizes.FULL), seed, steps), seed, rows, stories));
             examine("progress", rows, stories, () -> progress(algorithm, seed, rows, stories));
         }
         costs().record(algorithm.name(), modelling, Costs.threadTime().minus(before));
@@ -470,9 +473,16 @@ public class Audit {
                 explored ? Sizes.more(algorithm, seed + schedules, steps).stream() : Stream.empty()).toList();
     }
 
-    private void enabledSteps(AlgorithmProvider<?, ?> algorithm, Map<Path, Long> recorded, List<Schedule> schedules, List<Row> rows,
-            List<String> stories) {
-        StepCheck.Result result = StepCheck.run(algorithm, folders().module(algorithm.spec()), recorded, schedules, explored ? 1 : 0);
+    private void enabledSteps(AlgorithmProvider<?, ?> algorithm, Map<Path, Long> recorded, List<Schedule> schedules, long seed,
+            List<Row> rows, List<String> stories) {
+        StepCheck<?, ?> check = new StepCheck<>(algorithm, new StepCheck.Specification(folders().module(algorithm.spec())), explored);
+        recorded.forEach((trace, events) -> check.recorded(trace, events, explored ? 1 : 0));
+        schedules.forEach(schedule -> check.simulated(schedule, explored ? 1 : 0));
+        if (explored) {
+            check.guided(GUIDED_STEPS, seed);
+            check.deep(DEEP_STATES, seed);
+        }
+        StepCheck.Result result = check.result();
         stories.addAll(result.difference());
         if (result.unsupported().isPresent()) {
             rows.add(new Row("enabled steps", "not run: " + result.unsupported().get(), Standing.NOT_RUN));
@@ -483,6 +493,10 @@ public class Audit {
                     + Words.of(schedules.size(), "run") + (explored ? ", and on walks from them" : "")
                     + (result.notCompared().isEmpty() ? "" : "; not compared: " + String.join(", ", result.notCompared())),
                     Standing.GOOD, result.states(), null, null, null));
+            if (explored) {
+                rows.add(new Row("conjuncts of guards", check.conjuncts(), Standing.GOOD));
+                rows.add(new Row("searches from deep states", check.deepStates(), Standing.GOOD));
+            }
         }
     }
 

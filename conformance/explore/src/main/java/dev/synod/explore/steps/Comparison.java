@@ -61,6 +61,7 @@ final class Comparison<S extends Record> {
     private final List<Disjunct> disjuncts;
     private final Map<String, Expr> bodies = new HashMap<>();
     private final Tally tally;
+    private final @Nullable Guards<S> guards;
     /** The messages under way to the node that is being compared. */
     private List<Record> arriving = List.of();
 
@@ -68,6 +69,8 @@ final class Comparison<S extends Record> {
     static final class Tally {
         long states;
         long steps;
+        /** The run that is being compared. */
+        String origin = "";
         /** The actions in which code and specification took the same step. */
         final Set<String> agreed = new LinkedHashSet<>();
         /** The actions that could not be evaluated in some state, with the first reason. */
@@ -88,7 +91,7 @@ final class Comparison<S extends Record> {
         }
     }
 
-    Comparison(ResolvedSpec spec, Ensemble<S, ?> ensemble, Tally tally) {
+    Comparison(ResolvedSpec spec, Ensemble<S, ?> ensemble, Tally tally, @Nullable SpecCoverage<S> coverage) {
         this.ensemble = ensemble;
         this.tally = tally;
         Machine<S, ?> machine = ensemble.machines().get(0);
@@ -104,6 +107,7 @@ final class Comparison<S extends Record> {
         }
         engine = new Engine(spec, constants, atoms, definition -> null);
         evaluator = new Evaluator(engine);
+        guards = coverage == null ? null : new Guards<>(engine, evaluator, coverage, ensemble.algorithm().traitorsVariable().orElse(""));
         translation = new Translation<>(engine, ensemble, values, body(spec, "Init"));
         disjuncts = Disjunct.of(engine, body(spec, "Next"),
                 ensemble.actions().stream().map(MachineAction::name).collect(Collectors.toSet()));
@@ -249,6 +253,12 @@ final class Comparison<S extends Record> {
                         OFFSETS.forEach(offset -> chosen.add(number.plus(IntValue.of(offset))));
                     }
                 }
+                // Without any candidate, the code would pass an action that it can never take.
+                if (chosen.isEmpty() && parameters.get(position).type() == Integer.class) {
+                    OFFSETS.forEach(number -> chosen.add(IntValue.of(number)));
+                } else if (chosen.isEmpty() && parameters.get(position).type() == Set.class) {
+                    chosen.add(ArraySet.of(List.of()));
+                }
                 chosen.removeIf(value -> !range.contains(value));
             }
             return List.copyOf(chosen);
@@ -270,6 +280,11 @@ final class Comparison<S extends Record> {
                 throw new LimitException("the action does not determine a few next states");
             }
             boolean moves = allowed.stream().anyMatch(next -> !translation.agree(state, next));
+            if (guards != null) {
+                guards.observe(new SpecCoverage.Place<>(world, node, tally.origin), action.name(), call, state, !allowed.isEmpty(),
+                        IntStream.range(1, arguments.size()).allMatch(
+                                i -> parameters.get(i).kind() == Parameter.Kind.INBOX || offered(i).containsKey(arguments.get(i))));
+            }
             List<@Nullable Object> objects = new ArrayList<>(List.of(ensemble.nodes().get(node)));
             for (int i = 1; i < arguments.size(); i++) {
                 Parameter.Kind kind = parameters.get(i).kind();

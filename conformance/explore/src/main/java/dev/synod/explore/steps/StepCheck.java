@@ -4,13 +4,12 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.explore.Schedule;
 import dev.synod.explore.steps.Comparison.DifferenceException;
+import dev.synod.explore.steps.SpecCoverage.Place;
 import dev.synod.explore.steps.Translation.UnsupportedException;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.Machine;
 import dev.synod.runtime.MachineAction;
-import dev.synod.runtime.Treason;
-import dev.synod.runtime.network.Network;
 import dev.synod.runtime.system.Chance;
 import dev.synod.runtime.trace.StepEvent;
 import dev.synod.runtime.values.NodeId;
@@ -33,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,13 +46,18 @@ public final class StepCheck<S extends Record, M> {
     /** Up to this event of a recorded trace every state is compared; later only a sample, and the last one. */
     private static final int RECORDED = 60;
     private static final int STEPS_SHOWN = 10;
-    private static final int TREASON_ONE_IN = 4;
+    /** The guided search ends when one part in so many of its budget has reached no new point. */
+    private static final int PATIENCE = 3;
+    private static final int MOST_WALKS = 200;
+    private static final String A_WALK = "a random walk from step ";
 
     private final AlgorithmProvider<S, M> algorithm;
     private final Specification specification;
+    private final boolean guided;
     private final Comparison.Tally tally = new Comparison.Tally();
     private final Map<List<Object>, Comparison<S>> comparisons = new HashMap<>();
-    private String origin = "";
+    private final SpecCoverage<S> coverage = new SpecCoverage<>();
+    private final Map<String, LocalSearch> searches = new TreeMap<>();
     private int followed;
     private Optional<String> unsupported = Optional.empty();
     private List<String> difference = List.of();
@@ -88,26 +93,15 @@ public final class StepCheck<S extends Record, M> {
         }
     }
 
-    /** Creates a check that has compared nothing yet. */
-    public StepCheck(AlgorithmProvider<S, M> algorithm, Specification specification) {
+    /**
+     * Creates a check that has compared nothing yet.
+     *
+     * @param guided whether comparisons record their coverage of the specification, which takes time, for {@link #guided} and {@link #deep}
+     */
+    public StepCheck(AlgorithmProvider<S, M> algorithm, Specification specification, boolean guided) {
+        this.guided = guided;
         this.algorithm = algorithm;
         this.specification = specification;
-    }
-
-    /**
-     * Compares steps in the states of recorded traces and of simulated runs.
-     *
-     * @param module    the file of the algorithm's specification
-     * @param traces    recorded traces, each with the number of its events that the specification allows
-     * @param schedules the runs to simulate; their seeds also decide which states are compared
-     * @param walks     how many random walks start in states of each trace and run
-     */
-    public static <S extends Record, M> Result run(AlgorithmProvider<S, M> algorithm, Path module, Map<Path, Long> traces,
-            List<Schedule> schedules, int walks) {
-        StepCheck<S, M> check = new StepCheck<>(algorithm, new Specification(module));
-        traces.forEach((trace, events) -> check.recorded(trace, events, walks));
-        schedules.forEach(schedule -> check.simulated(schedule, walks));
-        return check.result();
     }
 
     /** Compares steps along the first events of a recorded trace and on walks from them. Returns whether no difference is known. */
@@ -118,6 +112,44 @@ public final class StepCheck<S extends Record, M> {
     /** Compares steps along a simulated run and on walks from it. Returns whether no difference is known. */
     public boolean simulated(Schedule schedule, int walks) {
         return attempt(() -> follow(schedule, walks));
+    }
+
+    /**
+     * Compares steps on walks from the states in which rare coverage points were reached, until the walks reach no new ones. Returns
+     * whether no difference is known.
+     *
+     * @param mostSteps how many instances of actions are tried at most
+     */
+    public boolean guided(int mostSteps, long seed) {
+        return attempt(() -> walkFromRarePoints(mostSteps, seed));
+    }
+
+    /** Compares steps in a {@link LocalSearch} of that many states for each action. Returns whether no difference is known. */
+    public boolean deep(int mostStates, long seed) {
+        return attempt(() -> searchEveryAction(mostStates, seed));
+    }
+
+    /** Returns how many conjuncts of guards were the only false one in some comparison, and where the others are. */
+    public String conjuncts() {
+        List<String> never = coverage.neverDeciding();
+        return coverage.conjuncts() - never.size() + " of " + coverage.conjuncts() + " alone disabled a step"
+                + (never.isEmpty() ? "" : "; not reached: " + String.join(", ", never));
+    }
+
+    /** Returns the size of the searches from deep states, and the actions that they leave out. */
+    public String deepStates() {
+        List<String> missing = actions().stream().filter(action -> !searches.containsKey(action)).toList();
+        int depth = searches.values().stream().mapToInt(LocalSearch::depth).min().orElse(0);
+        return searches.size() + " of " + actions().size() + " actions, each from a state of " + searches.values().stream()
+                .map(LocalSearch::nodes).distinct().sorted().map(Object::toString).collect(Collectors.joining(" or "))
+                + " nodes in which it is enabled; one node moves, " + (depth == Integer.MAX_VALUE ? "as far as it can"
+                        : "to depth " + depth + " or more") + "; " + Words.of(searches.values().stream().mapToInt(LocalSearch::states).sum(), "state")
+                + (missing.isEmpty() ? "" : "; without " + String.join(", ", missing));
+    }
+
+    private List<String> actions() {
+        return comparisons.values().stream().flatMap(comparison -> comparison.ensemble().actions().stream())
+                .filter(action -> !action.isEnvironment()).map(MachineAction::name).distinct().sorted().toList();
     }
 
     private boolean attempt(Runnable comparing) {
@@ -135,24 +167,22 @@ public final class StepCheck<S extends Record, M> {
 
     /** Returns the outcome of all comparisons so far. */
     public Result result() {
-        List<String> notCompared = comparisons.values().stream().flatMap(comparison -> comparison.ensemble().actions().stream())
-                .filter(action -> !action.isEnvironment()).map(MachineAction::name).distinct().sorted()
-                .filter(action -> !tally.agreed.contains(action) || tally.skipped.containsKey(action))
+        List<String> notCompared = actions().stream().filter(action -> !tally.agreed.contains(action) || tally.skipped.containsKey(action))
                 .map(action -> action + " (" + tally.skipped.getOrDefault(action, "never enabled") + ")").toList();
         return new Result(tally.states, tally.steps, followed, notCompared, unsupported, difference);
     }
 
-    private Comparison<S> comparison(Ensemble<S, M> ensemble) {
+    private Comparison<S> comparison(Ensemble<S, ?> ensemble) {
         return comparisons.computeIfAbsent(List.of(ensemble.nodes(), ensemble.options().values()), key -> {
-            Machine<S, M> machine = ensemble.machines().get(0);
+            Machine<S, ?> machine = ensemble.machines().get(0);
             Set<String> constants = new HashSet<>(machine.constants().keySet());
             Optional.ofNullable(machine.nullConstant()).ifPresent(constants::add);
-            return new Comparison<>(specification.withConstants(constants), ensemble, tally);
+            return new Comparison<>(specification.withConstants(constants), ensemble, tally, guided ? coverage : null);
         });
     }
 
     private void follow(Path trace, long events, int walks) {
-        origin = "the recorded trace " + Words.path(trace);
+        tally.origin = "the recorded trace " + Words.path(trace);
         try (TraceReader reader = TraceReader.of(trace)) {
             Optional<Ensemble<S, M>> ensemble = RecordedRun.ensemble(algorithm, reader.header());
             if (ensemble.isEmpty()) {
@@ -182,7 +212,7 @@ public final class StepCheck<S extends Record, M> {
     }
 
     private void follow(Schedule schedule, int walks) {
-        origin = "synod run " + algorithm.name() + " " + schedule.arguments();
+        tally.origin = "synod run " + algorithm.name() + " " + schedule.arguments();
         Comparison<S> comparison = comparison(schedule.of(algorithm).ensemble());
         List<StepEvent<S>> events = new ArrayList<>();
         schedule.of(algorithm).record(event -> events.add(own(event)));
@@ -218,45 +248,56 @@ public final class StepCheck<S extends Record, M> {
         for (int node = 0; node < last.states().size(); node++) {
             comparison.compare(last, node, last.steps() <= RECORDED, chance);
         }
-        String run = origin;
+        String run = tally.origin;
         for (int walk = 0; walk < walks; walk++) {
             World<S> world = worlds.get(chance.below(worlds.size()));
-            origin = "a random walk from step " + world.steps() + " of " + run;
+            tally.origin = A_WALK + world.steps() + " of " + run;
             for (int i = 0; i < WALK * world.states().size() / 2; i++) {
-                world = step(comparison, world, chance.below(world.states().size()), chance);
+                world = new Walk<>(comparison, chance, new HashMap<>()).step(world, chance.below(world.states().size()));
             }
         }
     }
 
-    /** Returns the world after a random step of a node, which no policy restricts; the same world if it has none. */
-    private World<S> step(Comparison<S> comparison, World<S> world, int node, Chance chance) {
-        Treason<S, ?> treason = new Treason<>(world.ensemble());
-        if (world.traitors().contains(node) || (treason.mayBetray(world.traitors(), node) && chance.oneIn(WALK))) {
-            return betray(treason, world, node, chance);
+    private void walkFromRarePoints(int mostSteps, long seed) {
+        Map<String, Integer> offered = new HashMap<>();
+        Chance chance = new Chance(seed).split("guided");
+        long start = tally.steps;
+        long lastNews = start;
+        // Walks are counted too, since one that finds only traitors and crashed nodes compares nothing.
+        for (int walks = 0; walks < MOST_WALKS && coverage.points() > 0 && tally.steps < Math.min(start + mostSteps,
+                lastNews + mostSteps / PATIENCE); walks++) {
+            int known = coverage.points();
+            Place<S> place = coverage.rare(chance);
+            tally.origin = walked(place);
+            World<S> world = place.world();
+            Walk<S> walk = new Walk<>(comparison(world.ensemble()), chance, offered);
+            int node = place.node();
+            for (int i = 0; i < WALK; i++) {
+                world = walk.step(world, node);
+                node = chance.oneIn(2) ? node : chance.below(world.states().size());
+            }
+            lastNews = coverage.points() > known ? tally.steps : lastNews;
         }
-        List<List<World<S>>> actions = comparison.compare(world, node, false, chance);
-        if (actions.isEmpty()) {
-            return world;
-        }
-        List<World<S>> next = actions.get(chance.below(actions.size()));
-        return next.get(chance.below(next.size()));
     }
 
-    private World<S> betray(Treason<S, ?> treason, World<S> world, int node, Chance chance) {
-        S state = world.states().get(node);
-        if (!world.network().inRounds()) {
-            return !chance.oneIn(TREASON_ONE_IN) ? world
-                    : world.after(node, treason.any(world.traitors(), node, state, List.of(), List.of(), null, chance), List.of());
+    private static String walked(Place<?> place) {
+        return place.origin().startsWith(A_WALK) ? place.origin() : A_WALK + place.world().steps() + " of " + place.origin();
+    }
+
+    private void searchEveryAction(int mostStates, long seed) {
+        Chance chance = new Chance(seed).split("local");
+        for (String action : actions()) {
+            coverage.enabling(action).ifPresent(place -> {
+                tally.origin = walked(place);
+                searches.put(action, LocalSearch.from(place, comparison(place.world().ensemble()), mostStates, chance));
+            });
         }
-        return world.network().offered(node, Network.NONE_WAITS).stream().findFirst().flatMap(taken -> RecordedRun.round(world, node)
-                .map(honest -> treason.any(world.traitors(), node, state, taken, List.of(honest), honest, chance))
-                .map(lie -> world.after(node, lie, taken))).orElse(world);
     }
 
     private List<String> story(DifferenceException found) {
         List<String> story = new ArrayList<>(found.lines.stream().map(Printable::line).toList());
         story.set(0, algorithm.name() + ": " + story.get(0));
-        story.add("  after     " + Words.of(found.world.steps(), "step") + " of " + origin);
+        story.add("  after     " + Words.of(found.world.steps(), "step") + " of " + tally.origin);
         int at = story.size();
         for (World.Past<?> past = found.world.past(); past != null && story.size() < at + STEPS_SHOWN; past = past.before()) {
             story.add(at, String.format(Locale.ROOT, "  %8d  %s", past.count(), Printable.line(past.step().toString())));

@@ -32,6 +32,11 @@ record World<S extends Record>(Ensemble<S, ?> ensemble, List<S> states, Network 
         return past == null ? 0 : past.count();
     }
 
+    /** Returns the name of the action that led here; empty at the start. */
+    String lastAction() {
+        return past == null ? "" : past.step().action().name();
+    }
+
     /** Returns whether a node follows the algorithm, and has not crashed for good. */
     boolean isCorrect(int node) {
         return !traitors.contains(node) && !network.crashed().contains(node);

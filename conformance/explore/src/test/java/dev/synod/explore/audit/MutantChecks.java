@@ -31,7 +31,7 @@ final class MutantChecks implements Closeable {
     private static final int SCHEDULES = 1_000;
     private static final long STEPS = 500;
     private static final int VALIDATED = 12;
-    private static final int COMPARED = 8;
+    private static final int COMPARED = 6;
     /** A mutant that works so many times as much as the original in a check, plus the slack, does not terminate. */
     private static final long SLOWER = 100;
     private static final long SLACK = 50_000_000;
@@ -43,7 +43,6 @@ final class MutantChecks implements Closeable {
     private final Set<ByteBuffer> validated = new HashSet<>();
     private final List<Check> checks = new ArrayList<>();
     private final List<MutantLoader.Usage> usages = new ArrayList<>();
-    private final Subject original;
 
     /** An algorithm, with the comparison of its steps so far. */
     private record Subject(AlgorithmProvider<?, ?> algorithm, StepCheck<?, ?> steps) {
@@ -56,7 +55,6 @@ final class MutantChecks implements Closeable {
         this.algorithm = algorithm;
         Path module = folders.module(algorithm.spec());
         specification = new StepCheck.Specification(module);
-        original = subject(MutantLoader.load(algorithm, null));
         List<Schedule> all = Sizes.schedules(algorithm, SCHEDULES, 1, STEPS);
         Sizes.spread(all, VALIDATED).stream().filter(schedule -> schedule.steps() <= STEPS).sorted((a, b) -> a.nodes() - b.nodes())
                 .forEach(schedule -> checks.add(new Check("trace validation", subject -> conforms(subject.algorithm(), schedule))));
@@ -65,11 +63,23 @@ final class MutantChecks implements Closeable {
                         subject -> subject.steps().recorded(outcome.trace(), outcome.result().events(), 0))));
         Sizes.spread(all, COMPARED).stream().sorted((a, b) -> a.nodes() - b.nodes())
                 .forEach(schedule -> checks.add(new Check("enabled steps", subject -> subject.steps().simulated(schedule, 1))));
+        checks.add(new Check("guided search", subject -> subject.steps().guided(Audit.GUIDED_STEPS, 1)));
+        checks.add(new Check("deep states", subject -> subject.steps().deep(Audit.DEEP_STATES, 1)));
         checks.add(new Check("progress", subject -> ProgressCheck.of(subject.algorithm(), 1, 1).stuck().isEmpty()));
+        Subject original = subject(MutantLoader.load(algorithm, null));
+        MutantLoader.restart(Long.MAX_VALUE);
+        for (Check check : checks) {
+            if (!check.passes().test(original) || original.steps().result().unsupported().isPresent()) {
+                throw new AssertionError(algorithm.name() + " fails without a mutation: " + check.name() + " " + original.steps().result());
+            }
+            usages.add(MutantLoader.restart(Long.MAX_VALUE));
+        }
+        System.out.println(algorithm.name() + ": conjuncts: " + original.steps().conjuncts());
+        System.out.println(algorithm.name() + ": deep states: " + original.steps().deepStates());
     }
 
     private Subject subject(AlgorithmProvider<?, ?> provider) {
-        return new Subject(provider, new StepCheck<>(provider, specification));
+        return new Subject(provider, new StepCheck<>(provider, specification, true));
     }
 
     private boolean conforms(AlgorithmProvider<?, ?> provider, Schedule schedule) {
@@ -88,7 +98,7 @@ final class MutantChecks implements Closeable {
     Optional<String> killer(BytecodeMutant mutant) {
         Subject subject = subject(MutantLoader.load(algorithm, mutant));
         for (int i = 0; i < checks.size(); i++) {
-            MutantLoader.Usage usage = usage(i);
+            MutantLoader.Usage usage = usages.get(i);
             MutantLoader.restart(SLOWER * usage.ticks() + SLACK);
             try {
                 if (usage.reaches(mutant) && !checks.get(i).passes().test(subject)) {
@@ -100,19 +110,6 @@ final class MutantChecks implements Closeable {
             }
         }
         return Optional.empty();
-    }
-
-    /** Runs a check on the original when the first mutant gets that far. */
-    private MutantLoader.Usage usage(int check) {
-        if (check == usages.size()) {
-            MutantLoader.restart(Long.MAX_VALUE);
-            if (!checks.get(check).passes().test(original)) {
-                throw new AssertionError(algorithm.name() + " fails without a mutation: " + checks.get(check).name() + " "
-                        + original.steps().result().difference());
-            }
-            usages.add(MutantLoader.restart(Long.MAX_VALUE));
-        }
-        return usages.get(check);
     }
 
     @Override

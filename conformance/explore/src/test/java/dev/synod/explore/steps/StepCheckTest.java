@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bugs that trace validation cannot see, because every step that is taken is allowed. */
@@ -26,7 +27,47 @@ class StepCheckTest {
 
     private static StepCheck.Result check(AlgorithmProvider<?, ?> algorithm, Map<Path, Long> traces, int runs, int walks) {
         Schedule schedule = new Schedule(3, FaultPlan.parse("delay=1..20"), algorithm.policies().get(0), 1, 100);
-        return StepCheck.run(algorithm, SPECS.module(algorithm.spec()), traces, runs == 0 ? List.of() : List.of(schedule), walks);
+        StepCheck<?, ?> check = new StepCheck<>(algorithm, new StepCheck.Specification(SPECS.module(algorithm.spec())), false);
+        traces.forEach((trace, events) -> check.recorded(trace, events, walks));
+        if (runs > 0) {
+            check.simulated(schedule, walks);
+        }
+        return check.result();
+    }
+
+    /** Returns a check that records coverage, after a run of a few steps. */
+    private static StepCheck<?, ?> begun(AlgorithmProvider<?, ?> algorithm, int steps) {
+        StepCheck<?, ?> check = new StepCheck<>(algorithm, new StepCheck.Specification(SPECS.module(algorithm.spec())), true);
+        assertThat(check.simulated(new Schedule(3, FaultPlan.NONE, algorithm.policies().get(0), 1, steps), 0)).isTrue();
+        return check;
+    }
+
+    @Test
+    @Tag("sweep")
+    void theGuidedSearchReachesConjunctsAndActionsThatTheRunDoesNot() {
+        StepCheck<?, ?> check = begun(SYNOD, 2);
+        assertThat(check.deep(5, 1)).isTrue();
+        assertThat(check.conjuncts()).contains("not reached: Synod.tla:");
+        assertThat(check.deepStates()).contains("of 3 nodes", "without", "Succeed");
+
+        assertThat(check.guided(150_000, 1) && check.deep(5, 1)).isTrue();
+        assertThat(check.deepStates()).doesNotContain("without");
+    }
+
+    @Test
+    @Tag("sweep")
+    void theGuidedSearchFindsABugInARareBranch() {
+        StepCheck<?, ?> check = begun(seeded(SYNOD, "ReceiveSuccess", (step, arguments) -> Step.disabled()), 2);
+
+        assertThat(check.guided(150_000, 1)).isFalse();
+        assertThat(String.join("\n", check.result().difference())).contains("refuses it", "ReceiveSuccess(", "a random walk from step");
+    }
+
+    @Test
+    void theSearchFromADeepStateFindsABugThatNeedsSeveralStepsOfOneNode() {
+        StepCheck<?, ?> check = begun(seeded(SYNOD, "SendLastVote", (step, arguments) -> Step.disabled()), 1);
+
+        assertThat(check.deep(100, 1)).isFalse();
     }
 
     private static String difference(AlgorithmProvider<?, ?> algorithm, int walks) {

@@ -1,0 +1,106 @@
+package dev.synod.explore.steps;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.explore.steps.SpecCoverage.Place;
+import dev.synod.explore.steps.SpecCoverage.Point;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out what an instance of an action adds to the coverage of the specification. */
+@NullMarked
+final class Guards<S extends Record> {
+
+    private final Engine engine;
+    private final Evaluator evaluator;
+    private final Conditions conditions;
+    private final SpecCoverage<S> coverage;
+    private final String traitors;
+
+    /** @param traitors the variable that holds the traitors; a conjunct about it never decides for the correct nodes that are compared */
+    Guards(Engine engine, Evaluator evaluator, SpecCoverage<S> coverage, String traitors) {
+        this.engine = engine;
+        this.evaluator = evaluator;
+        this.conditions = new Conditions(engine, evaluator);
+        this.coverage = coverage;
+        this.traitors = traitors;
+    }
+
+    /**
+     * Records the deciding conjunct of a disabled instance, or the conditions inside an enabled one.
+     *
+     * @param given whether the code can get these arguments; if not, the place is of no use to the search
+     */
+    void observe(Place<S> place, String action, Context.Item instance, State state, boolean enabled, boolean given) {
+        if (enabled) {
+            List<Context.Item> conjuncts = conjuncts(instance);
+            conjuncts.forEach(conjunct -> coverage.conjunct(action, conjunct.expr().position(), false));
+            coverage.reached(Point.enabled(action), place);
+            conditions.outcomes(instance, state, (expr, outcome) -> coverage.reached(new Point(action, expr.position(), true, outcome), place));
+            return;
+        }
+        Context.Item deciding = deciding(conjuncts(instance), state);
+        if (deciding != null) {
+            coverage.conjunct(action, deciding.expr().position(), true);
+            if (given) {
+                conditions.outcomes(deciding, state,
+                        (expr, outcome) -> coverage.reached(new Point(action, expr.position(), false, outcome), place));
+            }
+        }
+    }
+
+    /** Returns the only conjunct that is false; null if there are more or none. Those after it may be undefined. */
+    private Context.@Nullable Item deciding(List<Context.Item> conjuncts, State state) {
+        Context.Item only = null;
+        for (Context.Item conjunct : conjuncts) {
+            try {
+                if (!evaluator.holds(conjunct.expr(), conjunct.context(), state, engine.unknown())) {
+                    if (only != null) {
+                        return null;
+                    }
+                    only = conjunct;
+                }
+            } catch (EvalException | LimitException e) {
+                // What follows relies on what is undefined here.
+                return only;
+            }
+        }
+        return only;
+    }
+
+    /** Returns the conjuncts of an action's guard, looking through LETs and through definitions that are conjunctions. */
+    private List<Context.Item> conjuncts(Context.Item action) {
+        List<Context.Item> found = new ArrayList<>();
+        split(action.expr(), action.context(), found);
+        return found;
+    }
+
+    private void split(Expr expr, Context context, List<Context.Item> found) {
+        Definition definition = engine.definition(expr);
+        if (expr.is(Builtin.AND)) {
+            expr.parts().forEach(part -> split(part, context, found));
+        } else if (expr instanceof Expr.Let let) {
+            split(let.body(), context.enter(let), found);
+        } else if (definition != null && definition.kind() == Definition.Kind.OPERATOR && !engine.isInJava(definition)
+                && (definition.body().is(Builtin.AND) || !conditions.isOfState(expr))) {
+            split(definition.body(), context.enter((Expr.Call) expr), found);
+        } else if (conditions.isOfState(expr) && expr.parts().stream().noneMatch(this::isTraitors)) {
+            found.add(new Context.Item(expr, context));
+        }
+    }
+
+    private boolean isTraitors(Expr expr) {
+        Variable variable = engine.variable(expr);
+        return variable != null && variable.name().equals(traitors);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.synod.explore.steps;
+
+import dev.synod.runtime.system.Chance;
+import dev.synod.spec.resolved.Position;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** The coverage points of a specification that comparisons have reached, each with a state from which a search can go on. */
+@NullMarked
+final class SpecCoverage<S extends Record> {
+
+    /** Fewer nodes have no quorum that leaves one of them out. */
+    private static final int FEWEST_NODES = 3;
+    private static final int SHORT = 32;
+    private static final int TOURNAMENT = 8;
+
+    private final Chance chance = new Chance(1).split("coverage");
+    private final Map<Point, Entry<S>> points = new HashMap<>();
+    private final List<Entry<S>> entries = new ArrayList<>();
+    private final Map<Conjunct, Boolean> decided = new LinkedHashMap<>();
+
+    /** The outcome of a condition in an enabled instance of an action, or in the deciding conjunct of a disabled one. */
+    record Point(String action, Position position, boolean enabled, int outcome) {
+        static Point enabled(String action) {
+            return new Point(action, Position.NONE, true, 1);
+        }
+    }
+
+    /** A node in a state, and the run that leads there. */
+    record Place<S extends Record>(World<S> world, int node, String origin) {
+    }
+
+    private record Conjunct(String action, Position position) {
+    }
+
+    private static final class Entry<S extends Record> {
+        private Place<S> place;
+        private int hits;
+        private int visits;
+
+        Entry(Place<S> place) {
+            this.place = place;
+        }
+
+        long familiarity() {
+            return (hits + 1L) * (visits + 1L);
+        }
+    }
+
+    void conjunct(String action, Position position, boolean deciding) {
+        decided.merge(new Conjunct(action, position), deciding, Boolean::logicalOr);
+    }
+
+    /** Keeps a random one of the cheapest places: with the fewest nodes, from three on, and then after the fewest steps, roughly. */
+    void reached(Point point, Place<S> place) {
+        Entry<S> entry = points.computeIfAbsent(point, key -> {
+            entries.add(new Entry<>(place));
+            return entries.get(entries.size() - 1);
+        });
+        entry.hits++;
+        if (cost(place) < cost(entry.place) || (cost(place) == cost(entry.place) && chance.oneIn(entry.hits))) {
+            entry.place = place;
+        }
+    }
+
+    private static long cost(Place<?> place) {
+        int nodes = place.world().states().size();
+        return (long) (nodes < FEWEST_NODES ? Integer.MAX_VALUE - nodes : nodes) << Integer.SIZE
+                | Integer.highestOneBit(place.world().steps() / SHORT);
+    }
+
+    int points() {
+        return points.size();
+    }
+
+    /** Returns a place at which an action is enabled. */
+    Optional<Place<S>> enabling(String action) {
+        return Optional.ofNullable(points.get(Point.enabled(action))).map(entry -> entry.place);
+    }
+
+    /** Returns the place of a point that was seldom reached and seldom returned; there must be a point. */
+    Place<S> rare(Chance choice) {
+        Entry<S> best = entries.get(choice.below(entries.size()));
+        for (int i = 1; i < TOURNAMENT; i++) {
+            Entry<S> other = entries.get(choice.below(entries.size()));
+            best = other.familiarity() < best.familiarity() ? other : best;
+        }
+        best.visits++;
+        return best.place;
+    }
+
+    int conjuncts() {
+        return decided.size();
+    }
+
+    /** Returns the conjuncts that were never the only false one of their guard, in the order of the source. */
+    List<String> neverDeciding() {
+        return decided.keySet().stream().filter(conjunct -> !decided.getOrDefault(conjunct, false))
+                .sorted(Comparator.comparing((Conjunct each) -> each.position().module()).thenComparing(each -> each.position().line()))
+                .map(conjunct -> conjunct.position() + " in " + conjunct.action()).toList();
+    }
+}
