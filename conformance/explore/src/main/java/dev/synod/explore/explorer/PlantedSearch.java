@@ -73,9 +73,12 @@ final class PlantedSearch<S extends Record, M> {
             return same(mistake, ensembles.get(0).network().isShared() ? "what is written twice the memory holds once"
                     : "the network is a set, in which a message is once");
         }
-        // Where nothing new is sent, it is the same whom the mistake leaves out. All ways are tried on each walk, since who
-        // leaves out a receiver that has no use for the message is never found.
-        List<PlantedSend> ways = fresh ? mistake.ways(receivers) : List.of(mistake);
+        if (!fresh) {
+            // The walks with the mistake would be the same walks.
+            return same(mistake, "the network is a set, and had in it already all that was sent there, wherever the walks went");
+        }
+        // All ways are tried on each walk, since who leaves out a receiver that has no use for the message is never found.
+        List<PlantedSend> ways = mistake.ways(receivers);
         List<Probe<S, M>> probes = ways.stream().map(way -> way.in(instances.get(0).ensemble().algorithm()))
                 .map(wrong -> new Probe<>(instances.stream().map(i -> LoadedModel.ensemble(wrong, i.model())).toList(),
                         stepper, settings.model(), everyStep)).toList();
@@ -88,8 +91,7 @@ final class PlantedSearch<S extends Record, M> {
                 }
             }
         }
-        return fresh ? new PlantedSends.Result(mistake, Optional.empty(), List.of(), Optional.empty())
-                : same(mistake, "the network is a set, and had in it already all that was sent there, wherever the walks went");
+        return new PlantedSends.Result(mistake, Optional.empty(), List.of(), Optional.empty());
     }
 
     private PlantedSends.Result same(PlantedSend mistake, String why) {

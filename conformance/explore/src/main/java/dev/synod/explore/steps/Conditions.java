@@ -98,7 +98,8 @@ final class Conditions {
 
         private void inside(Expr expr, Context context, int calls) {
             List<Expr> parts = expr.parts();
-            if (left < 0 || expr instanceof Expr.Lambda || expr.is(Builtin.PRIME) || expr.is(Builtin.UNCHANGED) || expr.is(Builtin.ENABLED)) {
+            if (left < 0 || expr instanceof Expr.Lambda || expr.is(Builtin.PRIME) || expr.is(Builtin.UNCHANGED)
+                    || expr.is(Builtin.ENABLED)) {
                 return;
             } else if (expr.is(Builtin.IF)) {
                 inside(parts.get(test(parts.get(0), context, calls) ? 1 : 2), context, calls);

@@ -9,10 +9,13 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.explore.steps.SpecCoverage.Place;
 import dev.synod.explore.steps.SpecCoverage.Point;
+import dev.synod.runtime.values.RecordShape;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Position;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds out what an instance of an action adds to the coverage of the specification. */
 @NullMarked
 final class Guards<S extends Record> {
+
+    private static final int SEVERAL = 2;
 
     private final Engine engine;
     private final Evaluator evaluator;
@@ -46,7 +51,9 @@ final class Guards<S extends Record> {
             List<Context.Item> conjuncts = conjuncts(instance);
             conjuncts.forEach(conjunct -> coverage.conjunct(action, conjunct.expr().position(), false));
             coverage.reached(Point.enabled(action), place);
-            conditions.outcomes(instance, state, (expr, outcome) -> coverage.reached(new Point(action, expr.position(), true, outcome), place));
+            components(place, action);
+            conditions.outcomes(instance, state,
+                    (expr, outcome) -> coverage.reached(new Point(action, expr.position(), true, outcome), place));
             return;
         }
         Context.Item deciding = deciding(conjuncts(instance), state);
@@ -57,6 +64,27 @@ final class Guards<S extends Record> {
                         (expr, outcome) -> coverage.reached(new Point(action, expr.position(), false, outcome), place));
             }
         }
+    }
+
+    /** An assignment such as {@code x' = {}} has no condition, yet only a state in which x has another value tests it. */
+    private void components(Place<S> place, String action) {
+        S state = place.world().states().get(place.node());
+        RecordShape shape = RecordShape.of(state.getClass());
+        for (int i = 0; i < shape.size(); i++) {
+            coverage.reached(new Point(action, Position.NONE, true, -(kind(shape.value(state, i)) * shape.size() + i)), place);
+        }
+    }
+
+    /** Divides the values of a component into a few kinds, numbered from 0. */
+    private static int kind(@Nullable Object value) {
+        if (value instanceof Collection<?> all) {
+            return Math.min(all.size(), SEVERAL);
+        } else if (value instanceof Integer number) {
+            return Math.max(0, Math.min(number, SEVERAL));
+        } else if (value instanceof Enum<?> constant) {
+            return constant.ordinal();
+        }
+        return value == null || value.equals(false) ? 0 : 1;
     }
 
     /** Returns the only conjunct that is false; null if there are more or none. Those after it may be undefined. */

@@ -1,10 +1,12 @@
 package dev.synod.explore.steps;
 
+import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.system.Chance;
 import dev.synod.spec.resolved.Position;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,17 +17,21 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SpecCoverage<S extends Record> {
 
-    /** Fewer nodes have no quorum that leaves one of them out. */
+    /** Fewer nodes have no quorum that leaves one of them out; with a traitor it takes one more. */
     private static final int FEWEST_NODES = 3;
     private static final int SHORT = 32;
     private static final int TOURNAMENT = 8;
 
     private final Chance chance = new Chance(1).split("coverage");
     private final Map<Point, Entry<S>> points = new HashMap<>();
+    private final IdentityHashMap<Ensemble<?, ?>, Integer> sizes = new IdentityHashMap<>();
     private final List<Entry<S>> entries = new ArrayList<>();
     private final Map<Conjunct, Boolean> decided = new LinkedHashMap<>();
 
-    /** The outcome of a condition in an enabled instance of an action, or in the deciding conjunct of a disabled one. */
+    /**
+     * The outcome of a condition in an enabled instance of an action, or in the deciding conjunct of a disabled one. Without a
+     * position: that the action is enabled, or, with an outcome below 1, the kind of value that a component of the state has then.
+     */
     record Point(String action, Position position, boolean enabled, int outcome) {
         static Point enabled(String action) {
             return new Point(action, Position.NONE, true, 1);
@@ -57,7 +63,7 @@ final class SpecCoverage<S extends Record> {
         decided.merge(new Conjunct(action, position), deciding, Boolean::logicalOr);
     }
 
-    /** Keeps a random one of the cheapest places: with the fewest nodes, from three on, and then after the fewest steps, roughly. */
+    /** Keeps a random one of the cheapest places: with the fewest nodes that have real quorums, then after roughly the fewest steps. */
     void reached(Point point, Place<S> place) {
         Entry<S> entry = points.computeIfAbsent(point, key -> {
             entries.add(new Entry<>(place));
@@ -69,10 +75,15 @@ final class SpecCoverage<S extends Record> {
         }
     }
 
-    private static long cost(Place<?> place) {
-        int nodes = place.world().states().size();
-        return (long) (nodes < FEWEST_NODES ? Integer.MAX_VALUE - nodes : nodes) << Integer.SIZE
+    private long cost(Place<S> place) {
+        return (long) sizes.computeIfAbsent(place.world().ensemble(), SpecCoverage::size) << Integer.SIZE
                 | Integer.highestOneBit(place.world().steps() / SHORT);
+    }
+
+    private static int size(Ensemble<?, ?> ensemble) {
+        int nodes = ensemble.nodes().size();
+        boolean enough = ensemble.possibleTraitors().isEmpty() ? nodes >= FEWEST_NODES : ensemble.possibleTraitors().size() > FEWEST_NODES;
+        return enough ? nodes : Integer.MAX_VALUE - nodes;
     }
 
     int points() {

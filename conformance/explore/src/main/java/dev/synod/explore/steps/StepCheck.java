@@ -143,7 +143,8 @@ public final class StepCheck<S extends Record, M> {
         return searches.size() + " of " + actions().size() + " actions, each from a state of " + searches.values().stream()
                 .map(LocalSearch::nodes).distinct().sorted().map(Object::toString).collect(Collectors.joining(" or "))
                 + " nodes in which it is enabled; one node moves, " + (depth == Integer.MAX_VALUE ? "as far as it can"
-                        : "to depth " + depth + " or more") + "; " + Words.of(searches.values().stream().mapToInt(LocalSearch::states).sum(), "state")
+                        : "to depth " + depth + " or more") + "; "
+                + Words.of(searches.values().stream().mapToInt(LocalSearch::states).sum(), "state")
                 + (missing.isEmpty() ? "" : "; without " + String.join(", ", missing));
     }
 

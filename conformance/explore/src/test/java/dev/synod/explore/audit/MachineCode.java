@@ -63,11 +63,13 @@ final class MachineCode {
         if (!name.startsWith(MutantLoader.ALGORITHMS) || name.contains("Builder") || !methods.add(owner + "." + signature)) {
             return;
         }
-        if (!signature.startsWith("<init>") && !signature.startsWith("lambda$") && machines.stream().anyMatch(m -> m.getName().equals(name))) {
+        if (!signature.startsWith("<init>") && !signature.startsWith("lambda$")
+                && machines.stream().anyMatch(m -> m.getName().equals(name))) {
             // The method may be inherited or overridden.
             machines.forEach(machine -> reach(Type.getInternalName(machine), signature));
         }
-        new ClassReader(classes.computeIfAbsent(name, key -> MutantLoader.FILES.find(key).orElseThrow())).accept(new ClassVisitor(Opcodes.ASM9) {
+        byte[] bytes = classes.computeIfAbsent(name, key -> MutantLoader.FILES.find(key).orElseThrow());
+        new ClassReader(bytes).accept(new ClassVisitor(Opcodes.ASM9) {
             @Override
             public @Nullable MethodVisitor visitMethod(int access, String method, String type, @Nullable String generic,
                     String @Nullable [] thrown) {

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Measures the conformance checks with PIT's mutants of the machines. The properties {@code synod.seed} and {@code synod.mutants} choose
- * the sample of each algorithm, and {@code synod.algorithms} is a regular expression for their names.
+ * the sample of each algorithm, and {@code synod.algorithms} is a regular expression for their names. With {@code synod.mutant}, only
+ * those of the sample are run whose names match it.
  */
 @NullMarked
 @Isolated
@@ -36,7 +37,8 @@ class MachineMutationTest {
     private static final int SAMPLE = Integer.getInteger("synod.mutants", 15);
 
     static Stream<String> algorithms() {
-        return Algorithms.all().stream().map(AlgorithmProvider::name).filter(name -> name.matches(System.getProperty("synod.algorithms", ".*")));
+        return Algorithms.all().stream().map(AlgorithmProvider::name)
+                .filter(name -> name.matches(System.getProperty("synod.algorithms", ".*")));
     }
 
     @ParameterizedTest
@@ -50,17 +52,18 @@ class MachineMutationTest {
         try (MutantChecks checks = new MutantChecks(algorithm)) {
             // Each mutant draws its own rank, so that an edit of the machine changes little of the sample.
             for (BytecodeMutant mutant : all.stream().sorted(Comparator.comparingInt(
-                    each -> new Chance(SEED).split(name + each.name()).below(Integer.MAX_VALUE))).limit(SAMPLE).toList()) {
+                    each -> new Chance(SEED).split(name + each.name()).below(Integer.MAX_VALUE))).limit(SAMPLE)
+                    .filter(each -> each.name().matches(System.getProperty("synod.mutant", ".*"))).toList()) {
                 checks.killer(mutant).ifPresentOrElse(check -> killed.merge(check, 1, Integer::sum), () -> {
                     survivors.add(mutant.name());
                     System.out.println(name + "\t" + mutant.name() + "\tsurvives at " + mutant.description());
                 });
             }
         }
-        System.out.println(name + ": " + Math.min(SAMPLE, all.size()) + " of " + all.size() + " mutants with seed " + SEED + ", "
-                + survivors.size() + " survive, killed by " + killed);
+        System.out.println(name + ": of " + all.size() + " mutants, sampled with seed " + SEED + ", " + survivors.size()
+                + " survive; killed by " + killed);
 
-        assertThat(killed).isNotEmpty();
+        assertThat(all).isNotEmpty();
         assertThat(survivors).isSubsetOf(Files.readAllLines(SURVIVORS).stream().map(line -> line.split("\t"))
                 .filter(fields -> fields[0].equals(name)).map(fields -> fields[1]).toList());
     }
@@ -69,7 +72,8 @@ class MachineMutationTest {
     @Tag("sweep")
     void aMutantIsKilledAndTheUnchangedClassSurvives() {
         AlgorithmProvider<?, ?> algorithm = Algorithms.named("lamport-clock");
-        BytecodeMutant mutant = MachineCode.mutants(algorithm).stream().filter(each -> each.name().contains("addition")).findFirst().orElseThrow();
+        BytecodeMutant mutant = MachineCode.mutants(algorithm).stream().filter(each -> each.name().contains("addition"))
+                .findFirst().orElseThrow();
         BytecodeMutant same = new BytecodeMutant("same", "", mutant.className(), mutant.method(),
                 () -> MutantLoader.FILES.find(mutant.className()).orElseThrow());
 

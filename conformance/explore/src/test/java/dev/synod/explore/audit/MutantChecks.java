@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
-/** A part of the conformance checks of {@code synod audit --explore}, run on one mutant after another with the specification loaded once. */
+/** A part of the conformance checks of {@code synod audit --explore}, for many mutants with the specification loaded once. */
 @NullMarked
 final class MutantChecks implements Closeable {
 
@@ -31,6 +31,7 @@ final class MutantChecks implements Closeable {
     private static final int SCHEDULES = 1_000;
     private static final long STEPS = 500;
     private static final int VALIDATED = 12;
+    private static final int FOR_SURVIVORS = 200;
     private static final int COMPARED = 6;
     /** A mutant that works so many times as much as the original in a check, plus the slack, does not terminate. */
     private static final long SLOWER = 100;
@@ -40,6 +41,7 @@ final class MutantChecks implements Closeable {
     private final SpecFolders folders = new SpecFolders(List.of(SPECS));
     private final Replayer replayer = Replayer.of(folders);
     private final StepCheck.Specification specification;
+    private final List<Schedule> all;
     private final Set<ByteBuffer> validated = new HashSet<>();
     private final List<Check> checks = new ArrayList<>();
     private final List<MutantLoader.Usage> usages = new ArrayList<>();
@@ -55,7 +57,7 @@ final class MutantChecks implements Closeable {
         this.algorithm = algorithm;
         Path module = folders.module(algorithm.spec());
         specification = new StepCheck.Specification(module);
-        List<Schedule> all = Sizes.schedules(algorithm, SCHEDULES, 1, STEPS);
+        all = Sizes.schedules(algorithm, SCHEDULES, 1, STEPS);
         Sizes.spread(all, VALIDATED).stream().filter(schedule -> schedule.steps() <= STEPS).sorted((a, b) -> a.nodes() - b.nodes())
                 .forEach(schedule -> checks.add(new Check("trace validation", subject -> conforms(subject.algorithm(), schedule))));
         RecordedTraces.check(RecordedTraces.folder(Path.of("../../traces"), SPECS, module.getParent()), replayer).stream()
@@ -109,7 +111,11 @@ final class MutantChecks implements Closeable {
                 return Optional.of("exception");
             }
         }
-        return Optional.empty();
+        // The audit shows that the original passes these, so they are run for survivors only.
+        return Sizes.spread(all, FOR_SURVIVORS).stream().allMatch(schedule -> {
+            MutantLoader.restart(SLACK);
+            return conforms(subject.algorithm(), schedule);
+        }) ? Optional.empty() : Optional.of("trace validation");
     }
 
     @Override

@@ -49,7 +49,8 @@ public final class MutantLoader extends ClassLoader {
     /** Returns an algorithm with a mutated class, or with none. */
     static AlgorithmProvider<?, ?> load(AlgorithmProvider<?, ?> algorithm, @Nullable BytecodeMutant mutant) {
         try {
-            return (AlgorithmProvider<?, ?>) new MutantLoader(mutant).loadClass(algorithm.getClass().getName()).getConstructor().newInstance();
+            return (AlgorithmProvider<?, ?>) new MutantLoader(mutant).loadClass(algorithm.getClass().getName())
+                    .getConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(algorithm.name(), e);
         }
@@ -96,7 +97,8 @@ public final class MutantLoader extends ClassLoader {
         reader.accept(new ClassVisitor(Opcodes.ASM9, writer) {
             @Override
             public MethodVisitor visitMethod(int access, String name, String type, @Nullable String generic, String @Nullable [] thrown) {
-                return new Probes(super.visitMethod(access, name, type, generic, thrown), number(reader.getClassName() + "." + name + type));
+                int method = number(reader.getClassName() + "." + name + type);
+                return new Probes(super.visitMethod(access, name, type, generic, thrown), method);
             }
         }, 0);
         return writer.toByteArray();
