@@ -78,7 +78,7 @@ final class AuditCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (schedules < 1) {
             throw new UnusableInputException("--schedules", Integer.toString(schedules), "a number, 1 or more",
-                    "ask for more: an audit without a run shows nothing");
+                    "use a larger number");
         }
         PrintWriter out = spec.commandLine().getOut();
         if (!mutants.isEmpty()) {

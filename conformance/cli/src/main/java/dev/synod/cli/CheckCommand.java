@@ -320,7 +320,7 @@ final class CheckCommand implements Callable<Integer> {
             options = options.withCheckpoints(checkpoint, resume);
         } else if (resume) {
             throw new UnusableInputException("--resume", "no --checkpoint", "how often to save the search from now on",
-                    "add --checkpoint 10, say");
+                    "add --checkpoint MINUTES");
         }
         return distributed ? options.withDistribution(new Distribution(workers == null ? 2 : workers, host)) : options;
     }

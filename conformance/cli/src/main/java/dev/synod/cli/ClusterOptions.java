@@ -123,7 +123,7 @@ final class ClusterOptions {
         console.printf("%,d events, %,d messages sent, %,d lost on purpose or by full queues, %,d frames or connections rejected; "
                 + "faults: %s%s%n", result.events(), result.total().sent(), result.total().lost(), result.total().rejected(),
                 faults.isEmpty() ? "none" : faults, result.missed() == 0 ? ""
-                        : "; " + result.missed() + " more were planned and could not strike (nemesis.log tells why)");
+                        : "; " + result.missed() + " more were planned and could not strike (see nemesis.log)");
         result.failures().forEach(failure -> console.println("failed: " + failure));
         console.printf("traces: %s; replay them with: synod replay --merge %s%n", out.resolve("traces"),
                 Words.shell(out.resolve("traces")));

@@ -105,13 +105,13 @@ final class ConvertCommand implements Callable<Integer> {
             return formats.open(trace);
         } catch (UncheckedIOException e) {
             throw new UnusableInputException(trace.toString(), "a file that cannot be read ("
-                    + Words.why(e.getCause()) + ")", "a trace", "check its name and that you may read it");
+                    + Words.why(e.getCause()) + ")", "a trace", "check its name and permissions");
         }
     }
 
     private UnusableInputException cannotWrite(IOException e) {
         return new UnusableInputException("--out", out + " cannot be written (" + Words.why(e) + ")",
-                "a file in a folder where you may write", "name another file");
+                "a file in a writable directory", "name another file");
     }
 
     private void tell(String what) {
@@ -148,7 +148,7 @@ final class ConvertCommand implements Callable<Integer> {
         // Stock TLC would run them.
         ForeignFiles.refuseClasses(modules, library.library());
         written.writeTo(out.toAbsolutePath().getParent());
-        tell(out + " and its configuration; hold the trace to the specification with");
+        tell(out + " and its configuration; validate the trace with");
         tell("  cd " + Words.shell(out.toAbsolutePath().getParent()) + " && java -DTLA-Library="
                 + Words.shell(String.join(java.io.File.pathSeparator,
                         modules.stream().map(p -> p.toAbsolutePath().normalize().toString()).toList()))
@@ -188,7 +188,7 @@ final class ConvertCommand implements Callable<Integer> {
         }
         if (outcome.ambiguous() >= 0) {
             tell(trace + ": " + outcome.states() + " states explain the trace up to event " + outcome.ambiguous()
-                    + ", and there is no saying which it was. Log more of the variables");
+                    + ", and it is unknown which one occurred. Log more of the variables");
             return ExitCode.UNDECIDED.status();
         }
         tell(out + ": " + (result.events() + 1) + " states" + (result.complete() ? "" : " of an incomplete trace"));

@@ -223,7 +223,7 @@ final class ExploreCommand implements Callable<Integer> {
             OutputFile.write(file, departure.get().trace());
         } catch (IOException e) {
             throw new UnusableInputException("--failures", file + " cannot be written (" + Words.why(e)
-                    + ")", "a folder where you may write", "name another folder");
+                    + ")", "a writable directory", "name another folder");
         }
         return file.toString();
     }

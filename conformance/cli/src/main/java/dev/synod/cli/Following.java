@@ -77,7 +77,7 @@ final class Following {
                 }
             };
         } catch (IOException | IllegalArgumentException e) {
-            throw new UnusableInputException("--listen", "port " + port + ", which cannot be had ("
+            throw new UnusableInputException("--listen", "port " + port + ", which cannot be opened ("
                     + e.getClass().getSimpleName() + ")", "a free port of this machine, or 0", "name another port");
         }
     }
@@ -91,7 +91,7 @@ final class Following {
         } catch (TraceFormatException e) {
             return malformed(name, e.getMessage());
         } catch (UncheckedIOException e) {
-            return malformed(name, name + ": cannot be read further (" + e.getCause().getMessage() + "). Look at what writes it");
+            return malformed(name, name + ": cannot be read further (" + e.getCause().getMessage() + "). Check the program that writes it");
         } finally {
             done = true;
             remove(hook);

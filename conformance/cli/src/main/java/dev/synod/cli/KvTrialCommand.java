@@ -88,7 +88,7 @@ final class KvTrialCommand implements Callable<Integer> {
         console.printf("%d clients: %,d gets and %,d writes answered, %,d calls given up; history: %s%n", clients, outcome.gets(),
                 outcome.writes(), outcome.givenUp(), outcome.history());
         boolean tooLong = longestGap != null && outcome.gap().compareTo(Times.parse(longestGap)) > 0;
-        console.printf(Locale.ROOT, "the longest time in which no client had an answer: %.1f s%s%n", outcome.gap().toMillis() / 1e3,
+        console.printf(Locale.ROOT, "the longest time without a response: %.1f s%s%n", outcome.gap().toMillis() / 1e3,
                 tooLong ? "; failed, expected at most " + longestGap : "");
         boolean calmTooLong = outcome.calmGap().compareTo(Times.parse(longestCalmGap)) > 0;
         console.printf(Locale.ROOT, "the same once all faults were over: %.1f s%s%n", outcome.calmGap().toMillis() / 1e3,
@@ -104,8 +104,8 @@ final class KvTrialCommand implements Callable<Integer> {
         int status = ClusterOptions.status(List.of(nodes, history),
                 tooLong || calmTooLong || tooFew || !outcome.failures().isEmpty() || !outcome.cluster().failures().isEmpty());
         if (status == ExitCode.AS_EXPECTED.status() && (outcome.writes() == 0 || !outcome.unread().isEmpty())) {
-            console.println(outcome.writes() == 0 ? "undecided: no write was answered, so that none could be lost"
-                    : "undecided: at the end nobody could read " + String.join(", ", outcome.unread()));
+            console.println(outcome.writes() == 0 ? "undecided: no write was acknowledged, so none could be lost"
+                    : "undecided: at the end no client could read " + String.join(", ", outcome.unread()));
             console.flush();
             return ExitCode.UNDECIDED.status();
         }

@@ -124,7 +124,7 @@ final class MutateCommand implements Callable<Integer> {
                     "leave one out, or two");
         }
         if (pin && (codeOnly || noModel || !models.isEmpty() || !only.isEmpty())) {
-            throw new UnusableInputException("--pin", "not all mutants of the liveness", "all of them",
+            throw new UnusableInputException("--pin", "not all liveness mutants", "all of them",
                     "leave out --code-only, --no-model, --model and --only");
         }
         if (noModel && !models.isEmpty()) {
@@ -132,7 +132,7 @@ final class MutateCommand implements Callable<Integer> {
         }
         if (limit != null && limit < 1) {
             throw new UnusableInputException("--limit", limit.toString(), "a number, 1 or more",
-                    "ask for more: without a mutant nothing is shown");
+                    "use a larger number");
         }
         Duration limitOfOne = TimeLimits.parse("--time-limit", timeLimit);
         if (livenessOnly) {

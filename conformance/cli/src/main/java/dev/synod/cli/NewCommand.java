@@ -110,7 +110,7 @@ final class NewCommand implements Callable<Integer> {
             }
         }
         throw new UnusableInputException("--inside", "no folder with specs and impl/algorithms in or above "
-                + Words.path(in.toAbsolutePath()), "the project of the kit itself",
+                + Words.path(in.toAbsolutePath()), "a checkout of Synod",
                 "change to it (or name it, --in DIR), or make a project of your own: synod new NAME");
     }
 

@@ -124,7 +124,7 @@ final class ProveCommand implements Callable<Integer> {
                         + ": " + String.join(", ", result.obligations().stream().filter(o -> o.step().isEmpty()
                                 && o.name().startsWith("the invariant implies ")).map(ProofResult.Judged::goal).toList()));
             }
-            out.println("  " + result.proved() + " of " + result.obligations().size() + " obligations proved. The proof rests on "
+            out.println("  " + result.proved() + " of " + result.obligations().size() + " obligations proved. The proof relies on "
                     + String.join("; ", result.rests()));
             if (result.obligations().stream().anyMatch(o -> o.verdict() == ProofVerdict.REFUTED)) {
                 out.println("  A counterexample to induction is not a run of the algorithm: its first state only has to satisfy the invariant");

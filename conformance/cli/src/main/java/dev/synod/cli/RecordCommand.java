@@ -65,7 +65,7 @@ final class RecordCommand implements Callable<Integer> {
             }
             out.flush();
         }
-        out.println("Recorded into " + Words.path(into) + ". Look at every verdict before you commit it.");
+        out.println("Recorded into " + Words.path(into) + ". Review every verdict before you commit it.");
         out.flush();
         return ExitCode.AS_EXPECTED.status();
     }

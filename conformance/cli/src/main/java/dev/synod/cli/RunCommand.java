@@ -129,7 +129,7 @@ final class RunCommand implements Callable<Integer> {
                 algorithm, used, result.events(), seconds, result.events() / Math.max(seconds, 1e-9), result.crashes(),
                 result.lost(), result.ending().name().toLowerCase(Locale.ROOT));
         if (!result.stopped().isEmpty()) {
-            console.printf("stopped for ever: %s%s%n", String.join(", ", result.stopped().stream().map(NodeId::toString).toList()),
+            console.printf("stopped permanently: %s%s%n", String.join(", ", result.stopped().stream().map(NodeId::toString).toList()),
                     simulation.ensemble().crashes() ? "" : ", which the system model of " + algorithm + " forbids: nodes that need "
                             + "an answer will wait forever");
         }
@@ -154,7 +154,7 @@ final class RunCommand implements Callable<Integer> {
         String command = "synod run " + algorithm + " --synchronizer " + synchronizer;
         if (policy != null) {
             throw new UnusableInputException(command, "--policy " + policy,
-                    "no policy, since rounds leave nothing to choose", "leave it out");
+                    "no policy, because rounds are deterministic", "leave it out");
         } else if (out == null || out.equals("-") || split != null) {
             throw new UnusableInputException(command, split != null ? "--split" : "no file for two traces",
                     "--out FILE, beside which the synchronizer's trace will stand", "name a file");
@@ -190,7 +190,7 @@ final class RunCommand implements Callable<Integer> {
             return (result.synchronizer().failure().isEmpty() ? ExitCode.AS_EXPECTED : ExitCode.WRONG).status();
         } catch (IllegalArgumentException e) {
             throw new UnusableInputException(command, e.getMessage(),
-                    "an algorithm that goes ahead in rounds, and nodes, faults and options that it can run with above a"
+                    "a synchronous algorithm, and nodes, faults and options that it can run with above a"
                             + " synchronizer", "see synod run --help and synod list");
         }
     }
@@ -206,7 +206,7 @@ final class RunCommand implements Callable<Integer> {
 
     private static UnusableInputException unwritable(Path file, IOException e) {
         return new UnusableInputException("--out", file + " cannot be written (" + Words.why(e) + ")",
-                "a file in a folder where you may write", "name another file");
+                "a file in a writable directory", "name another file");
     }
 
     private <S extends Record, M> Simulation<S, M> configured(AlgorithmProvider<S, M> provider, long used) {

@@ -138,15 +138,15 @@ final class Starter {
 
     private static void checkNames(String name, String group) {
         if (!NAME.matcher(name).matches()) {
-            throw unusable(name, "a name that is not of lower-case words joined by hyphens");
+            throw unusable(name, "a name that is not lower-case words joined by hyphens");
         }
         boolean isPackage = GROUP.matcher(group).matches() && SourceVersion.isName(group);
         if (!isPackage || group.equals("java") || group.startsWith("java.")) {
-            throw new UnusableInputException("--group", "\"" + group + "\", which is no name of a package",
+            throw new UnusableInputException("--group", "\"" + group + "\", which is not a package name",
                     "words joined by dots, such as org.example", "name another one");
         }
         if (!SourceVersion.isName(group + "." + name.replace("-", ""))) {
-            throw unusable(name, "a word that Java keeps for itself");
+            throw unusable(name, "a Java keyword");
         }
     }
 
@@ -161,10 +161,10 @@ final class Starter {
     static Starter inside(String family, String name) {
         for (String part : List.of(family, name)) {
             if (!NAME.matcher(part).matches()) {
-                throw unusable(part, "a name that is not of lower-case words joined by hyphens");
+                throw unusable(part, "a name that is not lower-case words joined by hyphens");
             }
             if (!SourceVersion.isName(part.replace("-", ""))) {
-                throw unusable(part, "a word that Java keeps for itself");
+                throw unusable(part, "a Java keyword");
             }
         }
         if (family.equals(SharedModules.FOLDER) || name.equals(SharedModules.FOLDER)) {
@@ -191,8 +191,8 @@ final class Starter {
 
     private static UnusableInputException unusable(String name, String found) {
         return new UnusableInputException("NAME", "\"" + name + "\", " + found,
-                "a name such as lock or two-phase-commit, of which a folder, a module (TwoPhaseCommit), a package and a"
-                        + " class can have theirs", "choose another name");
+                "a name such as lock or two-phase-commit, from which a directory, a module (TwoPhaseCommit), a package"
+                        + " and a class are named", "choose another name");
     }
 
     /** Returns the name of the module and of the machine's class. */

@@ -35,7 +35,7 @@ final class WrittenProofs {
                             + ", which is not"));
         }
         if (!proof.rests().isEmpty()) {
-            out.println("  Besides the solver this rests on " + String.join(", ", proof.rests()));
+            out.println("  Apart from the solver, this relies on " + String.join(", ", proof.rests()));
         }
         boolean confirmed = tlapm == null || compare(proof, tlapm, module, library, out);
         out.flush();
@@ -52,7 +52,7 @@ final class WrittenProofs {
             return false;
         }
         if (said.isEmpty()) {
-            out.println("  " + tlapm + " is not installed here, so that nothing is said of its verdicts");
+            out.println("  " + tlapm + " is not installed, so its verdicts are not reported");
             return false;
         }
         out.println(String.format("  %-32s %-10s %s", "leaf", "here", "tlapm"));

@@ -10,7 +10,7 @@ class BenchCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "bench | it is not said what to measure",
+        "bench | no benchmark is named",
         "bench elections | synod bench messages FAMILY",
         "bench messages elections --specs ../../specs | a family: agreement, ",
         "bench messages chang-roberts --nodes 0 --specs ../../specs | numbers from 1 on",

@@ -116,7 +116,7 @@ class CommandsTest {
         CommandRun run = CommandRun.of("run", "ricart-agrawala", "--seed", "1", "--faults", "stops=1", "--steps", "5000", "--out",
                 trace.toString());
         assertThat(run.status()).as(run::all).isZero();
-        assertThat(run.out()).containsPattern("stopped for ever: p\\d, which the system model of ricart-agrawala forbids")
+        assertThat(run.out()).containsPattern("stopped permanently: p\\d, which the system model of ricart-agrawala forbids")
                 .contains("ended: quiet");
 
         CommandRun replay = CommandRun.of("replay", trace.toString(), "--specs", SPECS);
@@ -162,7 +162,7 @@ class CommandsTest {
         Path traces = folder.resolve("traces");
         CommandRun first = CommandRun.of("record", "chang-roberts", "--specs", SPECS, "--traces", traces.toString());
         assertThat(first.status()).isZero();
-        assertThat(first.out()).contains("new        ").contains("diverged at event ").contains("Look at every verdict");
+        assertThat(first.out()).contains("new        ").contains("diverged at event ").contains("Review every verdict");
         Path recorded = Path.of(TRACES, "election", "chang-roberts");
         for (Path file : Files.list(recorded).toList()) {
             assertThat(traces.resolve("election/chang-roberts").resolve(file.getFileName())).hasSameBinaryContentAs(file);
@@ -266,11 +266,11 @@ class CommandsTest {
                 Arguments.of("\"spec\":\"synod/Synod\"", "\"spec\":\"../../etc/passwd\"", "there is no"),
                 Arguments.of(",\"Decree\":{\"#set\":[\"honey\",\"olive\",\"wine\"]}", "",
                         "no value for the constant Decree"),
-                Arguments.of("\"Decree\"", "\"Law\":1,\"Decree\"", "Law, which is no constant"),
+                Arguments.of("\"Decree\"", "\"Law\":1,\"Decree\"", "Law, which is not a constant"),
                 Arguments.of("[[\"p1\",0],", "[[\"p1\",7],", "do not satisfy an ASSUME"),
-                Arguments.of("\"null\":\"BLANK\"", "\"null\":\"NONE\"", "NONE, which is no constant"),
+                Arguments.of("\"null\":\"BLANK\"", "\"null\":\"NONE\"", "NONE, which is not a constant"),
                 Arguments.of("\"null\":\"BLANK\",", "", "no value for the constant BLANK"),
-                Arguments.of("\"observed\":[", "\"observed\":[\"bribes\",", "bribes as observed, which is no variable"));
+                Arguments.of("\"observed\":[", "\"observed\":[\"bribes\",", "bribes as observed, which is not a variable"));
     }
 
     @ParameterizedTest
@@ -321,7 +321,7 @@ class CommandsTest {
         "replay F --specs none                       | none",
         "audit nothing --specs ../../specs           | Known: ",
         "audit --specs none                          | none",
-        "bench                                       | what to measure",
+        "bench                                       | no benchmark is named",
         "bench explore nothing                       | Known: ",
         "bench explore synod --specs none            | none",
         "check none.json                             | none.json",
@@ -369,7 +369,7 @@ class CommandsTest {
         assertThat(bad.status()).as(bad.all()).isEqualTo(1);
         assertThat(bad.out()).contains("event     7 at a: Respond", "possible  map[\"y\"] = \"1\"", "--by k");
         assertThat(other.status()).as(other.all()).isEqualTo(2);
-        assertThat(other.out()).contains("cannot be looked at apart by their argument c");
+        assertThat(other.out()).contains("cannot be partitioned by their argument c");
         CommandRun merged = CommandRun.of("replay", "--by", "k", "--merge", TRACES + "/paxos/linearizable-map/two-keys.ndjson");
         assertThat(merged.status()).isEqualTo(2);
         assertThat(merged.all()).contains("--by");
@@ -480,7 +480,7 @@ class CommandsTest {
         "synod --bound Nat=0.., the bounds Nat <- 0..",
         "synod --without Lose, LoseSlip",
         "synod --crashes -1, -1 times",
-        "synod --at-most Foo=1, no disjunct",
+        "synod --at-most Foo=1, not a disjunct",
         "synod --symmetry Priest, Seat",
         "synod --constraint x=, CONSTRAINT x=",
         "synod --option colour=red, Unknown option colour",

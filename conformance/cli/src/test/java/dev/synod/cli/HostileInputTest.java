@@ -60,7 +60,7 @@ class HostileInputTest {
         assertThat(run("replay", trace)).isZero();
         Files.write(specs.resolve("Count.class"), new byte[] {1});
         assertThat(run("replay", trace)).isZero();
-        assertThat(out.toString()).contains("Count.class is passed over");
+        assertThat(out.toString()).contains("Count.class is ignored");
         Path itf = folder.resolve("out.itf.json");
         assertThat(run("convert", trace, "--to", "itf", "--out", itf)).isZero();
         Path tla = folder.resolve("Out.tla");

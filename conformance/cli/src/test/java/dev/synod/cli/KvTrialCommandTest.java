@@ -95,7 +95,7 @@ class KvTrialCommandTest {
     void aStoreThatDoesNotAnswerInTimeHasFailed() {
         assertThat(trial("--nodes 3 --for 1s --seed 1 --clients 1 --keys 1 --longest-gap 1ms --longest-calm-gap 2ms"
                 + " --least-calls 1000000")).as(() -> out + err).isEqualTo(1);
-        assertThat(out).contains("no client had an answer", "failed, expected at most 1ms", "once all faults were over",
+        assertThat(out).contains("without a response", "failed, expected at most 1ms", "once all faults were over",
                 "failed, expected at most 2ms", "failed: expected at least 1", "history.ndjson: ok, ");
     }
 
@@ -139,17 +139,17 @@ class KvTrialCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
             kv trial --clients 0                | needs clients and keys
             kv trial --keys 0                   | needs clients and keys
-            kv trial --pause 3                  | no length of time
-            kv trial --longest-gap long         | no length of time
-            kv trial --longest-calm-gap long    | no length of time
-            kv trial --calm -1s                 | no length of time
+            kv trial --pause 3                  | not a duration
+            kv trial --longest-gap long         | not a duration
+            kv trial --longest-calm-gap long    | not a duration
+            kv trial --calm -1s                 | not a duration
             kv trial --nemesis flood            | names no fault
             kv trial --nodes 0                  | at least one node
             kv trial --mutant none              | no mutant none
             bench kv --rounds 0                 | 1 or more
             bench kv --clients 0                | needs nodes, clients and rounds
             bench kv --nodes 0                  | needs nodes, clients and rounds
-            bench kv --for 3                    | no length of time
+            bench kv --for 3                    | not a duration
             bench kv --dir nosuch               | no such directory
             """)
     void whatCannotRunIsReportedAndNothingIsStarted(String command, String why) {

@@ -108,7 +108,7 @@ class NewCommandTest {
 
     @ParameterizedTest
     @CsvSource({"flooding, FAMILY/NAME", "a/b/c, FAMILY/NAME", "Traversal/flooding, lower-case words", "traversal/Flooding, lower-case words",
-        "../flooding, lower-case words", "traversal/class, Java keeps for itself", "lib/flooding, shared", "traversal/node, something else",
+        "../flooding, lower-case words", "traversal/class, a Java keyword", "lib/flooding, shared", "traversal/node, something else",
         "traversal/bags, standard module"})
     void aPlaceInsideThatCannotBeIsReported(String inside, String expected) throws IOException {
         house();
@@ -137,8 +137,8 @@ class NewCommandTest {
         "../lock     | lower-case words",
         "lock/two    | lower-case words",
         "schloß      | lower-case words",
-        "new         | Java keeps for itself",
-        "class       | Java keeps for itself",
+        "new         | a Java keyword",
+        "class       | a Java keyword",
         "sequences   | standard module",
         "tlc         | standard module",
         "node        | something else in the project has, Node",

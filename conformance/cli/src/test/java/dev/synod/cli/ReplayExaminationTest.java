@@ -97,7 +97,7 @@ class ReplayExaminationTest {
         assertThat(model.out()).contains("five.ndjson:6: the trace violates the invariant Small",
                 "event     5 at a: Push(v = 5)", "false     Len(s) < Max", "5 < 5 is false",
                 "MCStack.tla:3:10", "state     s = <<1, 2, 3, 4>> -> <<1, 2, 3, 4, 5>>",
-                "warning   the property Live is not judged", "again     synod replay " + trace + " --model MCStack");
+                "warning   the property Live is not checked", "again     synod replay " + trace + " --model MCStack");
         CommandRun invariant = synod(trace, "--invariant", "Short", "--json");
         assertThat(invariant.status()).isEqualTo(1);
         JsonNode json = new ObjectMapper().readTree(invariant.out());

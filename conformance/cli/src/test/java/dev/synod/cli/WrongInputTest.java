@@ -91,7 +91,7 @@ class WrongInputTest {
         "cluster paxos --out @/c --for 3                    | such as 500ms or 30s",
         "cluster paxos --out @/c --nemesis frob             | \"frob\" names no fault",
         "kv get x --at nowhere                              | such as http://127.0.0.1:8080",
-        "bench                                              | it is not said what to measure",
+        "bench                                              | no benchmark is named",
         "course                                             | a command is missing, one of list, new",
         "kv                                                 | synod: --dir is missing",
         "prove nope --specs @/nothing                       | or a folder with such",

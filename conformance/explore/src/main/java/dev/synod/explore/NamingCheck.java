@@ -29,7 +29,7 @@ public final class NamingCheck {
         for (String action : new TreeSet<>(actions.keySet())) {
             List<String> parameters = spec.actions().get(action);
             if (parameters == null) {
-                differences.add("the machine's action " + action + " is no disjunct of the specification's next-state "
+                differences.add("the machine's action " + action + " is not a disjunct of the specification's next-state "
                         + "relation; these are: " + String.join(", ", spec.actions().keySet()));
             } else if (!parameters.subList(0, Math.min(parameters.size(), actions.get(action).parameters().size()))
                             .equals(actions.get(action).parameters())
@@ -40,14 +40,14 @@ public final class NamingCheck {
         }
         for (String action : spec.actions().keySet()) {
             if (!actions.containsKey(action)) {
-                differences.add("the specification's action " + action + " is no action of the machine; these are: "
+                differences.add("the specification's action " + action + " is not an action of the machine; these are: "
                         + String.join(", ", new TreeSet<>(actions.keySet())));
             }
         }
         Set<String> variables = Set.copyOf(spec.variables());
         for (String component : machine.components()) {
             if (!variables.contains(component)) {
-                differences.add("the state component " + component + " is no variable of the specification; these are: "
+                differences.add("the state component " + component + " is not a variable of the specification; these are: "
                         + String.join(", ", spec.variables()));
             }
         }

@@ -125,7 +125,7 @@ public final class RecordedTraces {
                     "no JSON (" + LocatedJson.problem(e) + ")", "an object of expectations", "correct the file");
         } catch (IOException e) {
             throw unusable(file, "a file that cannot be read", "which verdict each trace must get",
-                    "check that it is there and that you may read it");
+                    "check that it exists and is readable");
         }
         Set<String> present = new HashSet<>();
         try (Stream<Path> all = Files.list(folder)) {

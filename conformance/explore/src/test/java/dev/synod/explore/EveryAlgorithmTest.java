@@ -161,11 +161,11 @@ class EveryAlgorithmTest {
 
         assertThat(NamingCheck.differences(names(), new SpecOutline(spec.variables(), renamed)))
                 .hasSize(2)
-                .anyMatch(d -> d.contains("the machine's action " + first + " is no disjunct") && d.contains(first + "X"))
-                .anyMatch(d -> d.contains(first + "X is no action of the machine"));
+                .anyMatch(d -> d.contains("the machine's action " + first + " is not a disjunct") && d.contains(first + "X"))
+                .anyMatch(d -> d.contains(first + "X is not an action of the machine"));
         assertThat(NamingCheck.differences(names(), new SpecOutline(List.of("other"), spec.actions())))
                 .isNotEmpty()
-                .allMatch(d -> d.contains("is no variable of the specification; these are: other"));
+                .allMatch(d -> d.contains("is not a variable of the specification; these are: other"));
     }
 
     private NamingContract names() {
@@ -305,7 +305,7 @@ class EveryAlgorithmTest {
         Exploration e = subject.explorer(planted.algorithm()).run();
 
         assertThat(e.outcome()).as(planted.where()).isEqualTo(Outcome.MORE);
-        assertThat(e.reason()).contains("begins in a state that is no initial state");
+        assertThat(e.reason()).contains("starts in a state that is not an initial state");
         assertThat(e.departure().orElseThrow().result().verdict()).isInstanceOf(Verdict.Diverged.class);
     }
 

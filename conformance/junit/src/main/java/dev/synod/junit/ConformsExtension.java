@@ -117,7 +117,7 @@ final class ConformsExtension implements ParameterResolver, AfterEachCallback {
 
     private static AssertionFailedError nothingRecorded(String what, String remedy) {
         return Failures.of("The test " + what + ", so there is nothing to validate. " + remedy
-                + ", or take @Conforms away.");
+                + ", or remove @Conforms.");
     }
 
     /**

@@ -93,7 +93,7 @@ final class TakenActions implements AutoCloseable {
     /** Returns what to look at first where a mapping skips lines: these may be the missing actions. */
     private String skipped() {
         SkippedLines lines = results.stream().map(ReplayResult::skipped).reduce(SkippedLines::and).orElse(SkippedLines.NONE);
-        return lines.lines() == 0 ? "" : "Look first whether they are among the lines that the mapping skips: " + lines + "."
+        return lines.lines() == 0 ? "" : "First check whether they are among the lines that the mapping skips: " + lines + "."
                 + System.lineSeparator();
     }
 }

@@ -192,14 +192,14 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
         if (verdict == ModelVerdict.SKIPPED) {
             getLog().warn("No model was run. Deep models need -Dsynod.deep.");
         } else if (verdict == ModelVerdict.UNUSABLE) {
-            throw new MojoExecutionException(names(failures) + " cannot be checked; the stories are above.");
+            throw new MojoExecutionException(names(failures) + " cannot be checked; see the diagnostics above.");
         } else if (verdict == ModelVerdict.UNDECIDED) {
-            throw new MojoFailureException(names(failures) + ": undecided; the stories are above.");
+            throw new MojoFailureException(names(failures) + ": undecided; see the diagnostics above.");
         } else if (verdict == ModelVerdict.UNEXPECTED) {
-            throw new MojoFailureException(names(failures) + ": not as expected; the stories are above.");
+            throw new MojoFailureException(names(failures) + ": not as expected; see the diagnostics above.");
         } else if (verdict == ModelVerdict.UNSUPPORTED && failOnUnsupported) {
-            throw new MojoFailureException(names(failures) + ": not supported by the tools at hand; the stories are "
-                    + "above. -Dsynod.failOnUnsupported=false lets them be.");
+            throw new MojoFailureException(names(failures) + ": not supported by this TLC; see the"
+                    + " diagnostics above. -Dsynod.failOnUnsupported=false skips them.");
         }
     }
 

@@ -33,7 +33,7 @@ abstract class AbstractModulesMojo extends AbstractToolMojo {
         List<String> bad = reports.stream().filter(report -> report.status().isFailure())
                 .map(report -> report.module().getFileName().toString()).toList();
         if (!bad.isEmpty()) {
-            throw new MojoFailureException(goal() + ": " + String.join(", ", bad) + "; the stories are above.");
+            throw new MojoFailureException(goal() + ": " + String.join(", ", bad) + "; see the diagnostics above.");
         }
     }
 

@@ -60,7 +60,7 @@ abstract class AbstractSpecMojo extends AbstractMojo {
             return;
         }
         if (isByHand() && !isTheOneToDoIt()) {
-            getLog().debug("The specifications are looked at once, from the folder in which Maven was started.");
+            getLog().debug("The specifications are checked once, from the folder in which Maven was started.");
             return;
         }
         try {

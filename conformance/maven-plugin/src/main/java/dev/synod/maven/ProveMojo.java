@@ -88,7 +88,7 @@ public final class ProveMojo extends AbstractModulesMojo {
 
     private static Stream<String> lines(CheckedTheorem theorem) {
         return theorem.upTo().isEmpty() ? Stream.of()
-                : Stream.of(theorem.name() + " rests on what is not proved: " + String.join(", ", theorem.upTo()));
+                : Stream.of(theorem.name() + " relies on unproved statements: " + String.join(", ", theorem.upTo()));
     }
 
     private static ModuleReport report(Path module, ProofVerdict verdict, String proved, Stream<String> story) {

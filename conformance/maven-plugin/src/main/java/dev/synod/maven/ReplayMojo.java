@@ -199,8 +199,8 @@ public final class ReplayMojo extends AbstractWorkMojo {
         boolean fails = examination.fails(results);
         examination.lines(results).forEach(fails ? getLog()::error : getLog()::info);
         if (!bad.isEmpty() || fails) {
-            throw new MojoFailureException(goal() + ": " + (bad.isEmpty() ? "all traces together are not what is asked for"
-                    : String.join(", ", bad)) + "; the stories are above.");
+            throw new MojoFailureException(goal() + ": " + (bad.isEmpty() ? "the traces together fail a check"
+                    : String.join(", ", bad)) + "; see the diagnostics above.");
         }
     }
 

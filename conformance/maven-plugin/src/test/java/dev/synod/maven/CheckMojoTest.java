@@ -70,7 +70,7 @@ class CheckMojoTest {
         mojo.execute();
         Files.writeString(siblings, text.replace("\"Light\"", "\"Lihgt\""));
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoExecutionException.class)
-                .hasMessageContaining("siblings.json:1:").hasMessageContaining("which is no model of manifest.json");
+                .hasMessageContaining("siblings.json:1:").hasMessageContaining("which is not a model of manifest.json");
     }
 
     @Test
@@ -104,7 +104,7 @@ class CheckMojoTest {
         set("sarif", folder.resolve("target/light.sarif").toFile());
         Files.writeString(folder.resolve("specs/light/Light.cfg"), "INIT Init\nNEXT Next\nINVARIANT Dark\n");
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class)
-                .hasMessage("light/Light: not as expected; the stories are above.");
+                .hasMessage("light/Light: not as expected; see the diagnostics above.");
         assertThat(log.lines).contains("ERROR light/Light: expected success, found safety failure",
                 "ERROR   property  Dark is false in state 2",
                 "ERROR   again     mvn verify -DskipTests -pl :lights -am -Dsynod.model=light/Light -Dsynod.rerun");
@@ -220,7 +220,7 @@ class CheckMojoTest {
     void unsupportedModelFailsUnlessAskedNotTo() throws Exception {
         Files.writeString(folder.resolve("specs/light/Light.tla"), "---- MODULE Light ----\nEXTENDS ShiViz\n====\n");
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class)
-                .hasMessageContaining("not supported by the tools at hand");
+                .hasMessageContaining("not supported by this TLC");
         set("failOnUnsupported", false);
         mojo.execute();
         assertThat(log.lines).anySatisfy(line -> assertThat(line).contains("NOT SUPPORTED: module ShiViz"));

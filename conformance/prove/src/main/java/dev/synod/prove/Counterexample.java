@@ -91,7 +91,7 @@ public record Counterexample(Map<String, Value> constants, Map<String, Value> be
                 });
             }
         }
-        lines.add(!isWithoutMeaning() ? "where " + goal + " is false" : (goal.isEmpty() ? "" : goal + " has no meaning there, ")
+        lines.add(!isWithoutMeaning() ? "where " + goal + " is false" : (goal.isEmpty() ? "" : goal + " is undefined there, ")
                 + "since TLA+ leaves this open: " + undefined + ". TLC would stop there with an error");
         Stream.of(before, after).flatMap(state -> state.entrySet().stream()).filter(e -> hasNoBag(e.getValue())).map(Map.Entry::getKey)
                 .distinct().forEach(name -> lines.add("(In " + name + " an element is there zero times or less: that is no bag, as IsABag "

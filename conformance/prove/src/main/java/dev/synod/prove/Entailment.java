@@ -109,7 +109,7 @@ public final class Entailment {
     public Answer prove(Claim claim) {
         for (Claim.Name name : claim.names()) {
             if (homonyms.isElsewhere(name.called())) {
-                return new Answer(false, name.called() + " means something else in a module that this one extends. Call it by another name");
+                return new Answer(false, name.called() + " means something else in a module that this one extends. Rename it");
             }
         }
         for (Claim part : new Opening(specification, homonyms).of(claim)) {
@@ -135,7 +135,7 @@ public final class Entailment {
                 return new Answer(false, e.place() + " " + e.getMessage());
             }
         }
-        return new Answer(false, "There are kinds of values that never settle");
+        return new Answer(false, "There are values whose types cannot be inferred");
     }
 
     /**

@@ -576,7 +576,7 @@ final class Evaluator implements StandardModules.Operands {
         } else if (value instanceof Val.Thing thing && !known.isOpen(thing.sort())) {
             Val.Case opened = values.opened(thing, k -> k instanceof Kind.Rec || k instanceof Kind.Fun || k instanceof Kind.Seq
                     || k instanceof Kind.Tuple);
-            need(opened.when(), at, "may ask for the domain of a value that is no function");
+            need(opened.when(), at, "may ask for the domain of a value that is not a function");
             return opened.value() == Val.NOWHERE ? values.of(List.of()) : domain(opened.value(), at);
         } else if (value instanceof Val.Rec rec) {
             return values.of(rec.fields().keySet().stream().map(values::text).toList());
@@ -606,7 +606,7 @@ final class Evaluator implements StandardModules.Operands {
             Val.Row row = values.row(function);
             Expr<IntSort> place = number(argument, at);
             need(logic.and(logic.atMost(logic.number(1), place), logic.atMost(place, row.length())), at,
-                    "may ask for a place that a sequence does not have");
+                    "may index a sequence outside its domain");
             return row.at().apply(place);
         }
         Val.Map map = (Val.Map) as(function, Val.Map.class, () -> new Kind.Fun(known.fresh(), known.fresh()), at);
@@ -645,7 +645,7 @@ final class Evaluator implements StandardModules.Operands {
             List<BoolExpr> ways = new ArrayList<>();
             for (Val.Case each : v == Val.NOWHERE ? List.<Val.Case>of() : values.cases(v)) {
                 if (!(each.value() instanceof Val.Rec rec)) {
-                    throw new UntranslatableException("asks whether a value that is no record is in a set of records",
+                    throw new UntranslatableException("asks whether a value that is not a record is in a set of records",
                             record.origin());
                 }
                 ways.add(rec.fields().keySet().equals(sets.keySet()) ? logic.and(each.when(),
@@ -1063,7 +1063,7 @@ final class Evaluator implements StandardModules.Operands {
         String wanted = name;
         String place = module;
         return meanings.computeIfAbsent(module + "!!" + name, n -> specification.find(place, wanted)
-                .orElseThrow(() -> new UntranslatableException("uses " + wanted + ", which has no meaning here", at)));
+                .orElseThrow(() -> new UntranslatableException("uses " + wanted + ", which is undefined here", at)));
     }
 
     /** Returns what a constant or variable stands for within an instance; empty if it is one of the specification itself. */

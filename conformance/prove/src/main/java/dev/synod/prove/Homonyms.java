@@ -39,7 +39,7 @@ final class Homonyms {
                         elsewhere.add(name);
                     } else if (there.isPresent() && !isSame(there.get(), here.get())) {
                         throw new UnusableInputException(root, name + ", which means one thing in " + module + " and another here",
-                                "names that a proof cannot confuse", "call one of the two something else");
+                                "names that a proof cannot confuse", "rename one of them");
                     }
                 });
             }

@@ -658,7 +658,7 @@ final class Induction {
                 continue;
             }
         }
-        throw new UntranslatableException("has kinds of values that never settle", Origin.NONE);
+        throw new UntranslatableException("has values whose types cannot be inferred", Origin.NONE);
     }
 
     private Translation translate(Supplier<Context> contexts, Universe universe, boolean whole, List<ProofModule.Conjunct> others) {
@@ -677,6 +677,6 @@ final class Induction {
                 }
             }
         }
-        throw new UntranslatableException("has kinds of values that never settle", Origin.NONE);
+        throw new UntranslatableException("has values whose types cannot be inferred", Origin.NONE);
     }
 }

@@ -81,13 +81,13 @@ final class Judge {
                 .filter(c -> c.name().equals(found.goal()) && second.truth(c.formula(), null, List.of(), after, null).isTrue())
                 .findFirst().map(c -> found.goal() + " is true").orElse(null);
         if (goal == null && before.isEmpty()) {
-            goal = second.truth(proof.init(), null, List.of(), after, null).isFalse() ? "this is no initial state" : null;
+            goal = second.truth(proof.init(), null, List.of(), after, null).isFalse() ? "this is not an initial state" : null;
         } else if (goal == null) {
             goal = held.stream().filter(c -> second.truth(c.formula(), null, List.of(), before, null).isFalse())
                     .findFirst().map(c -> c.name() + " is false before the step").orElse(null);
             if (goal == null && !found.action().isEmpty()
                     && second.leads(proof.next(), isNameless(found) ? null : found.action(), values(found.arguments()), before, after).isFalse()) {
-                goal = "this is no step";
+                goal = "this is not a step";
             }
         }
         return Optional.ofNullable(goal).map(g -> "by the second evaluator " + g);
@@ -135,7 +135,7 @@ final class Judge {
                 } else {
                     stepper.holds(0, before);
                 }
-                return Optional.of("by the engine it has a meaning");
+                return Optional.of("by the engine it is defined");
             } catch (SpecException e) {
                 return Optional.empty();
             }
@@ -198,7 +198,7 @@ final class Judge {
             if (found.before().isEmpty()) {
                 int[] first = state(stepper, found.after());
                 return stepper.holds(1, first) ? Optional.of("there " + found.goal() + " is true")
-                        : stepper.initial().stream().noneMatch(s -> Arrays.equals(s, first)) ? Optional.of("this is no initial state")
+                        : stepper.initial().stream().noneMatch(s -> Arrays.equals(s, first)) ? Optional.of("this is not an initial state")
                         : Optional.empty();
             }
             int[] before = state(stepper, found.before());
@@ -218,7 +218,7 @@ final class Judge {
             } else {
                 stepper.event(new TraceEvent(1, "-", null, found.action(), found.arguments(), found.after())).from(before, after::add);
             }
-            return after.isEmpty() ? Optional.of("this is no step")
+            return after.isEmpty() ? Optional.of("this is not a step")
                     : after.stream().allMatch(s -> stepper.holds(1, s)) ? Optional.of(found.goal() + " is true after the step")
                     : Optional.empty();
         } catch (SpecException e) {
@@ -248,7 +248,7 @@ final class Judge {
         try (BoundedSpec spec = load(found, highest, asked(found).stream().map(ProofModule.Conjunct::name).toList())) {
             return found.reached(reached(spec.stepper(), found, highest));
         } catch (SpecException e) {
-            return found.reached("Whether that state can be reached is not known: " + e.getMessage());
+            return found.reached("It is unknown whether that state is reachable: " + e.getMessage());
         }
     }
 
@@ -385,12 +385,12 @@ final class Judge {
             IntBuffer state = open.remove();
             Optional<ProofModule.Conjunct> wrong = asked.isEmpty() ? Optional.empty() : isFalse(stepper, found, asked, state);
             if (wrong.isPresent()) {
-                String there = wrong.get().name() + " is false in a state that can be reached" + way(stepper, from, state) + ". ";
+                String there = wrong.get().name() + " is false in a reachable state" + way(stepper, from, state) + ". ";
                 if (induction.proof().properties().contains(wrong.get())) {
-                    return there + "So the algorithm is wrong, or the property: no invariant helps";
+                    return there + "So the algorithm or the property is wrong, and no invariant can prove it";
                 }
                 // Perhaps a property is false, too, further on, which is the graver fault.
-                noInvariant = there + "So it is no invariant, whatever is added to it";
+                noInvariant = there + "So it is not an invariant, whatever is added to it";
                 asked = induction.proof().properties();
             }
             stepper.successors(state.array(), next -> {
@@ -408,9 +408,9 @@ final class Judge {
         }
         boolean numbers = found.before().values().stream().mapToLong(Judge::highest).anyMatch(n -> n > NONE);
         String among = "with these constants" + (numbers ? " and numbers up to " + highest : "");
-        return !open.isEmpty() ? "Whether that state can be reached is not known: it is not among the first " + from.size() + " " + among
-                : from.size() == 1 ? "Whether that state can be reached is not known: " + among + " no step leads out of the initial state"
-                : "That state cannot be reached " + among + ": it is not among the " + from.size() + " states that can. Say what is "
-                        + "impossible about it: that is a conjunct which the invariant lacks";
+        return !open.isEmpty() ? "It is unknown whether that state is reachable: it is not among the first " + from.size() + " " + among
+                : from.size() == 1 ? "It is unknown whether that state is reachable: " + among + " no step leads out of the initial state"
+                : "That state cannot be reached " + among + ": it is not among the " + from.size() + " states that can. Add a"
+                        + " conjunct to the invariant that excludes it";
     }
 }

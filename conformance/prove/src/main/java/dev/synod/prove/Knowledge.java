@@ -105,7 +105,7 @@ final class Knowledge {
 
     private Kind now(Kind kind, int depth) {
         if (depth > DEEPEST) {
-            throw new UntranslatableException("is a value that may contain others of its own kind, as deep as one likes", null);
+            throw new UntranslatableException("is a recursively nested value", null);
         } else if (kind instanceof Kind.Thing thing) {
             int root = find(thing.sort());
             return uses.containsKey(root) ? now(uses.get(root), depth + 1) : new Kind.Thing(root);

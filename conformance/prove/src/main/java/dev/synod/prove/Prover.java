@@ -261,7 +261,7 @@ public final class Prover {
 
     private static UnusableInputException untranslatable(Path module, UntranslatableException e) {
         return new UnusableInputException(module.toString(), e.place() + " " + e.getMessage(), "a specification that has a translation",
-                "say it in another way");
+                "write it in another form");
     }
 
     /**

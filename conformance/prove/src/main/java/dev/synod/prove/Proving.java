@@ -81,7 +81,7 @@ final class Proving implements AutoCloseable {
 
     private ProofResult result(List<ProofResult.Judged> judged) {
         return new ProofResult(specification.root(), judged, translation.rests(Version.getFullVersion()),
-                translation.unused.stream().map(u -> "An assumption is not made use of: " + u).toList());
+                translation.unused.stream().map(u -> "An assumption is not used: " + u).toList());
     }
 
     /**
@@ -100,9 +100,9 @@ final class Proving implements AutoCloseable {
         int briefly = Math.min(BRIEFLY, limit);
         boolean once = limit <= BRIEFLY;
         boolean done = settle(judged, briefly, once ? WORLDS * limit : limit / 2, once, whole, each);
-        String vacuous = answer(sound) == Solving.Answer.PROVED ? "The assumptions and the invariant contradict each other, so that "
-                + "everything would follow from them" : never.stream().allMatch(n -> answer(n) == Solving.Answer.PROVED)
-                        ? "No state is an initial one, so that everything would be true of all states that are reached" : "";
+        String vacuous = answer(sound) == Solving.Answer.PROVED ? "The assumptions and the invariant contradict each other, so"
+                + " anything would follow from them" : never.stream().allMatch(n -> answer(n) == Solving.Answer.PROVED)
+                        ? "No state satisfies the initial predicate, so every invariant would hold vacuously" : "";
         if (!vacuous.isEmpty()) {
             ProofResult.Judged impossible = new ProofResult.Judged("what is assumed is possible", "", "", ProofVerdict.UNKNOWN, vacuous,
                     Optional.empty());
@@ -170,7 +170,7 @@ final class Proving implements AutoCloseable {
             reason += ". In a finite instance it found this step, but " + against.get().confirmed().get();
         }
         if (!refuted && isGoal && !worlds.unspoken().isEmpty()) {
-            reason += ". It knows nothing of " + String.join(", ", worlds.unspoken()) + ", of which there is no translation";
+            reason += ". It has no facts about " + String.join(", ", worlds.unspoken()) + ", which has no translation";
         }
         return new ProofResult.Judged(obligation.name(), obligation.step(), obligation.goal(),
                 refuted ? ProofVerdict.REFUTED : ProofVerdict.UNKNOWN, reason, against);

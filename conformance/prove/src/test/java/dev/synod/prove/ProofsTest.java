@@ -129,10 +129,10 @@ class ProofsTest {
         assertThat(result.obligations().get(0).against().orElseThrow().action()).isEqualTo(action);
     }
 
-    /** Where the algorithm is wrong no further conjunct helps, and the advice must not be to look for one. */
+    /** Where the algorithm or the property is wrong no further conjunct helps, and the advice must not be to look for one. */
     @ParameterizedTest
-    @CsvSource({"x < 1, x < 2, x < 1 is false in a state that can be reached, the algorithm is wrong",
-        "x < 9, x < 1, x < 1 is false in a state that can be reached, it is no invariant"})
+    @CsvSource({"x < 1, x < 2, x < 1 is false in a reachable state, the algorithm or the property is wrong",
+        "x < 9, x < 1, x < 1 is false in a reachable state, it is not an invariant"})
     void saysWhatNoConjunctCanSave(String property, String conjunct, String said, String advice) throws IOException {
         Path module = Files.writeString(folder.resolve("Wrong.tla"), """
                 ---- MODULE Wrong ----

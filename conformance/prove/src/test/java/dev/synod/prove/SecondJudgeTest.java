@@ -50,12 +50,12 @@ class SecondJudgeTest {
         Judge judge = new Judge(specification, module, List.of(), induction);
         List<ProofModule.Conjunct> held = induction.proof().conjuncts();
         assertThat(judge.objection(found(4, "Up", 2, 6, "Small"), held)).isEmpty();
-        assertThat(judge.objection(found(4, "Up", 3, 6, "Small"), held)).contains("by the second evaluator this is no step");
-        assertThat(judge.objection(found(4, "Up", 5, 9, "Small"), held)).contains("by the second evaluator this is no step");
+        assertThat(judge.objection(found(4, "Up", 3, 6, "Small"), held)).contains("by the second evaluator this is not a step");
+        assertThat(judge.objection(found(4, "Up", 5, 9, "Small"), held)).contains("by the second evaluator this is not a step");
         assertThat(judge.objection(found(3, "Up", 2, 5, "Small"), held))
                 .contains("by the second evaluator Even is false before the step");
         assertThat(judge.objection(found(2, "Up", 1, 3, "Small"), held)).contains("by the second evaluator Small is true");
-        assertThat(judge.objection(found(-1, "", 0, 7, "Small"), held)).contains("by the second evaluator this is no initial state");
+        assertThat(judge.objection(found(-1, "", 0, 7, "Small"), held)).contains("by the second evaluator this is not an initial state");
     }
 
     /** TLC's evaluator fails in both steps, since its model has few numbers. But only one of them has no meaning. */

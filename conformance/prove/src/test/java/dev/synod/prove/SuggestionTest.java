@@ -59,7 +59,7 @@ class SuggestionTest {
         Suggestion found = suggest(election("TRUE", ""));
 
         assertThat(found.proved()).isFalse();
-        assertThat(found.open().orElseThrow().reached()).contains("OneChair is false in a state that can be reached");
+        assertThat(found.open().orElseThrow().reached()).contains("OneChair is false in a reachable state");
     }
 
     @Test

@@ -45,7 +45,7 @@ final class AliasedStates extends ForwardingTrace {
 
     @Override
     public List<String> notes() {
-        return Stream.concat(source.notes().stream(), Stream.of("these fields are no variables, as from an ALIAS, and are not checked: "
+        return Stream.concat(source.notes().stream(), Stream.of("these fields are not variables, as from an ALIAS, and are not checked: "
                 + source.header().shared().stream().filter(name -> !variables.contains(name)).collect(Collectors.joining(", ")))).toList();
     }
 

@@ -162,7 +162,7 @@ final class MergedReplay {
             } catch (UncheckedIOException e) {
                 sources.forEach(TraceSource::close);
                 throw new TraceFormatException(opened.toString(), 1, 0, "a file that cannot be read (" + Words.why(e.getCause()) + ")",
-                        "a log", "Check its name and that you may read it");
+                        "a log", "Check its name and permissions");
             } catch (RuntimeException e) {
                 sources.forEach(TraceSource::close);
                 throw e;
@@ -498,7 +498,7 @@ final class MergedReplay {
         if (verdict instanceof Verdict.Ok) {
             merge.cutShort().forEach(log -> warnings.add("the last line of " + log + " is cut short and was left out"));
             if (!complete) {
-                warnings.add("a log has no footer: these are the beginnings of logs, perhaps not the whole");
+                warnings.add("a log has no footer: the logs may be prefixes");
             }
         }
         return new ReplayResult(name, header, verdict, complete, events, session.coverage(), warnings,

@@ -292,7 +292,7 @@ public final class Replayer implements Closeable {
             return ReplayResult.unusable(trace.toString(), null, e.getMessage());
         } catch (UncheckedIOException e) {
             return ReplayResult.unusable(trace.toString(), null, trace + ": the file cannot be read ("
-                    + Words.why(e.getCause()) + "). Check its name and that you may read it");
+                    + Words.why(e.getCause()) + "). Check its name and permissions");
         }
     }
 
@@ -402,7 +402,7 @@ public final class Replayer implements Closeable {
                 warnings.add("the last line is cut short and was left out");
             }
             if (!reader.complete() && !followed.stopped()) {
-                warnings.add(reader.missingEnd() + ": it is the beginning of a run, perhaps not the whole");
+                warnings.add(reader.missingEnd() + ": it may be a prefix of the run");
             }
         }
         return judged(new ReplayResult(reader.name(), header, verdict, reader.complete(), followed.events(), session.coverage(),
@@ -505,12 +505,12 @@ public final class Replayer implements Closeable {
             return whole;
         }
         if (!header.observed().isEmpty() || !header.shared().isEmpty()) {
-            throw new SpecException("the events cannot be looked at apart by their argument " + by + ": the trace logs "
+            throw new SpecException("the events cannot be partitioned by their argument " + by + ": the trace logs "
                     + "variables (observed or shared). Replay it as a whole (without --by)");
         }
         if (examination.coverage() || !examination.properties().isEmpty()) {
-            throw new SpecException("the events cannot be looked at apart by their argument " + by + " where properties "
-                    + "are judged or places counted. Replay the trace as a whole (without --by)");
+            throw new SpecException("the events cannot be partitioned by their argument " + by + " when properties"
+                    + " or coverage are checked. Replay the trace as a whole (without --by)");
         }
         checker.checkSeparable(by);
         return new SeparateSession(whole, trace, by, coming);

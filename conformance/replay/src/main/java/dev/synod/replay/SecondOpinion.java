@@ -156,10 +156,10 @@ final class SecondOpinion implements StepJudge {
     ReplayResult judged(ReplayResult of) {
         Verdict verdict = of.verdict();
         if (verdict instanceof Verdict.Ok && !violated.isEmpty()) {
-            objection = "two judges disagree on an invariant: by the second " + violated.values().iterator().next();
+            objection = "the two evaluators disagree on an invariant: by the second " + violated.values().iterator().next();
         } else if (verdict instanceof Verdict.Violated v && of.header().hidden().isEmpty()) {
             v.violations().stream().filter(x -> kept.contains(x.property())).findFirst().ifPresent(x -> objection =
-                    "two judges disagree on an invariant: by the engine " + x.property() + " is violated at event "
+                    "the two evaluators disagree on an invariant: by the engine " + x.property() + " is violated at event "
                             + (x.event() == null ? 0 : x.event().n()) + "; by the second it is TRUE in every state");
         }
         if (objection != null && !(verdict instanceof Verdict.Malformed)) {
@@ -237,7 +237,7 @@ final class SecondOpinion implements StepJudge {
         for (Map<String, dev.synod.trace.Value> state : states) {
             Truth initially = evaluator == null || initial == null ? null : evaluator.truth(initial, null, List.of(), state(state), null);
             if (counted(initially) == Answer.FORBIDDEN && objection == null) {
-                objection = "two judges disagree on an initial state: by the engine it is one; by the second this is FALSE: "
+                objection = "the two evaluators disagree on an initial state: by the engine it is one; by the second this is FALSE: "
                         + evaluator.refutation(initial, null, state(state), null);
             }
         }
@@ -261,7 +261,7 @@ final class SecondOpinion implements StepJudge {
                 }
             }
             if (everywhere && !states.isEmpty()) {
-                violated.putIfAbsent(invariant, invariant + " is FALSE after event " + events + ", by TLC's it holds");
+                violated.putIfAbsent(invariant, invariant + " is FALSE after event " + events + ", but by the engine it holds");
             }
         }
         events++;

@@ -144,8 +144,8 @@ final class SeparateSession implements SpecChecker.Session {
 
     @Override
     public Verdict quiet(long events, long line) {
-        return new Verdict.Unknown("the run is said to have ended because nothing more could happen, which is not asked of a "
-                + "trace that is looked at in parts: replay it as a whole (without --by)", List.of());
+        return new Verdict.Unknown("the run is said to have ended because nothing more could happen, which is not asked of a"
+                + " partitioned trace: replay it as a whole (without --by)", List.of());
     }
 
     @Override
@@ -198,7 +198,7 @@ final class SeparateSession implements SpecChecker.Session {
     }
 
     private static SpecException notPutTogether() {
-        return new SpecException("the states of the whole are not put together where a trace is looked at in parts");
+        return new SpecException("the states of a partitioned trace are not combined");
     }
 
     @Override

@@ -164,7 +164,7 @@ class ConfigurationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "CONSTANT N = 3 M = 4 | M, which is no constant | constants are N",
+        "CONSTANT N = 3 M = 4 | M, which is not a constant | constants are N",
         "CONSTANT N = 3 Limmit <- Two | Limmit | Limit, Two",
         "CONSTANT N = 3 Limit <- Tow | Tow | Limit, Two",
         "CONSTANT N = 3 Limit <- Twice | which has 1 parameters | Limit, which has 0",
@@ -175,10 +175,10 @@ class ConfigurationTest {
         "CONSTANT N = 3 INIT Init NEXT Plus | Plus | without parameters",
         "CONSTANT N = 3 CONSTRAINT Smal | Smal | Small",
         "CONSTANT N = 3 ACTION_CONSTRAINT Slou | Slou | Slow",
-        "CONSTANT N = 3 CONSTRAINT Slow | Slow | predicate of one state",
+        "CONSTANT N = 3 CONSTRAINT Slow | Slow | state predicate",
         "CONSTANT N = 3 INVARIANT Lou | Lou | not defined",
-        "CONSTANT N = 3 SPECIFICATION Bounded | no fairness | pass over",
-        "CONSTANT N = 3 SPECIFICATION Secret | no fairness | pass over",
+        "CONSTANT N = 3 SPECIFICATION Bounded | no fairness | would ignore",
+        "CONSTANT N = 3 SPECIFICATION Secret | no fairness | would ignore",
     })
     void whatCannotBeObeyedIsRefused(String config, String what, String known) throws IOException {
         assertThat(result("Gate.tla", config, "{\"v\":3}\n").verdict()).isInstanceOfSatisfying(Verdict.Malformed.class,

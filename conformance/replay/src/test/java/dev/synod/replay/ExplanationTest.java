@@ -102,6 +102,6 @@ class ExplanationTest {
                 + "A(v) == Slow(1) /\\ Slow(2) /\\ Slow(3) /\\ Slow(4) /\\ Slow(5) /\\ Slow(6) /\\ x' = v /\\ v < 0\n"
                 + "Next == \\E v \\in 1..900 : A(v)";
         String story = story(spec, "A | {'v':3} | {'x':3}");
-        assertThat(story).containsAnyOf("to say more takes too long", "3 < 0 is false");
+        assertThat(story).containsAnyOf("a fuller diagnostic would take too long", "3 < 0 is false");
     }
 }

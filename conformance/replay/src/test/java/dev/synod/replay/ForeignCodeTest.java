@@ -88,7 +88,7 @@ class ForeignCodeTest {
         JavaCode.into(specs, "Steps", CODE.formatted("Steps", TELLS));
         ReplayResult result = replay(1, List.of());
         nothingRan(result);
-        assertThat(result.warnings()).singleElement().asString().contains("Steps.class is passed over", "--library " + specs);
+        assertThat(result.warnings()).singleElement().asString().contains("Steps.class is ignored", "--library " + specs);
         assertThat(replay(2, List.of()).verdict()).isInstanceOf(Verdict.Diverged.class);
     }
 
@@ -112,7 +112,7 @@ class ForeignCodeTest {
         try (Replayer replayer = Replayer.of(SpecFolders.near(trace))) {
             ReplayResult result = replayer.replay(trace);
             nothingRan(result);
-            assertThat(result.warnings()).singleElement().asString().contains("lib", "Steps.class is passed over");
+            assertThat(result.warnings()).singleElement().asString().contains("lib", "Steps.class is ignored");
         }
     }
 
@@ -129,8 +129,8 @@ class ForeignCodeTest {
         Files.copy(specs.resolve("tlc2/overrides/TLCOverrides.class"), specs.resolve("tlc2.overrides.TLCOverrides.class"));
         ReplayResult result = replay(1, List.of());
         nothingRan(result);
-        assertThat(result.warnings()).anyMatch(w -> w.contains("Strings.class is passed over"))
-                .anyMatch(w -> w.contains("tlc2.overrides.TLCOverrides.class is passed over"));
+        assertThat(result.warnings()).anyMatch(w -> w.contains("Strings.class is ignored"))
+                .anyMatch(w -> w.contains("tlc2.overrides.TLCOverrides.class is ignored"));
     }
 
     @Test
@@ -139,8 +139,8 @@ class ForeignCodeTest {
         JavaCode.into(specs, "Naturals", CODE.formatted("Naturals", TELLS));
         ReplayResult result = replay(1, List.of());
         nothingRan(result);
-        assertThat(result.warnings()).anyMatch(w -> w.contains("Naturals.tla is passed over: Naturals is a standard module"))
-                .anyMatch(w -> w.contains("Naturals.class is passed over"));
+        assertThat(result.warnings()).anyMatch(w -> w.contains("Naturals.tla is ignored: Naturals is a standard module"))
+                .anyMatch(w -> w.contains("Naturals.class is ignored"));
     }
 
     /** The class path of a program of which the kit is a part has classes that are no operators. */

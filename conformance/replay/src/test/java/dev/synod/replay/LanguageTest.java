@@ -183,7 +183,7 @@ class LanguageTest {
         assertThat(spec(spec).shared("f", "s").event("1", "Inc", null, "{'f':{'#except':[],'#gone':[9]}}").isMalformed())
                 .contains("no such key");
         assertThat(spec(spec).shared("s").event("1", "Take", null, "{'s':{'#except':[[1,1]]}}").isMalformed())
-                .contains("no function");
+                .contains("not a function");
         assertThat(spec(spec).observed("f").event("7", "Inc", null, "{'f':1}").isMalformed()).contains("a node of the run");
         // A node outside of the domain, such as a coordinator, can take steps that change nothing there.
         spec(spec).observed("f").event("7", "Take", null, null).isOk();

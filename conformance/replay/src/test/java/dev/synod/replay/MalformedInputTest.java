@@ -70,7 +70,7 @@ class MalformedInputTest {
     @CsvSource(delimiter = '|', value = {
         "{'Node':{'#set':['a']}}|no value for the constant Max",
         "{}|no value for the constants Node, Max",
-        "{'Node':{'#set':['a']},'Max':5,'Min':0}|Min, which is no constant",
+        "{'Node':{'#set':['a']},'Max':5,'Min':0}|Min, which is not a constant",
         "{'Node':'a','Max':5}|Synod cannot evaluate the initial predicate",
         "{'Node':{'#set':['a']},'Max':null}|the header does not say which constant"
     })

@@ -117,8 +117,8 @@ class PropertiesTest {
         ReplayResult result = fork(1, 2).judging(NONE, List.of("Live", "Both")).replay();
         assertThat(result.verdict()).isInstanceOf(Verdict.Ok.class);
         assertThat(result.warnings()).satisfiesExactly(
-                w -> assertThat(w).startsWith("the property Live is not judged").contains("<>(at = \"joined\")"),
-                w -> assertThat(w).startsWith("a part of the property Both is not judged"));
+                w -> assertThat(w).startsWith("the property Live is not checked").contains("<>(at = \"joined\")"),
+                w -> assertThat(w).startsWith("a part of the property Both is not checked"));
     }
 
     @Test
@@ -138,8 +138,8 @@ class PropertiesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "Nothing | the invariant Nothing is not defined",
-        "Slow    | speaks of more than one state",
-        "Fall    | speaks of more than one state",
+        "Slow    | is not a state predicate",
+        "Fall    | is not a state predicate",
         "Grows   | "})
     void aNameThatIsNoInvariant(String name, String said) {
         assertThat(fork(1).judging(List.of(name), NONE).isMalformed()).contains(said == null ? name : said);
@@ -205,10 +205,10 @@ class PropertiesTest {
                 + "Set(b) == x' = (IF b > 3 THEN 1 ELSE 2) /\\ y' = b\nNext == \\E b \\in Nat : Set(b)\n"
                 + "Small == y < 4\nLess == x < 1\n====\n";
         assertThat(TestTrace.of(folder, spec).shared("x").event("n", "Set", null, "{'x':2}")
-                .judging(List.of("Small"), NONE).isUnknown().reason()).contains("every behaviour that was looked at keeps");
+                .judging(List.of("Small"), NONE).isUnknown().reason()).contains("every behaviour that was examined satisfies");
         assertThat(TestTrace.of(folder, spec).shared("x").event("n", "Set", null, "{'x':2}")
                 .judging(List.of("Less"), NONE).isUnknown().reason())
-                .contains("every behaviour that was looked at violates Less, but Set was not tried");
+                .contains("every behaviour that was examined violates Less, but Set was not tried");
     }
 
     private PropertyChoice model(String name, String module) throws IOException {
@@ -274,7 +274,7 @@ class PropertiesTest {
                 .isInstanceOf(Verdict.Ok.class));
     }
 
-    /** What a step does not touch is not judged anew; what an instance or an argument hides must not pass for untouched. */
+    /** What a step does not touch is not checked anew; what an instance or an argument hides must not pass for untouched. */
     @Test
     void whatAPropertyDependsOn() throws IOException {
         Files.writeString(folder.resolve("Inner.tla"),

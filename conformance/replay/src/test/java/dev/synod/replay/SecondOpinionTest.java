@@ -69,7 +69,7 @@ class SecondOpinionTest {
         ReplayResult result = trace("Step", "x = 0", "x' = " + WRONG, "").event("n", "Up", null, "{'x':-7}").replay();
         assertThat(result.verdict()).isInstanceOf(Verdict.Unknown.class);
         assertThat(result.verdict().exitCode()).isEqualTo(3);
-        assertThat(((Verdict.Unknown) result.verdict()).reason()).contains("two judges disagree on a step: Up",
+        assertThat(((Verdict.Unknown) result.verdict()).reason()).contains("the two evaluators disagree on a step: Up",
                 "x' = Seven(0)", "(Step:5:7) of (-7) and 7");
     }
 
@@ -77,7 +77,7 @@ class SecondOpinionTest {
     void soIsAStepThatOnlyTlcRefuses() {
         ReplayResult result = trace("Refused", "x = 0", "Holds(0) /\\ x' = x + 1", "").event("n", "Up", null, "{'x':1}").replay();
         assertThat(result.verdict()).isInstanceOf(Verdict.Unknown.class);
-        assertThat(((Verdict.Unknown) result.verdict()).reason()).contains("two judges disagree on a step", "by the engine Up",
+        assertThat(((Verdict.Unknown) result.verdict()).reason()).contains("the two evaluators disagree on a step", "by the engine Up",
                 "this is FALSE: Holds(0) (Refused:5:7)", "by the other it is one, and that is TRUE of 0");
         assertThat(trace("Refused", "x = 0", "Holds(0) /\\ x' = x + 1", "").event("n", "Up", null, "{'x':2}").replay()
                 .verdict()).as("a step that neither allows").isInstanceOf(Verdict.Diverged.class);
@@ -152,9 +152,9 @@ class SecondOpinionTest {
         assertThat(result.second().open()).isZero();
         assertThat(result.second().judged()).isGreaterThan(6);
         assertThat(((Verdict.Unknown) merged("Holds(0) /\\ x' = x + n", null).verdict()).reason())
-                .contains("two judges disagree on a step", "Holds(0) (Merged:5:10)");
+                .contains("the two evaluators disagree on a step", "Holds(0) (Merged:5:10)");
         assertThat(((Verdict.Unknown) merged("x' = x + n", "Smaller").verdict()).reason())
-                .contains("two judges disagree on an invariant", "Smaller");
+                .contains("the two evaluators disagree on an invariant", "Smaller");
         assertThat(merged("x = 7 /\\ x' = x + n", null).verdict()).isInstanceOf(Verdict.Diverged.class);
     }
 
@@ -167,6 +167,6 @@ class SecondOpinionTest {
         assertThat(result.second().judged()).isEqualTo(1);
         assertThat(result.second().open()).isEqualTo(1);
         assertThat(String.join("\n", ReplayStory.of(result, "again")))
-                .contains("1 more were judged by TLC's alone: it depends on which of several values CHOOSE takes");
+                .contains("1 more were evaluated by the engine alone: it depends on which of several values CHOOSE takes");
     }
 }

@@ -127,7 +127,7 @@ class SeparabilityTest {
     })
     void whatSpeaksOfMoreIsRefused(String guard, String change, String why) {
         assertThat(add(parts(guard, change, SOUND_NEXT).with(r -> r.separatedBy("k")), 1, 2, 1).isMalformed())
-                .contains("cannot be looked at apart by their argument k").contains(why).contains("--by");
+                .contains("cannot be partitioned by their argument k").contains(why).contains("--by");
     }
 
     @ParameterizedTest

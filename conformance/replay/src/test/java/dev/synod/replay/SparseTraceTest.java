@@ -110,7 +110,7 @@ class SparseTraceTest {
             assertThat(hopeless.verdict()).isInstanceOfSatisfying(Verdict.Unknown.class,
                     unknown -> assertThat(unknown.variables()).contains("purse"));
             assertThat(judging.replay(purse(4, 8)).verdict()).isInstanceOfSatisfying(Verdict.Unknown.class,
-                    unknown -> assertThat(unknown.reason()).contains("keeps Small", "only one behaviour"));
+                    unknown -> assertThat(unknown.reason()).contains("satisfies Small", "only one behaviour"));
         }
     }
 

@@ -395,11 +395,11 @@ class SpecStepperTest {
         Files.writeString(inside, Files.readString(inside).replace("By(d) ==", "By(d) == x = x /\\ Up /\\"));
 
         refused(inside, header, new SpecBounds(Map.of(), List.of(), Map.of("Up", 1), null, List.of()), "has Up inside");
-        refused(inside, header, new SpecBounds(Map.of(), List.of(), Map.of("Down", 1), null, List.of()), "no disjunct");
+        refused(inside, header, new SpecBounds(Map.of(), List.of(), Map.of("Down", 1), null, List.of()), "not a disjunct");
         refused(inside, header, new SpecBounds(Map.of(), List.of(), Map.of("Up", -1), null, List.of()), "-1 times");
-        refused(inside, header, new SpecBounds(Map.of(), List.of(), Map.of(), "x' = 1", List.of()), "a predicate of one state");
+        refused(inside, header, new SpecBounds(Map.of(), List.of(), Map.of(), "x' = 1", List.of()), "a state predicate");
         refused(inside, header, new SpecBounds(Map.of(), List.of(), Map.of(), "y = 1", List.of()), "CONSTRAINT y = 1");
-        refused(guarded(folder, "IF x' = 1 THEN Up ELSE By(2)"), header, SpecBounds.NONE, "speaks of the next state");
+        refused(guarded(folder, "IF x' = 1 THEN Up ELSE By(2)"), header, SpecBounds.NONE, "has primed variables");
     }
 
     private static void refused(Path module, TraceHeader header, SpecBounds bounds, String why) {

@@ -40,7 +40,7 @@ class StepJudgeTest {
         ReplayResult result = replay((action, before, after) -> action.equals("Down") ? StepJudge.Answer.FORBIDDEN
                 : StepJudge.Answer.ALLOWED);
         assertThat(result.verdict().word()).isEqualTo("unknown");
-        assertThat(String.join("\n", ReplayStory.of(result, "again"))).contains("two judges disagree on a step: Down");
+        assertThat(String.join("\n", ReplayStory.of(result, "again"))).contains("the two evaluators disagree on a step: Down");
     }
 
     @Test

@@ -73,9 +73,9 @@ class SynodSoundnessTest {
 
     @Test
     void aConjunctOfActionsIsNamedOnlyWithItsArgument() {
-        assertThat(TestTrace.synod().event("p2", "Send", "{'p':'p2'}", null).diverges().closest().reason()).contains("no disjunct");
+        assertThat(TestTrace.synod().event("p2", "Send", "{'p':'p2'}", null).diverges().closest().reason()).contains("not a disjunct");
         assertThat(TestTrace.synod().event("p2", "Send", "{'m':{'type':'Success','dec':'x'}}", null).diverges().closest().reason())
-                .doesNotContain("no disjunct");
+                .doesNotContain("not a disjunct");
     }
 
     @ParameterizedTest

@@ -139,7 +139,7 @@ public final class TlaTools {
     public static TlaTools of(Path jar) {
         if (!Files.isRegularFile(jar)) {
             throw new UnusableInputException(jar.toString(), "no such file", "a tla2tools jar",
-                    "correct the path, or leave it out to use the release that comes with this kit");
+                    "correct the path, or leave it out to use the bundled release");
         }
         try (JarFile file = new JarFile(jar.toFile())) {
             if (file.getEntry(MAIN_CLASS.replace('.', '/') + ".class") == null) {

@@ -554,7 +554,7 @@ public final class ClusterNode<S extends Record, M> implements AutoCloseable {
             throw new IllegalStateException("The action " + action + " is disabled in the initial state.");
         }
         tellAll();
-        LOG.info("{} has lost its ledger, and begins to come back", self());
+        LOG.info("{} has lost its ledger, and starts to rejoin", self());
     }
 
     /** Makes the last event carry the whole state, and not only what has changed. */

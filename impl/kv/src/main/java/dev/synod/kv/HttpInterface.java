@@ -200,7 +200,7 @@ final class HttpInterface implements AutoCloseable {
             NodeId self = node.node().self();
             NodeId leader = node.state().leader().filter(l -> !l.equals(self)).orElse(null);
             URI place = leader == null ? null : places.get(leader);
-            return place == null ? error(503, "There is no leader that this node knows of. Ask again.").with("Retry-After", "1")
+            return place == null ? error(503, "This node knows no leader. Try again.").with("Retry-After", "1")
                     : error(307, "Node " + leader + " leads.").with("Location", place.resolve(path).toString());
         } else if (why instanceof StoreNode.BusyException) {
             return error(503, why.getMessage()).with("Retry-After", "1");
@@ -220,7 +220,7 @@ final class HttpInterface implements AutoCloseable {
     private static Operation operation(FullHttpRequest request, String path, Preconditions conditions) {
         String key = key(path.substring(KEYS.length()));
         if (key.isEmpty()) {
-            throw new BadRequest(400, "Expected a key behind /keys/.");
+            throw new BadRequest(400, "Expected a key after /keys/.");
         }
         String method = request.method().name();
         if (method.equals("GET") || method.equals("HEAD")) {

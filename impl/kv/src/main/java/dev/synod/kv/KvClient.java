@@ -133,7 +133,7 @@ public final class KvClient implements AutoCloseable {
                     }
                     case 410 -> {
                         if (tried) {
-                            throw new IOException("The operation may have taken effect, and nobody remembers: "
+                            throw new IOException("The operation may have taken effect, but its result is no longer stored: "
                                     + json.path("error").asText());
                         }
                         sequence = Math.max(sequence + 1, slot);

@@ -123,7 +123,7 @@ final class NodeConnection implements Closeable {
 
     /** Returns the exception for a place where something else than a node listens. */
     static IOException noNode() {
-        return new IOException("what answers there is no node of a store");
+        return new IOException("the server there is not a node of a store");
     }
 
     @Override

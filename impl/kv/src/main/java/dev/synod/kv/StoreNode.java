@@ -120,8 +120,8 @@ public final class StoreNode implements AutoCloseable {
 
         ExpiredException(Request request, int slot) {
             super("The session of client " + request.client() + " has expired: its number is " + request.seq() + ", and the log has "
-                    + (slot - 1) + " slots. This request has done nothing. If there was an earlier one with that number, nobody knows"
-                    + " any more whether it has. Go on with numbers from " + slot + " on.");
+                    + (slot - 1) + " slots. This request has done nothing. If there was an earlier one with that number, it is no"
+                    + " longer known whether it took effect. Go on with numbers from " + slot + " on.");
         }
     }
 
@@ -531,8 +531,8 @@ public final class StoreNode implements AutoCloseable {
             Request request = one.request();
             Result result = request.client() == null ? null : store.result(request.client(), request.seq());
             if (result == null) {
-                one.fail(new IllegalStateException("Node " + node.self() + " has got a snapshot in the place of the log, which does not"
-                        + " tell what became of the operation."));
+                one.fail(new IllegalStateException("Node " + node.self() + " has got a snapshot in the place of the log, so the"
+                        + " operation's outcome is unknown."));
             } else if (store.isAnother(request)) {
                 one.fail(new ReusedNumberException(request));
             } else {

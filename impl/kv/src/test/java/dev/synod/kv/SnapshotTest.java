@@ -120,7 +120,7 @@ class SnapshotTest {
         try {
             assertThat(executed.get()).isEqualTo(result);
             assertThatThrownBy(replaced::get).hasCauseInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("does not tell what became of the operation");
+                    .hasMessageContaining("outcome is unknown");
             return true;
         } catch (ExecutionException e) {
             assertThat(e).hasMessageContaining("does not lead any longer");

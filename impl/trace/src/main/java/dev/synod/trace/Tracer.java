@@ -528,8 +528,8 @@ public final class Tracer implements Closeable {
             }
             String missing = missing();
             if (missing != null) {
-                throw new IllegalStateException("The trace is not whole: a step " + missing + ". It has no footer, so that nobody takes "
-                        + "it for the whole run.");
+                throw new IllegalStateException("The trace is not whole: a step " + missing + ". It has no footer, so it will be treated"
+                        + " as incomplete.");
             }
             writer.finish();
         }

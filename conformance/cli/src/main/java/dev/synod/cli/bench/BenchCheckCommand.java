@@ -216,7 +216,7 @@ public final class BenchCheckCommand implements Callable<Integer> {
         if (report.verdict() != ModelVerdict.AS_EXPECTED) {
             throw new UnusableInputException("synod check", report.failures().get(0).model().name() + ": "
                     + report.verdict().label(), "models that come out as expected",
-                    "look at it with synod check, or leave it out");
+                    "check it with synod check, or leave it out");
         }
         return (System.nanoTime() - start) / 1e9;
     }

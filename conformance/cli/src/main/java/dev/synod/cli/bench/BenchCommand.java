@@ -23,9 +23,9 @@ public final class BenchCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new CommandLine.ParameterException(spec.commandLine(), "it is not said what to measure"
+        throw new CommandLine.ParameterException(spec.commandLine(), "no benchmark is named"
                 + (others.isEmpty() ? "" : "; \"" + others.get(0) + "\" is none of " + String.join(", ",
                         spec.subcommands().keySet())
-                        + ". What the runs of a family of algorithms cost tells synod bench messages FAMILY"));
+                        + ". For the message complexity of a family, run synod bench messages FAMILY"));
     }
 }

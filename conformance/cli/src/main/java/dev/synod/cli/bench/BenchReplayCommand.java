@@ -65,7 +65,7 @@ final class BenchReplayCommand implements Callable<Integer> {
         for (long length : growth) {
             if (length < 1) {
                 throw new UnusableInputException("--events", Long.toString(length), "numbers of 1 or more",
-                        "a trace without events costs nothing: ask for more");
+                        "use a larger number");
             }
         }
         if (deep) {

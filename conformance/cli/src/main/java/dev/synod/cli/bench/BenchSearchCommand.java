@@ -101,7 +101,7 @@ final class BenchSearchCommand implements Callable<Integer> {
                     OptionalInt.of(heap), 1, work), CheckListener.NONE).check(List.of(plain)).models().get(0).outcome()
                     .filter(outcome -> outcome.kind() == ResultKind.SUCCESS).map(Outcome::distinct)
                     .orElseThrow(() -> new UnusableInputException(model.name(), "a model that TLC does not find to hold", "one that holds",
-                            "look at it with synod check, or leave it out"));
+                            "check it with synod check, or leave it out"));
         } finally {
             Folders.delete(work);
         }
@@ -121,7 +121,7 @@ final class BenchSearchCommand implements Callable<Integer> {
             process.waitFor();
             if (!printed.lines().toList().contains(Long.toString(states))) {
                 throw new UnusableInputException(model.name(), "the engine's answer \"" + printed + '"', "TLC's count of " + states
-                        + " states", "look at it with synod check --second-opinion, or leave it out");
+                        + " states", "check it with synod check --second-opinion, or leave it out");
             }
             return (System.nanoTime() - start) / 1e9;
         } finally {

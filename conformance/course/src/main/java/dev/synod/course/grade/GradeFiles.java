@@ -48,7 +48,7 @@ public final class GradeFiles {
         }
         for (Mark mark : grade.marks()) {
             lines.add(String.format("  %3d of %3d  %s%s", mark.points(), mark.criterion().points(), mark.criterion().title(),
-                    mark.decided() ? "" : " (undecided: a teacher has to look)"));
+                    mark.decided() ? "" : " (undecided: needs a teacher's review)"));
             if (!mark.full()) {
                 mark.story().forEach(line -> lines.add("              " + line));
             }
@@ -100,7 +100,7 @@ public final class GradeFiles {
             test.put("max_score", mark.criterion().points());
             test.put("status", mark.full() ? "passed" : "failed");
             test.put("visibility", mark.criterion().open() ? "visible" : "after_published");
-            test.put("output", (mark.decided() ? "" : "Undecided: a teacher has to look.\n")
+            test.put("output", (mark.decided() ? "" : "Undecided: needs a teacher's review.\n")
                     + String.join("\n", mark.story().stream().filter(line -> !line.startsWith(Finding.SEED)).toList()));
             test.put("output_format", "text");
         }
@@ -169,7 +169,7 @@ public final class GradeFiles {
         page.append("</table>\n");
         Optional<byte[]> run = grade.shortestRun();
         if (run.isPresent()) {
-            page.append("<h2>The shortest run that is wrong</h2>\n<iframe sandbox=\"allow-scripts allow-downloads\" title=\"space-time diagram\" srcdoc=\"")
+            page.append("<h2>The shortest failing run</h2>\n<iframe sandbox=\"allow-scripts allow-downloads\" title=\"space-time diagram\" srcdoc=\"")
                     .append(escaped(diagram(run.get(), specs))).append("\"></iframe>\n");
         }
         OutputFile.writeString(OutputFile.requireNotSource(file), page.append("</body></html>\n").toString());

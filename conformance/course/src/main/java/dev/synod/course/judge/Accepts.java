@@ -39,11 +39,11 @@ final class Accepts implements Judge {
                 if (replayed.get(i).verdict().equals("ok")) {
                     accepted++;
                 } else if (story.isEmpty()) {
-                    story.add("It refuses a run that is right, " + runs.get(i).name() + ":");
+                    story.add("It rejects a correct run, " + runs.get(i).name() + ":");
                     story.addAll(replayed.get(i).story());
                 }
             }
-            return accepted == runs.size() ? Finding.right("It allows all " + accepted + " runs, which are right.")
+            return accepted == runs.size() ? Finding.right("It allows all " + accepted + " correct runs.")
                     : Finding.part(accepted * Finding.ALL / runs.size(), story);
         } catch (SpecificationProcess.NoAnswerException e) {
             return SubmittedRuns.unusable(e);

@@ -44,7 +44,7 @@ public record Case(Lab lab, Criterion criterion, Function<Set<String>, Algorithm
         String file = settings().text("file", "");
         String text = files.get(file);
         if (text == null) {
-            throw settings().wrongValue("file", "\"" + file + "\", which nobody hands in", "a file of handIn");
+            throw settings().wrongValue("file", "\"" + file + "\", which is not submitted", "a file of handIn");
         }
         return text;
     }

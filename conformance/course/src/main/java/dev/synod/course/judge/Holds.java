@@ -23,7 +23,7 @@ final class Holds implements Judge {
     public Finding judge(Case one) throws InterruptedException {
         String text = one.handedIn();
         if (one.settings().map("models").isEmpty()) {
-            throw one.settings().wrongValue("models", "no model, so that nothing is judged", "one or more");
+            throw one.settings().wrongValue("models", "no model, so nothing is graded", "one or more");
         }
         List<String> refused = Property.refused(one, TlaSource.ofModule(text));
         if (!refused.isEmpty()) {
@@ -47,7 +47,7 @@ final class Holds implements Judge {
                 story.add("It is not right " + model.getKey() + ": " + violation.property() + " is violated. This leads there:");
                 violation.behaviour().forEach(state -> story.add("  " + shown(state.variables())));
             } else if (result instanceof CheckResult.LivenessViolation violation) {
-                story.add("It is not right " + model.getKey() + ": this can go on for ever, and " + String.join(", ", violation.candidates())
+                story.add("It is not right " + model.getKey() + ": this can repeat forever, and " + String.join(", ", violation.candidates())
                         + " is never fulfilled.");
                 violation.lasso().states().forEach(state -> story.add("  " + shown(state.variables())));
             } else {

@@ -34,7 +34,7 @@ final class Messages implements Judge {
         int nodes = result.states().size();
         double most = bound.of().at(nodes, nodes * (nodes - 1));
         if (result.ending() == SimulationResult.Ending.STEPS || result.ending() == SimulationResult.Ending.STALLED) {
-            return Optional.of(Finding.wrong(run.story("the run has no end, so that its messages cannot be counted.")));
+            return Optional.of(Finding.wrong(run.story("the run does not terminate, so its messages cannot be counted.")));
         }
         return result.sent() <= most ? Optional.empty() : Optional.of(Finding.wrong(run.story(String.format(Locale.ROOT,
                 "%,d messages are sent; %s, which is %,.0f, are enough (%s).", result.sent(), bound.formula(), most, bound.source()))));

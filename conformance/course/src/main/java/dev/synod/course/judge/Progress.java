@@ -26,7 +26,7 @@ final class Progress implements Judge {
     @Override
     public Finding judge(Case one) {
         if (!hasGoal(one)) {
-            throw one.settings().wrong("no goal, so that nothing is judged", "\"" + GOALS + "\" or \"" + EACH + "\"", "add one");
+            throw one.settings().wrong("no goal, so nothing is graded", "\"" + GOALS + "\" or \"" + EACH + "\"", "add one");
         }
         return ObservedRun.all(one).map(run -> unfinished(one, run)).flatMap(Optional::stream).findFirst()
                 .orElseGet(() -> Finding.right("Every run reaches its goal."));

@@ -43,7 +43,7 @@ final class Property implements Judge {
         String file = one.settings().text("file", "");
         String text = one.handedIn();
         if (one.settings().maps("broken").isEmpty()) {
-            throw one.settings().wrongValue("broken", "no broken version, so that TRUE would do", "one or more");
+            throw one.settings().wrongValue("broken", "no faulty version, so TRUE would pass", "one or more");
         }
         List<String> refused = refused(one, TlaSource.ofModule(text));
         if (!refused.isEmpty()) {
@@ -90,7 +90,7 @@ final class Property implements Judge {
         } else if (result instanceof CheckResult.LimitReached) {
             return Finding.wrong(List.of("TLC needs more than " + LONGEST.toSeconds() + " s or " + MEGABYTES + " MB for it."));
         }
-        return Finding.undecided(List.of("TLC did not come to an end: " + Printable.line(result.getClass().getSimpleName()) + "."));
+        return Finding.undecided(List.of("TLC did not finish: " + Printable.line(result.getClass().getSimpleName()) + "."));
     }
 
     static List<String> refused(Case one, String code) {
@@ -101,13 +101,13 @@ final class Property implements Judge {
         while (reached.find()) {
             for (String name : (reached.group(1) == null ? reached.group(2) : reached.group(1)).split(",")) {
                 if (!harmless.contains(name.strip())) {
-                    refused.add("It extends " + name.strip() + ", of which it has no need.");
+                    refused.add("It extends " + name.strip() + ", which it does not need.");
                 }
             }
         }
         for (String name : one.settings().texts("without", List.of())) {
             if (Pattern.compile("\\b" + Pattern.quote(name) + "\\b").matcher(code).find()) {
-                refused.add("It names " + name + ", which the specification states already. Say it yourself.");
+                refused.add("It names " + name + ", which the specification already states. Write your own definition.");
             }
         }
         return refused;

@@ -41,7 +41,7 @@ final class Rejects implements Judge {
                 if (found.verdict().equals("diverged") && found.event() == run.steps()) {
                     rejected++;
                 } else if (found.verdict().equals("ok")) {
-                    story.add("It allows what is wrong: " + run.name());
+                    story.add("It allows an incorrect step: " + run.name());
                 } else {
                     story.add("It refuses the run \"" + run.name() + "\" before the step that is wrong:");
                     story.addAll(found.story());

@@ -105,8 +105,8 @@ final class Runs {
     static Optional<Finding> neverTaken(Case one, Map<String, Long> actions) {
         List<String> missing = actions.entrySet().stream().filter(action -> action.getValue() == 0)
                 .map(Map.Entry::getKey).filter(action -> one.actions().isEmpty() || one.actions().contains(action)).toList();
-        return missing.isEmpty() ? Optional.empty() : Optional.of(Finding.wrong(List.of("Nothing wrong is done, but in no run does anybody ever take "
-                + String.join(", ", missing) + ".", "A program that does nothing takes no wrong step."))
+        return missing.isEmpty() ? Optional.empty() : Optional.of(Finding.wrong(List.of("No step is wrong, but no run ever takes "
+                + String.join(", ", missing) + ".", "A program that does nothing would never take a wrong step."))
                 .in(missing.stream().flatMap(action -> part(one, action).stream()).findFirst()));
     }
 
@@ -171,7 +171,7 @@ final class Runs {
         List<String> story = new ArrayList<>();
         if (!difference.steps().isEmpty()) {
             part(one, last(difference.steps())).map(part -> part + (difference.network()
-                    ? ": after the last of these steps other messages are under way than should be."
+                    ? ": after the last of these steps the wrong messages are in transit."
                     : ": the last of these steps is wrong.")).ifPresent(story::add);
         }
         int n = 0;

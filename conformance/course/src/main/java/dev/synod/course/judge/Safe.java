@@ -24,7 +24,7 @@ final class Safe implements Judge {
     @Override
     public Finding judge(Case one) {
         if (one.settings().texts(INVARIANTS, List.of()).isEmpty()) {
-            throw one.settings().wrong("no invariant, so that nothing is judged", "\"" + INVARIANTS + "\"", "add some");
+            throw one.settings().wrong("no invariant, so nothing is graded", "\"" + INVARIANTS + "\"", "add some");
         }
         Map<String, Long> taken = new TreeMap<>();
         Optional<Finding> wrong = ObservedRun.all(one).map(run -> {

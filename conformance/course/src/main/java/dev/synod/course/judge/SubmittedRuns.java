@@ -64,7 +64,7 @@ final class SubmittedRuns {
      */
     static void check(Case one, List<Run> runs, String settings) {
         if (runs.isEmpty()) {
-            throw one.settings().wrong("no run, so that nothing is judged", settings, "add some");
+            throw one.settings().wrong("no run, so nothing is graded", settings, "add some");
         }
     }
 

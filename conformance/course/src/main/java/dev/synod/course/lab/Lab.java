@@ -66,7 +66,7 @@ public record Lab(String name, Path folder, String title, String provider, List<
         fields.forEach((key, value) -> {
             if (!KEYS.contains(key)) {
                 throw value.wrong("the key \"" + key + "\"", "one of " + String.join(", ", new TreeMap<>(fields).keySet()),
-                        "correct it, or take it out");
+                        "correct or remove it");
             }
         });
         Map<String, LocatedJson> hidden = Files.exists(folder.resolve(HIDDEN)) ? json(folder.resolve(HIDDEN)).fields() : Map.of();

@@ -32,7 +32,7 @@ public final class Labs implements Closeable {
             Path own = Path.of(Labs.class.getProtectionDomain().getCodeSource().getLocation().toURI());
             return in(Files.isDirectory(own) ? own.resolve(SHIPPED) : own);
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("The kit cannot find itself.", e);
+            throw new IllegalStateException("Synod cannot find its own classes.", e);
         }
     }
 

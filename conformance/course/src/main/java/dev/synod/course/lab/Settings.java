@@ -35,7 +35,7 @@ public final class Settings {
         values.forEach((name, value) -> {
             if (!known.contains(name)) {
                 throw value.wrong("the setting \"" + name + "\" of a criterion of the kind \"" + kind + "\"",
-                        "one of " + String.join(", ", new TreeSet<>(known)), "correct its name, or take it out");
+                        "one of " + String.join(", ", new TreeSet<>(known)), "correct its name, or remove it");
             }
         });
     }

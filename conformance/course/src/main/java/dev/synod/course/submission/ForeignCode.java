@@ -133,7 +133,7 @@ public final class ForeignCode {
             name = type;
             isValue = "java/lang/Record".equals(above) || "java/lang/Enum".equals(above);
             if (type.startsWith(KIT) || type.startsWith("java/")) {
-                refuse(0, "has the name of a class of the kit or of Java, which it would not replace", "give it a package of your own");
+                refuse(0, "has the name of a class of Synod or of Java, which it would not replace", "give it a package of your own");
             }
             uses(0, above, "extends");
             for (String one : interfaces) {
@@ -152,7 +152,7 @@ public final class ForeignCode {
             boolean isFinal = (access & Opcodes.ACC_FINAL) != 0;
             if (isStatic && !isFinal) {
                 refuse(0, "has the static variable " + field + ", which lasts from one step to the next and is shared by all nodes",
-                        "all that a process knows stands in its state");
+                        "keep all of a process's data in its state");
             }
             remembers |= value == null && !isValue && (access & Opcodes.ACC_SYNTHETIC) == 0;
             return null;
@@ -171,7 +171,7 @@ public final class ForeignCode {
 
         private void uses(int line, String type, String how) {
             if (type != null && !isAllowed(type)) {
-                refuse(line, how + " " + readable(type), "a solution needs the language, collections, streams and the kit's machines");
+                refuse(line, how + " " + readable(type), "a solution needs the language, collections, streams and Synod's machine classes");
             }
         }
 
@@ -217,7 +217,7 @@ public final class ForeignCode {
                         || ONLY.containsKey(owner) && !ONLY.get(owner).contains(member));
                 if (taken || !isAllowed(owner)) {
                     refuse(line, how + " " + readable(owner) + (member.equals("<init>") ? "'s constructor" : "." + member),
-                            "a solution needs the language, collections, streams and the kit's machines");
+                            "a solution needs the language, collections, streams and Synod's machine classes");
                 }
             }
 

@@ -68,7 +68,7 @@ public final class SpecificationHost {
             Runtime.getRuntime().halt(MachineHost.OUT_OF_MEMORY);
             throw e;
         } catch (Exception | StackOverflowError e) {
-            String why = e instanceof StackOverflowError ? "a definition calls itself without end" : String.valueOf(e.getMessage());
+            String why = e instanceof StackOverflowError ? "a recursive definition does not terminate" : String.valueOf(e.getMessage());
             return Wire.frame(out -> {
                 out.writeBoolean(false);
                 Wire.text(out, why);

@@ -82,7 +82,7 @@ public record Submission(String name, Map<String, String> files) {
         String path = folder.relativize(file).toString();
         // A link could lead to what is hidden, which the compiler's messages would quote.
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || !file.toRealPath().startsWith(folder.toRealPath())) {
-            throw new RefusedSubmissionException(List.of(path + " is no file of the submission, but a link to something else or a folder."));
+            throw new RefusedSubmissionException(List.of(path + " is a link or a directory, not a file of the submission."));
         }
         if (Files.size(file) > LONGEST) {
             throw new RefusedSubmissionException(List.of(path + " has more than " + (LONGEST >> 10) + " kB."));
@@ -90,7 +90,7 @@ public record Submission(String name, Map<String, String> files) {
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(Files.readAllBytes(file))).toString();
         } catch (CharacterCodingException e) {
-            throw new RefusedSubmissionException(List.of(path + " is no text in UTF-8."));
+            throw new RefusedSubmissionException(List.of(path + " is not UTF-8 text."));
         }
     }
 }

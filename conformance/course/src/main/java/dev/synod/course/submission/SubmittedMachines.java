@@ -193,7 +193,7 @@ public final class SubmittedMachines implements Closeable {
                         : answer.equals(one.answer());
                 if (!same) {
                     return Optional.of("Asked twice for the same step, it gave two answers (" + one.what()
-                            + "). What a step does may depend on nothing but the state and the arguments.");
+                            + "). A step may depend only on the state and the arguments.");
                 }
             }
             return Optional.empty();

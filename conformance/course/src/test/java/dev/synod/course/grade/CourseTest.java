@@ -45,7 +45,7 @@ class CourseTest {
         assertThat(results.get("score").asInt()).isEqualTo(4);
         assertThat(results.at("/tests/1/max_score").asInt()).isEqualTo(2);
         assertThat(results.at("/tests/1/output").asText()).contains("Part 2, taking: a step is wrong.");
-        assertThat(folder.resolve("out/bert/index.html")).content().contains("<iframe sandbox=").contains("The shortest run that is wrong");
+        assertThat(folder.resolve("out/bert/index.html")).content().contains("<iframe sandbox=").contains("The shortest failing run");
         assertThat(folder.resolve("out/ada/index.html")).content().doesNotContain("<iframe");
 
         // The table has all but one: that alone is graded.

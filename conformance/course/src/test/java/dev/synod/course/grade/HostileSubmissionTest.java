@@ -99,7 +99,7 @@ class HostileSubmissionTest {
 
         Grade grade = grader.grade(new Submission("shadow", files));
 
-        assertThat(grade.refused()).anySatisfy(reason -> assertThat(reason).contains("has the name of a class of the kit"));
+        assertThat(grade.refused()).anySatisfy(reason -> assertThat(reason).contains("has the name of a class of Synod"));
         assertThat(grade.points()).isZero();
     }
 
@@ -159,7 +159,7 @@ class HostileSubmissionTest {
         Files.createSymbolicLink(folder.resolve("RicartAgrawala.java"),
                 LAB.folder().resolve(Lab.REFERENCE).resolve(FILE).toAbsolutePath());
 
-        assertThat(grader.grade(folder).refused()).anySatisfy(reason -> assertThat(reason).contains("is no file of the submission"));
+        assertThat(grader.grade(folder).refused()).anySatisfy(reason -> assertThat(reason).contains("not a file of the submission"));
     }
 
     @Test

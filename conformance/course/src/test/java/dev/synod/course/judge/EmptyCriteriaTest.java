@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EmptyCriteriaTest {
 
     @ParameterizedTest
-    @CsvSource({"accepts, runs or walks", "rejects, runs or broken", "holds, no model", "property, no broken version"})
+    @CsvSource({"accepts, runs or walks", "rejects, runs or broken", "holds, no model", "property, no faulty version"})
     void givesNoPoints(String kind, String missing, @TempDir Path folder) throws Exception {
         Files.writeString(folder.resolve(Lab.FILE), """
                 {"title": "Nothing", "handIn": ["specs/A.tla"], "criteria": [

@@ -382,7 +382,7 @@ public class Audit {
         CheckReport report = StepNames.named(check(models, listener), List.of());
         long leftOut = report.models().stream().filter(ModelReport::leftOut).count();
         if (leftOut > 0) {
-            rows.add(new Row(leftOut + " models that are meant to fail", "not run: " + report.models().stream()
+            rows.add(new Row(leftOut + " models that are expected to fail", "not run: " + report.models().stream()
                     .filter(ModelReport::leftOut).findFirst().orElseThrow().reasons().get(0), Standing.NOT_RUN));
         }
         for (ModelReport model : report.models().stream().filter(m -> !m.leftOut()).toList()) {
@@ -413,9 +413,9 @@ public class Audit {
         List<String> found = LivenessRecord.passedOver(folder, name);
         Optional<LivenessRecord> record = LivenessRecord.read(folder);
         if (record.isEmpty() && !found.isEmpty()) {
-            rows.add(new Row("mutants of the liveness", "not run: " + found.get(0), Standing.NOT_RUN));
+            rows.add(new Row("liveness mutants", "not run: " + found.get(0), Standing.NOT_RUN));
         } else if (record.isPresent()) {
-            rows.add(new Row("mutants of the liveness", found.isEmpty() ? "ok: " + record.orElseThrow().summary()
+            rows.add(new Row("liveness mutants", found.isEmpty() ? "ok: " + record.orElseThrow().summary()
                     : "FAILED: " + found.size() + " passed over", standing(found.isEmpty())));
             found.forEach(line -> stories.add("passed over: " + line));
         }
@@ -582,7 +582,7 @@ public class Audit {
         Long states = pinned.isPresent() ? pinned.getAsLong() : null;
         if (!explored) {
             rows.add(states == null ? Row.none("explorer")
-                    : new Row("explorer", "not run; the count is the pinned one", Standing.NOT_RUN, states, null, null,
+                    : new Row("explorer", "not run; using the pinned count", Standing.NOT_RUN, states, null, null,
                             null));
             return;
         }

@@ -181,7 +181,7 @@ public final class Costs {
                 seconds(share.tests()))));
         lines.add(line("all", seconds(sum(shares.stream().map(Share::models))), seconds(sum(shares.stream().map(Share::audit))),
                 seconds(sum(shares.stream().map(Share::tests)))));
-        lines.add(line("the share of each", seconds(MODELS), seconds(AUDIT), seconds(TESTS)));
+        lines.add(line("the budget of each", seconds(MODELS), seconds(AUDIT), seconds(TESTS)));
         return lines;
     }
 
@@ -212,7 +212,7 @@ public final class Costs {
 
     private static void over(List<String> lines, String algorithm, String what, Duration found, Duration share) {
         if (found != null && found.toMillis() > GENEROSITY * share.toMillis()) {
-            lines.add(algorithm + " is over its share: " + seconds(found) + " s of processor time for its " + what
+            lines.add(algorithm + " is over its budget: " + seconds(found) + " s of processor time for its " + what
                     + ", where " + share.toSeconds() + " s are its own");
         }
     }

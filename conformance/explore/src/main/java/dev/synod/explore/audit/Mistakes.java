@@ -72,7 +72,7 @@ public final class Mistakes {
         for (String name : reasons.keySet()) {
             if (others.contains(name) || !names.contains(name)) {
                 found.add("\"" + key + "\" has a reason for " + name + ", which "
-                        + (names.contains(name) ? "needs none any more" : "there is not") + ": remove it");
+                        + (names.contains(name) ? "no longer needs one" : "there is not") + ": remove it");
             }
         }
     }
@@ -101,14 +101,14 @@ public final class Mistakes {
         List<String> found = new ArrayList<>();
         for (String name : held) {
             if (!violated.contains(name) && !reasons.containsKey(name)) {
-                found.add("no model violates " + name + ": write a sibling that does, or say why there is none under "
+                found.add("no model violates " + name + ": write a specification mutant that does, or say why there is none under "
                         + "\"unviolated\" in " + SiblingsReader.FILE_NAME);
             }
         }
         for (String name : reasons.keySet()) {
             if (violated.contains(name) || !held.contains(name)) {
                 found.add("\"unviolated\" has a reason for " + name + ", which "
-                        + (violated.contains(name) ? "a model violates" : "no model is held to") + ": remove it");
+                        + (violated.contains(name) ? "a model violates" : "no model is checked against") + ": remove it");
             }
         }
         return found;

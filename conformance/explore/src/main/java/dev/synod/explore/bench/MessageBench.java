@@ -110,7 +110,7 @@ public final class MessageBench {
                     .map(option -> " --option '" + option.getKey() + "=" + option.getValue() + "'").collect(Collectors.joining())
                     + " --faults " + FAULTS + " --seed " + (seed + i) + " --steps " + MOST_STEPS;
             if (result.ending() != Ending.QUIET) {
-                throw new IllegalStateException("A run that is to be measured has not come to its end but to "
+                throw new IllegalStateException("A measured run did not terminate; it ended with "
                         + result.ending().name().toLowerCase(Locale.ROOT) + ": " + run);
             }
             messages.add(result.sent(), run);

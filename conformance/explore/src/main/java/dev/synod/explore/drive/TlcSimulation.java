@@ -117,8 +117,8 @@ public record TlcSimulation(TlaTools tools, Duration limit) {
         List<SpecBehaviour> found = read(work);
         if (!ended || process.waitFor() != 0 || found.size() != count) {
             throw new UnusableInputException(config.toString(), found.size() + " behaviours with seed " + seed
-                    + (ended ? "" : ", when the time limit of " + limit.toSeconds() + " s was reached") + "; TLC's last "
-                    + "words:" + tail(output), count + " behaviours", "correct the model, or allow more time");
+                    + (ended ? "" : ", when the time limit of " + limit.toSeconds() + " s was reached") + "; TLC's last"
+                    + " output:" + tail(output), count + " behaviours", "correct the model, or raise the time limit");
         }
         return found;
     }

@@ -115,7 +115,7 @@ final class Agreement<S extends Record, M> {
             if (history.contains(variables.get(i))) {
                 if (compared.contains(i)) {
                     throw unusable("history with a twin in the code: " + variables.get(i),
-                            "history that no machine has", "take it out of the provider's history()");
+                            "history that no machine has", "remove it from the provider's history()");
                 }
             } else if (!compared.contains(i)) {
                 network.add(i);

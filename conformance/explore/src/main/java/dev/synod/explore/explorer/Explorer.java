@@ -190,7 +190,7 @@ public final class Explorer {
     private <S extends Record, M> Valences valences(AlgorithmProvider<S, M> provider) throws InterruptedException {
         NetworkKind own = provider.network();
         if (own.inRounds() || own.isShared()) {
-            throw new UnusableInputException("--valence", provider.name() + (own.inRounds() ? " goes ahead in rounds"
+            throw new UnusableInputException("--valence", provider.name() + (own.inRounds() ? " runs in synchronous rounds"
                     : " sends no messages"), "asynchronous processes that send messages", "see synod list");
         } else if (!model.atMost().isEmpty() || model.constraint() != null) {
             throw new UnusableInputException("--valence", "a model with a budget or a constraint", "a model without",

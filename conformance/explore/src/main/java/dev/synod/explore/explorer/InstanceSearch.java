@@ -129,7 +129,7 @@ final class InstanceSearch<S extends Record, M> {
         }
         if (first.toArray().length == 0) {
             throw new SpecException("the model's constraint " + settings.model().constraint()
-                    + " is false in every initial state, so that there is nothing to explore");
+                    + " is false in every initial state, so there is nothing to explore");
         }
         return first.toArray();
     }

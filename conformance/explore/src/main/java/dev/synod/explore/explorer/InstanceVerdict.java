@@ -114,9 +114,9 @@ final class InstanceVerdict<S extends Record, M> {
     Exploration beginsElsewhere() {
         departure = states.departure(List.of(), Map.of());
         return departure.result().verdict() instanceof Verdict.Ok
-                ? result(Outcome.BEYOND_THE_MODEL, "the code begins in a state that the specification allows but "
+                ? result(Outcome.BEYOND_THE_MODEL, "the code starts in a state that the specification allows but "
                         + "the model's bounds do not")
-                : result(Outcome.MORE, "the code begins in a state that is no initial state of the specification");
+                : result(Outcome.MORE, "the code starts in a state that is not an initial state of the specification");
     }
 
     Exploration different(List<Disagreement<S>> disagreements) {
@@ -176,11 +176,11 @@ final class InstanceVerdict<S extends Record, M> {
         }
         if (!cut && settings.pinned().isPresent() && settings.pinned().getAsLong() != specTable.size()) {
             return result(Outcome.NOT_AS_PINNED, "the code reaches exactly the states of the specification, but "
-                    + "the manifest pins " + settings.pinned().getAsLong() + " for this model: pin the count anew if you can "
-                    + "say why it moved");
+                    + "the manifest pins " + settings.pinned().getAsLong() + " for this model: pin the new count if you can"
+                    + " explain the change");
         }
         return result(Outcome.EQUAL, "the code reaches exactly the states of the specification" + within
-                + (cut || settings.pinned().isEmpty() ? "" : ", as many as are pinned") + settings.possible(cut));
+                + (cut || settings.pinned().isEmpty() ? "" : ", the pinned number") + settings.possible(cut));
     }
 
     /**

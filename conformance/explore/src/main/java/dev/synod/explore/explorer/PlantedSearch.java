@@ -70,12 +70,12 @@ final class PlantedSearch<S extends Record, M> {
             int steps, long seed) {
         List<Ensemble<S, M>> ensembles = instances.stream().map(Instance::ensemble).toList();
         if (mistake.mistake() == PlantedSend.Mistake.TWICE && !ensembles.get(0).network().countsCopies()) {
-            return same(mistake, ensembles.get(0).network().isShared() ? "what is written twice the memory holds once"
-                    : "the network is a set, in which a message is once");
+            return same(mistake, ensembles.get(0).network().isShared() ? "writing a value twice has the same effect as writing it once"
+                    : "the network is a set, so a duplicate has no effect");
         }
         if (!fresh) {
             // The walks with the mistake would be the same walks.
-            return same(mistake, "the network is a set, and had in it already all that was sent there, wherever the walks went");
+            return same(mistake, "the network is a set, and on every walk it already held the messages sent there");
         }
         // All ways are tried on each walk, since who leaves out a receiver that has no use for the message is never found.
         List<PlantedSend> ways = mistake.ways(receivers);

@@ -71,7 +71,7 @@ public record PlantedSends(String algorithm, boolean everyStep, List<String> nev
         List<String> lines = new ArrayList<>();
         long found = results.stream().filter(result -> result.found().isPresent()).count();
         long same = results.stream().filter(result -> result.equivalent().isPresent()).count();
-        lines.add(algorithm + ": of " + results.size() + " mistakes planted into what is sent, " + found + " found, " + same
+        lines.add(algorithm + ": of " + results.size() + " bugs seeded into the messages sent, " + found + " found, " + same
                 + " that make no difference" + (found + same == results.size() ? "" : ", "
                 + (results.size() - found - same) + " NOT FOUND"));
         for (Result result : results) {
@@ -86,10 +86,10 @@ public record PlantedSends(String algorithm, boolean everyStep, List<String> nev
             });
         }
         if (!never.isEmpty()) {
-            lines.add("  never possible where the walks went, so that nothing was planted there: " + String.join(", ", never));
+            lines.add("  never enabled on the walks, so no bug was seeded there: " + String.join(", ", never));
         }
         if (!leftOut.isEmpty()) {
-            lines.add("  left out by the model, so that nothing was planted there: " + String.join(", ", leftOut));
+            lines.add("  excluded by the model, so no bug was seeded there: " + String.join(", ", leftOut));
         }
         return lines;
     }

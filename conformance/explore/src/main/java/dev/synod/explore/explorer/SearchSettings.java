@@ -28,7 +28,7 @@ record SearchSettings(AlgorithmProvider<?, ?> algorithm, SpecFolders specs, Smal
      * @param cut whether it was not looked for
      */
     String possible(boolean cut) {
-        return model.possible().isEmpty() ? "" : cut ? "; what is to stay possible was not looked for"
+        return model.possible().isEmpty() ? "" : cut ? "; possibility properties were not checked"
                 : "; always possible: " + String.join(", ", model.possible());
     }
 }

@@ -93,7 +93,7 @@ final class SweepSearch<S extends Record, M> {
         boolean part = !missing.isEmpty() && !settings.model().equals(settings.algorithm().smallModel());
         if (!missing.isEmpty() && !part) {
             return sum.refusing(new Refusal(List.of(loaded.beginning(missing.get(0)).orElse("Init")), missing.size()),
-                    "the specification has " + missing.size() + " more beginnings than the sweep has instances");
+                    "the specification has " + missing.size() + " more initial states than the sweep has instances");
         }
         if (settings.tlc() && !cut && !part) {
             TlcCount.Result counted = settings.counter().count(stepper.model(), loaded.module(), settings.workers(), settings.mostTime(),
@@ -110,12 +110,12 @@ final class SweepSearch<S extends Record, M> {
         }
         if (!cut && settings.pinned().isPresent() && settings.pinned().getAsLong() != sum.specStates()) {
             return sum.as(Outcome.NOT_AS_PINNED, "the code reaches exactly the states of the specification, but the "
-                    + "manifest pins " + settings.pinned().getAsLong() + " for this model: pin the count anew if you can say why it"
-                    + " moved");
+                    + "manifest pins " + settings.pinned().getAsLong() + " for this model: pin the new count if you can explain the"
+                    + " change");
         }
         return sum.as(Outcome.EQUAL, "in each of " + instances.size() + " instances the code reaches exactly the states"
-                + " of the specification" + within + (cut || settings.pinned().isEmpty() ? "" : ", as many as are pinned")
-                + (part ? "; " + missing.size() + " other beginnings of the specification were passed over" : "")
+                + " of the specification" + within + (cut || settings.pinned().isEmpty() ? "" : ", the pinned number")
+                + (part ? "; " + missing.size() + " other initial states of the specification were skipped" : "")
                 + settings.possible(cut));
     }
 }

@@ -260,8 +260,8 @@ final class ValenceSearch<S extends Record, M> {
     Property termination(Found<S, M> found) {
         if (found != null) {
             return new Property(Standing.GIVEN_UP, found.crashed() >= 0
-                    ? "once " + found.in().graph().ensemble().nodes().get(found.crashed()) + " has crashed nobody can decide any more"
-                    : "nobody crashes, every message arrives, and yet nobody ever decides", Optional.of(run(found)));
+                    ? "once " + found.in().graph().ensemble().nodes().get(found.crashed()) + " has crashed no process can decide"
+                    : "no process crashes, every message arrives, and no process ever decides", Optional.of(run(found)));
         }
         boolean ends = all.stream().allMatch(one -> {
             BitSet undecided = new BitSet();
@@ -270,8 +270,8 @@ final class ValenceSearch<S extends Record, M> {
             }
             return !EndlessRun.isPossible(one.graph(), undecided);
         });
-        return isWhole() && ends ? new Property(Standing.KEPT, "somebody decides, whoever crashes", Optional.empty())
-                : new Property(Standing.UNKNOWN, "no admissible run was found in which nobody decides, but not all were looked at", Optional.empty());
+        return isWhole() && ends ? new Property(Standing.KEPT, "some process decides, whichever one crashes", Optional.empty())
+                : new Property(Standing.UNKNOWN, "no admissible run was found in which no process decides, but the search was not exhaustive", Optional.empty());
     }
 
     private Run run(Found<S, M> found) {

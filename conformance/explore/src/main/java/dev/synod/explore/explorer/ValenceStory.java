@@ -27,7 +27,7 @@ public final class ValenceStory {
         List<String> lines = new ArrayList<>();
         List<String> given = properties(v).entrySet().stream().filter(e -> e.getValue().standing() == Standing.GIVEN_UP)
                 .map(Map.Entry::getKey).toList();
-        lines.add(v.algorithm() + (given.isEmpty() ? ": no property of consensus is seen to be given up"
+        lines.add(v.algorithm() + (given.isEmpty() ? ": no violation of a consensus property was found"
                 : " gives up " + String.join(" and ", given)));
         lines.add("  model        " + ExplorationStory.describe(v.model()));
         long bivalent = v.initial().stream().filter(initial -> initial.decisions().size() > 1).count();
@@ -75,7 +75,7 @@ public final class ValenceStory {
 
     private static String lemma(Lemma lemma) {
         if (lemma.pairs() == 0) {
-            return "has nothing to say: no configuration is bivalent";
+            return "does not apply: no configuration is bivalent";
         }
         return String.format(Locale.ROOT, "in %,d of %,d cases a bivalent configuration can stay undecided until an event has happened%s%s",
                 lemma.followed(), lemma.pairs(), lemma.open() == 0 ? ""
@@ -91,11 +91,11 @@ public final class ValenceStory {
         int n = 0;
         for (String step : run.steps()) {
             if (run.isEndless() && n == run.loop()) {
-                lines.add("               and then over and over:");
+                lines.add("               and then repeatedly:");
             }
             lines.add(String.format(Locale.ROOT, "    %8d   %s", ++n, step));
         }
-        run.crashed().ifPresent(crashed -> lines.add("               " + crashed + " takes no more steps, and nothing is left that would help"));
+        run.crashed().ifPresent(crashed -> lines.add("               " + crashed + " takes no more steps, and no other step leads to a decision"));
         lines.add("    replay     " + (run.trace().result().verdict() instanceof Verdict.Ok ? "the specification allows it"
                 : "the specification does not allow it: please report this defect") + (trace == null ? "" : ": synod replay " + Words.shell(trace)));
     }

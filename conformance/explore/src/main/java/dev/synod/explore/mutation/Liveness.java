@@ -68,13 +68,13 @@ public final class Liveness {
         Map<LivenessMutant, Path> copies = new LinkedHashMap<>();
         Map<LivenessMutant, MutationReport.Row> rows = new LinkedHashMap<>();
         Map<LivenessMutant, String> noticing = new LinkedHashMap<>();
-        progress.accept(folder.getFileName() + ": " + mutants.size() + " mutants of the liveness");
+        progress.accept(folder.getFileName() + ": " + mutants.size() + " liveness mutants");
         try {
             for (LivenessMutant mutant : mutants) {
                 copies.put(mutant, copy(mutant));
                 rows.put(mutant, new MutationReport.Row(MutationReport.Side.LIVENESS, mutant.key(),
                         mutant.file().getFileName() + ":" + mutant.line() + ":" + mutant.column(), MutationReport.Status.SURVIVES, null,
-                        mutant.models().isEmpty() ? "no quick model rests on it" : "", explanations.get(mutant.key())));
+                        mutant.models().isEmpty() ? "no quick model depends on it" : "", explanations.get(mutant.key())));
             }
             // All at once, so that brief models share a virtual machine.
             for (int round = 0; ; round++) {

@@ -76,7 +76,7 @@ public record LivenessRecord(String of, Map<String, String> noticed, List<String
             // Reported below.
         }
         throw new UnusableInputException(file.toString(), "no \"of\", \"noticed\" and \"survives\"",
-                "what synod mutate --pin writes", "remove the file and write it anew");
+                "what synod mutate --pin writes", "remove the file and generate it again");
     }
 
     /** Writes it into a folder. */
@@ -108,13 +108,13 @@ public record LivenessRecord(String of, Map<String, String> noticed, List<String
             return promises(folder) ? List.of(command) : List.of();
         }
         if (!record.get().of().equals(digest(folder))) {
-            return List.of(FILE_NAME + " is about another specification than is there now: run " + command);
+            return List.of(FILE_NAME + " was recorded for another version of the specification: run " + command);
         }
         Map<String, Explanation> explanations = Explanation.read(folder);
         List<String> found = new ArrayList<>();
         for (String mutant : record.get().survives()) {
             if (!explanations.containsKey(mutant)) {
-                found.add("no model notices \"" + mutant + "\": write a sibling that does, or explain it in "
+                found.add("no model notices \"" + mutant + "\": write a specification mutant that does, or explain it in "
                         + Explanation.FILE_NAME);
             }
         }

@@ -40,7 +40,7 @@ final class ModuleText {
             source = Files.readString(file);
         } catch (IOException e) {
             throw new UnusableInputException(file.toString(), "a file that cannot be read", "a module",
-                    "check its name and that you may read it");
+                    "check its name and permissions");
         }
         int tab = source.indexOf('\t');
         if (tab >= 0) {

@@ -129,7 +129,7 @@ public record MutationReport(String spec, List<Row> rows, List<String> stale) {
                 .reduce((a, b) -> a + ", " + b).orElse("no mutants"));
         if (!unexplained().isEmpty()) {
             lines.add("Explain each survivor in " + Explanation.FILE_NAME
-                    + " beside the specification (equivalent, explained or gap), or add what notices it");
+                    + " beside the specification (equivalent, explained or gap), or add a check that detects it");
         }
         return lines;
     }

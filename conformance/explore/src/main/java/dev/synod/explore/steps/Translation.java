@@ -80,7 +80,7 @@ final class Translation<S extends Record> {
         List<State> initial = new ArrayList<>();
         new Evaluator(engine).initialStates(List.of(new Context.Item(init, engine.top())), new State(given), initial::add);
         if (initial.isEmpty() || !initial.get(0).isComplete()) {
-            throw new UnsupportedException("the machines do not begin in an initial state of the specification");
+            throw new UnsupportedException("the machines do not start in an initial state of the specification");
         }
         state = initial.get(0);
     }

@@ -122,7 +122,7 @@ class AuditTest {
         assertThat(verdicts(moved)).contains("explorer: FAILED: not as pinned");
         assertThat(moved.standing()).isEqualTo(Standing.WRONG);
         assertThat(moved.stories()).anyMatch(l -> l.contains("pins 126"));
-        assertThat(verdicts(notRun)).contains("explorer: not run; the count is the pinned one");
+        assertThat(verdicts(notRun)).contains("explorer: not run; using the pinned count");
         assertThat(Audit.table(notRun)).last().asString().contains("not run: 3");
     }
 
@@ -153,10 +153,10 @@ class AuditTest {
         Files.writeString(folder.resolve("specs/tally/liveness.json"), "{\"of\": \"another\", \"noticed\": {}, \"survives\": []}");
         Audit.Report stale = audit.run("tally", new CheckListener() {});
 
-        assertThat(verdicts(notRun)).contains("mutants of the liveness: not run: synod mutate tally --liveness-only --pin");
+        assertThat(verdicts(notRun)).contains("liveness mutants: not run: synod mutate tally --liveness-only --pin");
         assertThat(notRun.standing()).isEqualTo(Standing.GOOD);
-        assertThat(verdicts(stale)).contains("mutants of the liveness: FAILED: 1 passed over");
-        assertThat(stale.stories()).anyMatch(l -> l.contains("liveness.json is about another specification"));
+        assertThat(verdicts(stale)).contains("liveness mutants: FAILED: 1 passed over");
+        assertThat(stale.stories()).anyMatch(l -> l.contains("liveness.json was recorded for another version"));
         assertThat(stale.standing()).isEqualTo(Standing.WRONG);
     }
 
@@ -289,7 +289,7 @@ class AuditTest {
         Audit.Report report = audit.run("tally", new CheckListener() {});
 
         assertThat(verdicts(report)).startsWith(
-                "1 models that are meant to fail: not run: meant to fail; somebody else checks it", "model MCTally: ok: success");
+                "1 models that are expected to fail: not run: meant to fail; somebody else checks it", "model MCTally: ok: success");
         assertThat(report.standing()).isEqualTo(Standing.GOOD);
         assertThat(Audit.table(report)).last().asString().contains("not run: 1");
     }

@@ -44,11 +44,11 @@ class CostsTest {
     @Test
     void whoIsOverIsNamedButNotForAMachinesMood() throws IOException {
         assertThat(Costs.over(costs.shares())).containsExactly(
-                "flood-set is over its share: 12.1 s of processor time for its models, where 8 s are its own",
-                "flood-set is over its share: 7.0 s of processor time for its audit, where 4 s are its own",
-                "flood-set is over its share: 45.3 s of processor time for its tests, where 30 s are its own");
+                "flood-set is over its budget: 12.1 s of processor time for its models, where 8 s are its own",
+                "flood-set is over its budget: 7.0 s of processor time for its audit, where 4 s are its own",
+                "flood-set is over its budget: 45.3 s of processor time for its tests, where 30 s are its own");
         assertThat(Costs.over(costs.shares().stream().map(Costs.Share::ofTests).toList())).containsExactly(
-                "flood-set is over its share: 45.3 s of processor time for its tests, where 30 s are its own");
+                "flood-set is over its budget: 45.3 s of processor time for its tests, where 30 s are its own");
         assertThat(Costs.over(List.of(new Costs.Share("(the kit)", null, null, Duration.ofHours(1))))).isEmpty();
     }
 

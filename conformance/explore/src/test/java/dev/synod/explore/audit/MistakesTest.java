@@ -79,7 +79,7 @@ class MistakesTest {
         assertThat(Mistakes.names(siblings, List.of("forgetsIt")))
                 .containsExactly("\"withoutSibling\" has a reason for gone, which there is not: remove it");
         assertThat(Mistakes.names(siblings, List.of("forgets", "forgetsIt", "gone")))
-                .containsExactly("\"withoutMutant\" has a reason for forgets, which needs none any more: remove it");
+                .containsExactly("\"withoutMutant\" has a reason for forgets, which no longer needs one: remove it");
     }
 
     @Test
@@ -91,6 +91,6 @@ class MistakesTest {
         assertThat(Mistakes.passedOver(ManifestReader.read(files(folder,
                 "\"unviolated\": {\"TypeOK\": \"so\", \"Grows\": \"so\", \"Gone\": \"so\"},"))))
                 .containsExactly("\"unviolated\" has a reason for Grows, which a model violates: remove it",
-                        "\"unviolated\" has a reason for Gone, which no model is held to: remove it");
+                        "\"unviolated\" has a reason for Gone, which no model is checked against: remove it");
     }
 }

@@ -135,6 +135,6 @@ class AgreementTest {
         }).run();
 
         assertThat(e.outcome()).isEqualTo(Outcome.MORE);
-        assertThat(e.reason()).contains("begins in a state that is no initial state");
+        assertThat(e.reason()).contains("starts in a state that is not an initial state");
     }
 }

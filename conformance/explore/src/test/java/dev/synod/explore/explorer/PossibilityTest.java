@@ -206,12 +206,12 @@ class PossibilityTest {
         Exploration e = explorer(new Provider(path(0, 1, 2, 3)), "at[\"p1\"] = 0").depth(2).run();
 
         assertThat(e.outcome()).isEqualTo(Outcome.EQUAL);
-        assertThat(e.reason()).endsWith("what is to stay possible was not looked for");
+        assertThat(e.reason()).endsWith("possibility properties were not checked");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "at' = at;        speaks of a next state",
+        "at' = at;        is an action or a temporal formula",
         "at =;            possible at =",
         "at[\"p1\"] + 1;  neither true nor false",
         "at[\"p2\"] = 0;  cannot evaluate"})

@@ -82,7 +82,7 @@ class SweepTest {
     void theNumberIsPinnedAsOne() throws Exception {
         Exploration e = explorer(new Spread.Provider(), "Graph").tlc(false).run();
         assertThat(explorer(new Spread.Provider(), "Graph").tlc(false).pinned(OptionalLong.of(e.specStates())).run().reason())
-                .contains("in each of 38 instances").endsWith("as many as are pinned");
+                .contains("in each of 38 instances").endsWith("the pinned number");
         assertThat(explorer(new Spread.Provider(), "Graph").tlc(false).pinned(OptionalLong.of(e.specStates() + 1)).run()
                 .outcome()).isEqualTo(Outcome.NOT_AS_PINNED);
     }
@@ -126,7 +126,7 @@ class SweepTest {
 
         assertThat(e.outcome()).isEqualTo(Outcome.MORE);
         assertThat(e.instance()).hasValue("graph=1-3,1-4,2-3,2-4");
-        assertThat(e.reason()).contains("begins in a state that is no initial state");
+        assertThat(e.reason()).contains("starts in a state that is not an initial state");
         assertThat(e.departure().orElseThrow().result().verdict()).isInstanceOf(Verdict.Diverged.class);
         // The same where the machines say of which graphs Init is to pick.
         Exploration picked = explorer(new Spread.Provider(), noRing.replace("@", "Graph")).run();
@@ -146,14 +146,14 @@ class SweepTest {
         Exploration e = explorer(less, "ConnectedGraphs(Node)").run();
 
         assertThat(e.outcome()).isEqualTo(Outcome.LESS);
-        assertThat(e.reason()).contains("1 more beginnings");
+        assertThat(e.reason()).contains("1 more initial states");
         assertThat(e.refusal().orElseThrow().steps()).singleElement().asString()
                 .contains("neighbours = [n1 |-> {\"n2\", \"n4\"}, n2 |-> {\"n1\", \"n3\"}");
         // Whoever asks for some of them only learns what was passed over.
         Exploration asked = explorer(new Spread.Provider(), "ConnectedGraphs(Node)").model(ALL.over("graph", some)).run();
         assertThat(asked.outcome()).isEqualTo(Outcome.EQUAL);
         assertThat(asked.tlcStates()).isEmpty();
-        assertThat(asked.reason()).contains("1 other beginnings of the specification were passed over");
+        assertThat(asked.reason()).contains("1 other initial states of the specification were skipped");
     }
 
     /** Without the neighbours in the state nobody could say which graph it is that a state belongs to. */

@@ -171,7 +171,7 @@ class ValencesTest {
         assertThat(run.trace().result().verdict()).isInstanceOf(Verdict.Ok.class);
         assertThat(v.exitCode()).isZero();
         assertThat(String.join("\n", ValenceStory.of(v, Map.of("termination", "x.ndjson"))))
-                .startsWith("arbiter gives up termination").contains("once p3 has crashed nobody can decide any more", "synod replay x.ndjson");
+                .startsWith("arbiter gives up termination").contains("once p3 has crashed no process can decide", "synod replay x.ndjson");
         assertThat(ValenceJson.of(v, Map.of()).at("/pictures/0/configurations")).hasSize(10);
     }
 
@@ -427,7 +427,7 @@ class ValencesTest {
     @Test
     void whatIsNoConsensusAmongAsynchronousProcessesIsRefused() {
         assertThatThrownBy(() -> Explorer.of(Algorithms.named("flood-set"), OWN).valences())
-                .isInstanceOf(UnusableInputException.class).hasMessageContaining("goes ahead in rounds");
+                .isInstanceOf(UnusableInputException.class).hasMessageContaining("runs in synchronous rounds");
         assertThatThrownBy(() -> Explorer.of(Algorithms.named("chang-roberts"), OWN).valences())
                 .isInstanceOf(UnusableInputException.class).hasMessageContaining("does not say what it decides");
         assertThatThrownBy(() -> Explorer.of(Algorithms.named("paxos"), OWN)

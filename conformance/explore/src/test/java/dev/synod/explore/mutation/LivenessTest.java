@@ -131,7 +131,7 @@ class LivenessTest {
         assertThat(LivenessRecord.passedOver(folder, "lamp")).isEmpty();
 
         Files.writeString(shared, Files.readString(shared).replace("~>", "  ~>"));
-        assertThat(LivenessRecord.passedOver(folder, "lamp")).singleElement().asString().contains("another specification");
+        assertThat(LivenessRecord.passedOver(folder, "lamp")).singleElement().asString().contains("another version of the specification");
     }
 
     /** What is assumed twice is assumed in vain; without a model that is meant to fail nobody sees that too much is assumed. */
@@ -203,7 +203,7 @@ class LivenessTest {
             Files.writeString(changed, before.replace("p \\in lit", "p  \\in lit").replace("{a, b}", "{a}")
                     .replace("\"Lights\"", "\"Burns\""));
             assertThat(LivenessRecord.passedOver(folder, "lamp")).as("%s", changed).singleElement().asString()
-                    .contains("another specification");
+                    .contains("another version of the specification");
             Files.writeString(changed, before);
         }
     }

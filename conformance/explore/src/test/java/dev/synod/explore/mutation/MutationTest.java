@@ -175,8 +175,8 @@ class MutationTest {
                 "spec  Count.tla:1:1  A: drop x  replay: rejects t at event 1",
                 "code  A              forgets    SURVIVES: it passes",
                 "count/Count: 1 spec mutants, 1 spec caught by replay, 1 code mutants, 1 code SURVIVE",
-                "Explain each survivor in mutants.json beside the specification (equivalent, explained or gap), or add "
-                        + "what notices it");
+                "Explain each survivor in mutants.json beside the specification (equivalent, explained or gap), or add"
+                        + " a check that detects it");
     }
 
     @ParameterizedTest

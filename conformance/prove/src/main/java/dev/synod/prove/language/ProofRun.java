@@ -87,7 +87,7 @@ final class ProofRun {
         assumptions.forEach((module, facts) -> {
             if (module.contradict(module.theorems().values().iterator().next().leaves().get(0), List.copyOf(facts))) {
                 all.add(unchecked("The consistency of the assumptions", ModuleProofs.origin(facts.iterator().next().position()),
-                        "The assumptions that the proofs use contradict each other, so that everything would follow from them"));
+                        "The assumptions that the proofs use contradict each other, so anything would follow from them"));
             }
         });
         return new CheckedProof(syntax.root(), all, List.copyOf(rests));

@@ -63,7 +63,7 @@ public final class ItfWriter {
     public static Outcome write(TraceSource trace, Replayer replayer, OutputStream out) {
         if (!trace.header().hidden().isEmpty()) {
             throw new SpecException(trace.name() + ": a trace with hidden actions (" + String.join(", ",
-                    trace.header().hidden()) + "), which have states that no event tells of. Log these actions");
+                    trace.header().hidden()) + "), whose states no event records. Log these actions");
         }
         try {
             ItfWriter writer = new ItfWriter(trace.header(), out);

@@ -59,7 +59,7 @@ public final class ShiVizWriter {
     private static void check(TraceSource trace, TraceEvent event, Map<String, Long> counts) {
         if (event.clock() == null) {
             throw new TraceFormatException(trace.name(), trace.line(), 0, "an event without a clock",
-                    "a vector clock in every event", "ShiViz draws what the clocks say: log them");
+                    "a vector clock in every event", "log vector clocks, which ShiViz needs");
         }
         long expected = counts.merge(event.node(), 1L, Long::sum);
         if (event.clock().getOrDefault(event.node(), 0L) != expected) {

@@ -395,7 +395,7 @@ final class SpecActions {
         }
         if (!name.contains("!") && !isVisible(definition)) {
             obstacles.add("its action " + name + (definition.isNested() ? " is defined inside of another definition. Define it beside that"
-                    : " is LOCAL. Take the word LOCAL away"));
+                    : " is LOCAL. Remove LOCAL"));
         }
         Map<String, String> arguments = new LinkedHashMap<>();
         List<String> parameters = new ArrayList<>();
@@ -509,8 +509,8 @@ final class SpecActions {
                         + "strings, as {n \\in Nat : n % 2 = 0} instead of {2 * n : n \\in Nat}");
             } else if (local != null) {
                 throw cannot("the set that " + which + " ranges over in " + quantifier.host().name() + " is one that TLC "
-                        + "cannot enumerate, and the definition cannot be written anew, since it uses " + local
-                        + ", which is LOCAL. Take the word LOCAL away");
+                        + "cannot enumerate, and the definition cannot be rewritten, since it uses " + local
+                        + ", which is LOCAL. Remove LOCAL");
             }
             ranges.add(new Range("Trace_Range_" + (ranges.size() + 1), bound, extent));
             operators.put(range, ranges.get(ranges.size() - 1).operator());

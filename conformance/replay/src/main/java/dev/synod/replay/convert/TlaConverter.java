@@ -188,7 +188,7 @@ public final class TlaConverter {
                 List.of(header.observed(), header.shared(), List.copyOf(header.initial().keySet()))) {
             for (String variable : logged) {
                 if (!actions.variables().contains(variable)) {
-                    throw new SpecException(trace.name() + ": the header lists " + variable + ", which is no variable of "
+                    throw new SpecException(trace.name() + ": the header lists " + variable + ", which is not a variable of "
                             + spec + ". Its variables are " + String.join(", ", actions.variables()));
                 }
             }
@@ -245,8 +245,8 @@ public final class TlaConverter {
 
     private void notWritten(String keyword, List<String> names, List<String> warnings) {
         if (!names.isEmpty()) {
-            warnings.add(keyword + " " + String.join(" ", names) + " of " + configuration.file() + " is not written: TLC would "
-                    + "hold ways to it that explain only the beginning of a trace. synod replay --cfg obeys it");
+            warnings.add(keyword + " " + String.join(" ", names) + " of " + configuration.file() + " is not written: TLC would"
+                    + " apply it to behaviours that explain only a prefix of a trace. synod replay --cfg obeys it");
         }
     }
 

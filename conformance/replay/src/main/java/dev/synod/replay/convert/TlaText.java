@@ -41,7 +41,7 @@ final class TlaText {
 
     private String model(String name) {
         if (!isName(name)) {
-            throw new SpecException("the model value \"" + name + "\", which is no name in TLA+. Use letters, digits and _");
+            throw new SpecException("the model value \"" + name + "\", which is not a TLA+ identifier. Use letters, digits and _");
         }
         return name.equals(nullConstant) ? name : models.computeIfAbsent(name, n -> "Trace_Model_" + n);
     }
@@ -87,8 +87,8 @@ final class TlaText {
                     + "It may stand only as the value of a variable in an event's state");
         }
         if (value instanceof Value.Updates || value instanceof Value.Unlogged) {
-            throw new SpecException("changes of a variable (" + value + ") relative to its value before, or a variable that "
-                    + "an event does not tell. These are not written as TLA+: log whole values");
+            throw new SpecException("changes of a variable (" + value + ") relative to its value before, or a variable that"
+                    + " an event does not record. These are not written as TLA+: log whole values");
         }
         throw new SpecException("the number " + value + ", but TLC's integers end at " + Integer.MAX_VALUE
                 + ". Use smaller numbers in the run");

@@ -73,7 +73,7 @@ public final class SpecEngine implements SpecChecker {
         for (String name : choice.invariants()) {
             Definition operator = property(choice, name, "invariant");
             if (!operator.level().atMost(Level.STATE)) {
-                throw new SpecException("the invariant " + name + " speaks of more than one state. Name it as a property "
+                throw new SpecException("the invariant " + name + " is not a state predicate. Name it as a property "
                         + "(--property " + name + ")");
             }
             found.add(Property.invariant(specification, name, operator));
@@ -106,7 +106,7 @@ public final class SpecEngine implements SpecChecker {
         for (Property property : properties) {
             if (!property.unjudged().isEmpty()) {
                 notes.add((property.parts().isEmpty() ? "the property " : "a part of the property ") + property.name()
-                        + " is not judged, since a finite trace cannot break it: " + property.unjudged().stream()
+                        + " is not checked, because a finite trace cannot violate it: " + property.unjudged().stream()
                                 .map(source::text).collect(Collectors.joining("; ")));
             }
         }
@@ -195,13 +195,13 @@ public final class SpecEngine implements SpecChecker {
         for (String action : header.optional()) {
             // One that is defined, and by now no disjunct of Next, never stays undone.
             if (specification.named(action) == null && specification.definition(action) == null) {
-                throw new SpecException("the header lists " + action + " as optional, which is no action of "
+                throw new SpecException("the header lists " + action + " as optional, which is not an action of "
                         + specification.module() + ". Its actions are " + String.join(", ", specification.actions()));
             }
         }
         for (String action : header.hidden()) {
             if (specification.named(action) == null) {
-                throw new SpecException("the header lists " + action + " as hidden, which is no action of "
+                throw new SpecException("the header lists " + action + " as hidden, which is not an action of "
                         + specification.module() + ". Its actions are " + String.join(", ", specification.actions()));
             }
         }
@@ -221,7 +221,7 @@ public final class SpecEngine implements SpecChecker {
 
     private void checkVariable(String variable, String where) {
         if (!specification.variables().containsKey(variable)) {
-            throw new SpecException("the header lists " + variable + " as " + where + ", which is no variable of "
+            throw new SpecException("the header lists " + variable + " as " + where + ", which is not a variable of "
                     + specification.module() + ". Its variables are " + String.join(", ", specification.variables().keySet()));
         }
     }
@@ -235,7 +235,7 @@ public final class SpecEngine implements SpecChecker {
     @Override
     public void checkSeparable(String argument) {
         if (specification.isConstrained()) {
-            throw new SpecException("the events cannot be looked at apart by their argument " + argument + ": "
+            throw new SpecException("the events cannot be partitioned by their argument " + argument + ": "
                     + specification.configuration().file() + " has a constraint, which may tie the parts together. Leave out one "
                     + "of them");
         }

@@ -123,7 +123,7 @@ public record KnownDivergences(Path file, List<Entry> entries) implements dev.sy
             bytes = Files.readAllBytes(file);
         } catch (IOException e) {
             throw new UnusableInputException(file.toString(), "a file that cannot be read", "known divergences",
-                    "check that it is there and that you may read it");
+                    "check that it exists and is readable");
         }
         LocatedJson root = LocatedJson.read(file, bytes);
         Map<String, LocatedJson> fields = fields(root, KEYS, KEYS);

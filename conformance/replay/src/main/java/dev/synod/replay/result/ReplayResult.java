@@ -66,7 +66,7 @@ public record ReplayResult(
 
         @Override
         public String toString() {
-            return "two evaluators, which agree on " + judged + (open == 0 ? "" : "; " + open + " more were judged by TLC's alone: "
+            return "two evaluators, which agree on " + judged + (open == 0 ? "" : "; " + open + " more were evaluated by the engine alone: "
                     + why.keySet().iterator().next() + (why.size() > 1 ? " and " + (why.size() - 1) + " more reasons" : ""));
         }
     }

@@ -216,7 +216,7 @@ final class JavaOperators {
         try {
             return new ClassReader(code);
         } catch (RuntimeException e) {
-            throw new SpecException("a class of the library is no class that this Java reads: " + e.getMessage()
+            throw new SpecException("a class of the library cannot be read by this Java version: " + e.getMessage()
                     + ". Compile it for Java " + Runtime.version().feature());
         }
     }

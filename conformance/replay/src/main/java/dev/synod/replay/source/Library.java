@@ -158,13 +158,13 @@ public final class Library {
             if (!named.contains(place)) {
                 Stream.concat(ALWAYS.stream(), new TreeSet<>(modules).stream()).distinct()
                         .map(name -> place.resolve(name + CLASS)).filter(Files::exists)
-                        .forEach(file -> notes.add(file + " is passed over: code beside a module is not run. If its operators "
+                        .forEach(file -> notes.add(file + " is ignored: code beside a module is not run. If its operators "
                                 + "are meant, name the folder (--library " + place + ")"));
             }
             for (String name : new TreeSet<>(standard)) {
                 Path file = place.resolve(name + ".tla");
                 if (Files.exists(file)) {
-                    notes.add(file + " is passed over: " + name + " is a standard module, and is taken from tla2tools");
+                    notes.add(file + " is ignored: " + name + " is a standard module, and is taken from tla2tools");
                 }
             }
         }

@@ -83,15 +83,15 @@ public record SpecConfiguration(String file, Map<String, Value> constants, Map<S
     private static List<String> notes(Configuration read) {
         List<String> notes = new ArrayList<>();
         for (String symmetry : read.names(Keyword.SYMMETRY)) {
-            notes.add("SYMMETRY " + symmetry + " of " + read.file() + " means nothing to a replay: every state is followed "
+            notes.add("SYMMETRY " + symmetry + " of " + read.file() + " has no effect on trace validation: every state is followed "
                     + "by itself");
         }
-        note(read, Keyword.VIEW, " means nothing to a replay: two states are the same only if all variables are", notes);
-        note(read, Keyword.ALIAS, " means nothing to a replay: it changes what TLC prints", notes);
+        note(read, Keyword.VIEW, " has no effect on trace validation: two states are the same only if all variables are", notes);
+        note(read, Keyword.ALIAS, " has no effect on trace validation: it changes what TLC prints", notes);
         note(read, Keyword.POSTCONDITION, " is not evaluated: it is asked at the end of TLC's search, which a replay does "
                 + "not do", notes);
         if ("TRUE".equals(read.name(Keyword.CHECK_DEADLOCK))) {
-            note(read, Keyword.CHECK_DEADLOCK, " means nothing to a replay: a trace may end before the run does", notes);
+            note(read, Keyword.CHECK_DEADLOCK, " has no effect on trace validation: a trace may end before the run does", notes);
         }
         return notes;
     }

@@ -116,7 +116,7 @@ final class Comparison {
     private Finding withoutViolation() {
         boolean holds = expected.result() == ExpectedResult.SUCCESS || expected.result() == ExpectedResult.UNKNOWN;
         if (exhaustive) {
-            notes.add("only random behaviours were looked at; " + (holds ? "the rest may be otherwise"
+            notes.add("only random behaviours were checked; " + (holds ? "the rest may be otherwise"
                     : "a " + expected.result().label() + " is expected"));
         }
         if (holds) {
@@ -190,7 +190,7 @@ final class Comparison {
             differences.add("expected a violation of " + name + ", found one at " + place + ", which "
                     + (owners.isEmpty() ? "is no part of " + name : "belongs to " + String.join(" or ", owners)));
         } else {
-            notes.add("TLC tells where the violated property stands, " + place + ", and not that it is " + name
+            notes.add("TLC reports the position of the violated property, " + place + ", and not that it is " + name
                     + (owners.size() == 1 ? "" : "; it may also be " + String.join(" or ",
                             owners.stream().filter(owner -> !owner.equals(name)).toList())));
         }
@@ -202,7 +202,7 @@ final class Comparison {
         }
         boolean complete = outcome.kind() == ResultKind.SUCCESS;
         if (figures == Figures.NONE) {
-            notes.add("random behaviours have no figures to compare");
+            notes.add("a simulation has no counts to compare");
             return;
         }
         if (figures == Figures.DISTINCT) {
@@ -217,13 +217,13 @@ final class Comparison {
             compareCount("distinctStates", expected.distinctStates(), outcome.distinct());
             compareCount("totalStates", expected.totalStates(), outcome.generated());
         } else {
-            notes.add("a search that ends at a violation has figures to compare with one worker only");
+            notes.add("the counts of a search that ends at a violation are compared only with one worker");
         }
         if (expected.stateDepth().isPresent() && deterministic && depthIsPinned) {
             compareCount("stateDepth", OptionalLong.of(expected.stateDepth().getAsInt()),
                     outcome.depth() == null ? null : Long.valueOf(outcome.depth()));
         } else if (expected.stateDepth().isPresent()) {
-            notes.add("stateDepth is not compared; it is where the manifest says \"workers\": 1 and one worker searches");
+            notes.add("stateDepth is compared only when the manifest says \"workers\": 1 and one worker searches");
         }
     }
 

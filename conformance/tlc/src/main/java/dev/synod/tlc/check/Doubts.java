@@ -57,7 +57,7 @@ final class Doubts {
     /** TLC uses a conjunct {@code []P} of the specification only where it looks for infinite behaviors. */
     private static Optional<String> assumption(Model model, Statements config) {
         return config.names("SPECIFICATION").stream().findFirst().flatMap(formula -> PropertyPlace.assumed(model.module(), formula)
-                .map(assumption -> formula + " assumes " + assumption + ", which TLC does not heed where it checks invariants, steps"
+                .map(assumption -> formula + " assumes " + assumption + ", which TLC ignores when it checks invariants, steps"
                         + " and deadlocks: the behaviour may be none of " + formula + " (tlaplus/tlaplus#525)"));
     }
 

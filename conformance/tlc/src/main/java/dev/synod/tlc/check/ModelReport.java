@@ -116,7 +116,7 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
         withoutProperties(model, outcome).ifPresent(notes::add);
         if (outcome.collision() != null && outcome.collision() >= COLLISION_THAT_MATTERS) {
             notes.add(String.format(Locale.ROOT, "the probability that two states had the same fingerprint, and one was "
-                    + "missed, is %.1e; a run with another -fp makes sure", outcome.collision()));
+                    + "missed, is %.1e; to confirm, run with another -fp", outcome.collision()));
         }
         return new ModelReport(model, verdict, reasons, notes, Optional.of(outcome),
                 false, Optional.of(result), Optional.of(result.details().log()));

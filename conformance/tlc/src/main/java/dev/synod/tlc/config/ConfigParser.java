@@ -156,7 +156,7 @@ public final class ConfigParser {
         }
         boolean replaces = sign.equals("<-");
         if (replaces && (!REPLACEABLE.matcher(peek(0)).matches() || isKeyword(peek(0)))) {
-            refuse(more() ? tokens.get(at) : name, (name.text() + " <- " + peek(0)).strip(), "the name of a definition behind <-");
+            refuse(more() ? tokens.get(at) : name, (name.text() + " <- " + peek(0)).strip(), "the name of a definition after <-");
             return;
         }
         add(new Assignment(name, arguments, replaces, module, replaces ? List.of(tokens.get(at++)) : value(name, name.text() + " =")));

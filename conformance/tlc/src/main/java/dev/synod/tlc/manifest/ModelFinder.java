@@ -276,7 +276,7 @@ public final class ModelFinder {
 
     private static UnusableInputException notListed(Path manifest, Path config) {
         return new UnusableInputException(manifest.toString(), "nothing about " + config.getFileName() + ", beside it",
-                "every configuration in its folder: what nobody lists nobody checks",
+                "every configuration in its folder: an unlisted configuration is not checked",
                 "list it, state it in " + SiblingsReader.FILE_NAME + " and remove it, or remove it");
     }
 

@@ -217,7 +217,7 @@ public final class SiblingsReader {
     private Model of(LocatedJson json) {
         Model of = models.get(json.text());
         if (of == null) {
-            throw json.wrong(quoted(json.text()) + ", which is no model of " + manifest.file().getFileName(),
+            throw json.wrong(quoted(json.text()) + ", which is not a model of " + manifest.file().getFileName(),
                     "one of " + String.join(", ", models.keySet()),
                     "correct the name; a sibling is of a model that the manifest lists");
         }

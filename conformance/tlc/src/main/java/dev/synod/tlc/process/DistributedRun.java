@@ -117,8 +117,8 @@ final class DistributedRun {
         ToolProcess.Ending ending = new ToolProcess(new TlcCommand(tools, probe)::line, log)
                 .within(run.timeLimit()).run(transcript::line);
         if (transcript.saw(MessageCode.TLC_LIVE_IMPLIED)) {
-            throw new UnsupportedByToolException("TLC's distributed mode passes over temporal properties, of which there "
-                    + "are some among " + String.join(", ", properties) + "; check this model without it");
+            throw new UnsupportedByToolException("TLC's distributed mode ignores temporal properties, and there are some"
+                    + " among " + String.join(", ", properties) + "; check this model without it");
         }
         CheckResult result = new Judgement(probe, transcript, details(transcript, ending.exitCode(), start),
                 ending.standardError()).of(ending.stop());

@@ -119,7 +119,7 @@ public final class ModelStory {
     private void steps(List<State> states) {
         int hidden = Math.max(0, states.size() - STEPS);
         if (hidden > 0) {
-            line("steps", hidden + " more before these; the log has all");
+            line("steps", hidden + " more before these; see the log");
         }
         states.stream().skip(hidden).forEach(state -> line(hidden == 0 && state.number() == 1 ? "steps" : "",
                 state.number() + " " + state.action() + state.location().map(at -> "  " + at).orElse("")));
@@ -132,7 +132,7 @@ public final class ModelStory {
 
     /** Returns how an infinite behaviour goes on after its last state. */
     static String end(Lasso lasso) {
-        return lasso.stuttering() ? "stuttering for ever in the last state"
+        return lasso.stuttering() ? "stuttering forever in the last state"
                 : "back to state " + lasso.loopStart().getAsInt()
                         + (lasso.loopAction().isEmpty() ? "" : " by " + lasso.loopAction());
     }
@@ -145,6 +145,6 @@ public final class ModelStory {
 
     static String shortened(String value) {
         return value.length() <= LONGEST_VALUE ? value
-                : value.substring(0, LONGEST_VALUE) + " ... (" + value.length() + " characters; the log has all)";
+                : value.substring(0, LONGEST_VALUE) + " ... (" + value.length() + " characters; see the log)";
     }
 }

@@ -101,7 +101,7 @@ class ComparisonTest {
         Comparison.Finding finding = Comparison.of(model(pinned(ExpectedResult.SAFETY_FAILURE), ONE), found,
                 Comparison.Figures.NONE);
         assertThat(finding.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
-        assertThat(finding.notes()).containsExactly("random behaviours have no figures to compare");
+        assertThat(finding.notes()).containsExactly("a simulation has no counts to compare");
     }
 
     @Test
@@ -156,7 +156,7 @@ class ComparisonTest {
                 .isEqualTo(ModelVerdict.UNEXPECTED);
         Comparison.Finding free = Comparison.of(model(pinned(ExpectedResult.SUCCESS), null), deeper);
         assertThat(free.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
-        assertThat(free.notes()).singleElement().asString().startsWith("stateDepth is not compared");
+        assertThat(free.notes()).singleElement().asString().startsWith("stateDepth is compared only");
     }
 
     @Test

@@ -222,7 +222,7 @@ class SiblingsReaderTest {
             "\"name\": \"losesAnItem\", | `` | siblings[0] | an object without the key \"name\"",
             "\"name\": \"MCQueueDeep\" | \"name\": \"losesAnItem\" | siblings[1].name | \"losesAnItem\" for the second time",
             "\"name\": \"MCQueueDeep\" | \"name\": \"MCParts\" | siblings[1].name | which is a model of manifest.json",
-            "\"of\": \"MCQueue\" | \"of\": \"MCQueu\" | siblings.json:9:13: siblings[0].of | \"MCQueu\", which is no model",
+            "\"of\": \"MCQueue\" | \"of\": \"MCQueu\" | siblings.json:9:13: siblings[0].of | \"MCQueu\", which is not a model",
             "\"module\": \"MCQueueBroken\" | \"module\": \"MCQueueBrokn\" | siblings[0].module | there is no MCQueueBrokn.tla",
             "\"module\": \"MCQueueBroken\" | \"module\": \"../MCQueue\" | siblings[0].module | \"../MCQueue\"",
             "\"story\": \"An item is lost.\", | `` | siblings[0] | an object without the key \"story\"",

@@ -427,7 +427,7 @@ public class CausalMerge implements Closeable {
                 previous = event;
                 return;
             } else if (previous != null && previous.clock() == null) {
-                throw error("an event with a clock behind one without", "a vector clock in all events or in none", "Log the clock");
+                throw error("an event with a clock after one without", "a vector clock in all events or in none", "Log the clock");
             }
             Long own = clock.get(event.node());
             if (own == null || own <= last) {

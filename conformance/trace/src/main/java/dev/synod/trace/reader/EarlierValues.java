@@ -46,7 +46,7 @@ final class EarlierValues extends ForwardingTrace {
                 if (other != null && other != Value.UNLOGGED && !other.equals(value)) {
                     throw new TraceFormatException(source.name(), nextLine, 0, variable + " = " + value + " before "
                             + next.describe(), variable + " = " + other + ", as it was left",
-                            "Something changed it that the log does not tell: log that too, or correct the mapping");
+                            "Something changed it that the log does not record: log that too, or correct the mapping");
                 }
             });
         }

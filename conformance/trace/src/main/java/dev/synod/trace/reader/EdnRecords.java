@@ -69,7 +69,7 @@ final class EdnRecords implements Records {
         if (next < 0 && (closer == 0 || closed)) {
             return null;
         } else if (next < 0 || closed) {
-            throw error(closed ? "more text behind the closing bracket" : "the end of the file before the closing bracket");
+            throw error(closed ? "more text after the closing bracket" : "the end of the file before the closing bracket");
         }
         try {
             JsonNode record = json(parser.nextValue(input), 0);

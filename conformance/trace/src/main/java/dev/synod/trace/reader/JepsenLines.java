@@ -47,7 +47,7 @@ final class JepsenLines implements Records {
             return new EdnRecords("{:process " + operation.group(1) + " :type " + operation.group(2) + " :f " + operation.group(3)
                     + " :value " + (valued ? operation.group(4) : "nil") + "}", name).next();
         } catch (TraceFormatException e) {
-            throw new TraceFormatException(name, line, 0, e.found(), "one EDN value behind the function", "Use the run's history.edn");
+            throw new TraceFormatException(name, line, 0, e.found(), "one EDN value after the function", "Use the run's history.edn");
         }
     }
 

@@ -102,7 +102,7 @@ final class LineRecords implements Records {
         if (match != null && record instanceof ObjectNode object) {
             for (Map.Entry<String, JsonNode> field : match.fields().properties()) {
                 if (object.replace(field.getKey(), field.getValue()) != null) {
-                    throw new Mismatch("the field " + field.getKey() + " both in the prefix and behind it", "another name of the group");
+                    throw new Mismatch("the field " + field.getKey() + " both in the prefix and after it", "another name of the group");
                 }
             }
         }

@@ -121,7 +121,7 @@ public final class MappingDraft {
                 text.entry(logged, quoted(action), NameMatch.rating(logged, action) < 1 ? "a similar name" : null);
                 byAction.computeIfAbsent(action, a -> new ArrayList<>()).addAll(records);
             }, () -> text.todo(quoted(logged) + " (" + records.size() + (records.size() == 1 ? " line" : " lines")
-                    + ") matches no action; name one, or null if it is no step"));
+                    + ") matches no action; name one, or null if it is not a step"));
         }
         text.close();
         text.close();
@@ -130,7 +130,7 @@ public final class MappingDraft {
             text.todo("no line matches " + String.join(", ", unmatched) + "; list under \"hidden\" those that happen without being logged");
         }
         if (events.size() < log.records.size()) {
-            text.entry("skip", "[{\"at\": " + quoted(field) + ", \"missing\": true}]", "lines without an action are no steps");
+            text.entry("skip", "[{\"at\": " + quoted(field) + ", \"missing\": true}]", "lines without an action are not steps");
         }
     }
 

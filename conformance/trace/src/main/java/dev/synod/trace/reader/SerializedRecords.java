@@ -64,7 +64,7 @@ final class SerializedRecords implements Records {
             parts = 0;
             JsonNode record = value(0);
             if (!record.isObject()) {
-                throw error("an element that is no record");
+                throw error("an element that is not a record");
             }
             return record.deepCopy();
         } catch (EOFException e) {

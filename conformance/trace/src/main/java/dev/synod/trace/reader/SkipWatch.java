@@ -131,7 +131,7 @@ final class SkipWatch {
     void text(JsonNode hidden, long line) {
         kinds.merge("of other text", 1L, Long::sum);
         if (step == null && hidden != null && (field(hidden) != null || mapping.loggedName(hidden) != null)) {
-            step = "line " + line + " has a record behind other text: it may be a step. If text may precede a record, say \"prefix\":true";
+            step = "line " + line + " has a record after other text: it may be a step. If text may precede a record, say \"prefix\":true";
         }
     }
 
@@ -194,13 +194,13 @@ final class SkipWatch {
             return SkippedLines.OWN_END;
         }
         if (stepIsListed) {
-            return "Name its action (\"names\") instead of skipping it (\"skip\"); or, if it is none, tell the first values "
+            return "Name its action (\"names\") instead of skipping it (\"skip\"); or, if it is none, give the initial values "
                     + "(\"initial\"), or say which actions' lines give the variable (\"actions\")";
         }
         Optional<String> similar = stepName == null ? Optional.empty()
                 : SimilarNames.nearest(stepName, missing).or(() -> SimilarNames.nearest(stepName, mapping.knownNames()));
         return "Name its action (\"names\"" + similar.map(name -> "; the mapping knows " + SkippedLines.named(name)).orElse("")
-                + "); or, if it is no step, list its lines under \"skip\"";
+                + "); or, if it is not a step, list its lines under \"skip\"";
     }
 
     /** Returns what is wrong if the mapping names an action and skips each of its lines; null if it does not. */

@@ -24,7 +24,7 @@ public record SkippedLines(Map<String, Long> kinds, Set<String> unmet, String st
     public static final SkippedLines NONE = new SkippedLines(Map.of(), Set.of(), null, null);
 
     /** What to do where the last step of a run is taken for the line that ends its log. */
-    static final String OWN_END = "Let a line of its own end the log (\"end\"); or, if it is no step, list it under \"skip\", too";
+    static final String OWN_END = "Let a line of its own end the log (\"end\"); or, if it is not a step, list it under \"skip\", too";
     private static final int MOST_TOLD = 8;
 
     /** Copies the counts and the names. */
@@ -70,10 +70,10 @@ public record SkippedLines(Map<String, Long> kinds, Set<String> unmet, String st
     public String hiddenStep(Map<String, Long> actions) {
         return actions.keySet().stream().filter(action -> kinds.containsKey(named(action))).findFirst()
                 .map(action -> "the mapping skips the lines of " + action + ", which is an action of the specification. Name it "
-                        + "(\"names\"); or, if it is no step, list its lines under \"skip\"")
+                        + "(\"names\"); or, if it is not a step, list its lines under \"skip\"")
                 .or(() -> Optional.ofNullable(step))
                 .or(() -> Optional.ofNullable(ending).filter(actions::containsKey).map(action -> "the line that ends the log is "
-                        + named(action) + ", which is an action of the specification, and no event tells of it. " + OWN_END))
+                        + named(action) + ", which is an action of the specification, and no event records it. " + OWN_END))
                 .or(() -> misspelt(unmet.stream(), "no line is %s, which it names"))
                 .or(() -> misspelt(actions.keySet().stream().filter(action -> actions.get(action) == 0), "no event is the action %s"))
                 .orElse(null);
@@ -84,7 +84,7 @@ public record SkippedLines(Map<String, Long> kinds, Set<String> unmet, String st
         return names.flatMap(name -> kinds.keySet().stream()
                 .filter(kind -> kind.equals(named(unnamed(kind))) && SimilarNames.areSimilar(unnamed(kind), name))
                 .map(kind -> "the mapping skips the lines that are " + kind + ", and " + String.format(whatIsMissing, named(name))
-                        + ": they may be steps. Correct the name (\"names\"); or, if it is no step, list its lines under \"skip\"")).findFirst();
+                        + ": they may be steps. Correct the name (\"names\"); or, if it is not a step, list its lines under \"skip\"")).findFirst();
     }
 
     private static String unnamed(String kind) {

@@ -218,7 +218,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
             complete = true;
             if ((!live || lines.hasMore()) && lines.next()) {
                 throw error(0, "another line", "the end of the file after the footer",
-                        "Events behind the footer belong to no trace; write one file a trace");
+                        "Events after the footer belong to no trace; write each trace to its own file");
             }
             return null;
         }
@@ -274,7 +274,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
             json = converted != null ? JSON.createParser(converted) : JSON.createParser(lines.buffer, lines.start, lines.length);
             T result = line.read();
             if (json.nextToken() != null) {
-                throw error(column(), "more text behind the object", "the end of the line",
+                throw error(column(), "more text after the object", "the end of the line",
                         "Write one JSON object a line");
             }
             return result;
@@ -432,7 +432,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
                     args = fields(key);
                     if (args.size() > TraceLimits.ARGUMENTS) {
                         throw error(0, args.size() + " arguments", "no more than " + TraceLimits.ARGUMENTS,
-                                "No action has so many; record the trace again");
+                                "That is too many for an action; record the trace again");
                     }
                 }
                 case "state" -> {
@@ -706,7 +706,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
     }
 
     private List<Value.Entry> entries(String key) throws IOException {
-        expect(JsonToken.START_ARRAY, "an array of pairs behind " + key);
+        expect(JsonToken.START_ARRAY, "an array of pairs after " + key);
         List<Value.Entry> entries = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             expect(JsonToken.START_ARRAY, "a pair [key, value]");
@@ -729,7 +729,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
         try {
             return new BigInteger(digits);
         } catch (NumberFormatException e) {
-            throw error(column(), quote(digits), "an integer's digits behind #bigint", "Correct the number");
+            throw error(column(), quote(digits), "an integer's digits after #bigint", "Correct the number");
         }
     }
 
@@ -773,7 +773,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
             }
             if (names.size() > TraceLimits.NAMES) {
                 throw error(column(), "more than " + TraceLimits.NAMES + " names in " + what, "no more than that",
-                        "No specification has so many; record the trace again");
+                        "That is too many for a specification; record the trace again");
             }
         }
         return List.copyOf(names);

@@ -369,9 +369,9 @@ sealed interface ValueType {
             }
             switch (key) {
                 case "#set":
-                    return new Value.SetOf(all(this, content, "an array behind #set"));
+                    return new Value.SetOf(all(this, content, "an array after #set"));
                 case "#tup":
-                    return new Value.Tup(all(this, content, "an array behind #tup"));
+                    return new Value.Tup(all(this, content, "an array after #tup"));
                 case "#map":
                     List<Value.Entry> entries = new ArrayList<>();
                     for (JsonNode pair : pairs(content)) {
@@ -380,7 +380,7 @@ sealed interface ValueType {
                     return new Value.Fun(entries);
                 case "#bigint":
                     if (!content.isTextual() || !content.textValue().matches("-?\\d+")) {
-                        throw mismatch(content, "an integer's digits behind #bigint");
+                        throw mismatch(content, "an integer's digits after #bigint");
                     }
                     if (content.textValue().length() > TraceLimits.DIGITS) {
                         throw new Mismatch("a number of " + content.textValue().length() + " digits", "no more than "
@@ -390,12 +390,12 @@ sealed interface ValueType {
                     return number.bitLength() < Long.SIZE ? Value.of(number.longValue()) : new Value.BigInt(number);
                 case "#model":
                     if (!content.isTextual()) {
-                        throw mismatch(content, "the name of a model value behind #model");
+                        throw mismatch(content, "the name of a model value after #model");
                     }
                     return new Value.Model(content.textValue());
                 case "#tla":
                     if (!content.isTextual()) {
-                        throw mismatch(content, "a value in TLA+ syntax behind #tla");
+                        throw mismatch(content, "a value in TLA+ syntax after #tla");
                     }
                     return read(TlaLiterals.value(content.textValue()));
                 default:
@@ -491,7 +491,7 @@ sealed interface ValueType {
 
     private static List<JsonNode> pairs(JsonNode array) throws Mismatch {
         if (!array.isArray()) {
-            throw mismatch(array, "an array of pairs behind #map");
+            throw mismatch(array, "an array of pairs after #map");
         }
         List<JsonNode> pairs = new ArrayList<>();
         for (JsonNode pair : array) {

@@ -149,7 +149,7 @@ class LogSyntaxTest {
         assertThat(log.skipped().step()).isNull();
         log = open(KEYS + ",'text':'skip'", json(FIRST + "\nWARN " + SECOND));
         events(log);
-        assertThat(log.skipped().step()).contains("line 2 has a record behind other text");
+        assertThat(log.skipped().step()).contains("line 2 has a record after other text");
     }
 
     @Test

@@ -134,7 +134,7 @@ class TraceLimitsTest {
 
     @Test
     void textBehindTheValueIsRefused() {
-        assertThat(refused(event("1").stripTrailing() + " {}\n")).hasMessageContaining("more text behind the object");
+        assertThat(refused(event("1").stripTrailing() + " {}\n")).hasMessageContaining("more text after the object");
         assertThat(catchThrowableOfType(TraceFormatException.class, () -> Mapping.of("{} {}".getBytes(), "m")))
                 .hasMessageContaining("m:1: found no JSON");
         assertThat(catchThrowableOfType(TraceFormatException.class, () -> ItfReader.of(new ByteArrayInputStream(

@@ -69,7 +69,7 @@ public abstract class DeadlockProvider<S extends Record & Waiter<S>, M> implemen
     @Override
     public List<Option> options() {
         return List.of(REQUESTS,
-                new Option("initiators", "all", "which processes look for deadlocks: all, or so many, the first ones"),
+                new Option("initiators", "all", "which processes look for deadlocks: all, or the first N"),
                 new Option("searches", "3", "how often each of them does, at most; or \"any\" number"));
     }
 

@@ -135,7 +135,7 @@ public final class Ledger implements Closeable {
             rows = Long.parseLong(chain[1]);
             sum = Long.parseLong(chain[2]);
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            throw unusable(file, "is damaged: it does not tell how much is in it", e);
+            throw unusable(file, "is damaged: its size is not recorded", e);
         }
         if (identity == null || identity.isBlank()) {
             throw unusable(file, "is damaged: it has no identity", null);
@@ -178,8 +178,8 @@ public final class Ledger implements Closeable {
             connection = connect(file, false);
             migrate(file, connection, owner, progress);
             if (!Files.isRegularFile(sealOf(file))) {
-                throw unusable(file, "has no seal beside it (" + sealOf(file).getFileName() + "), so that nobody knows whether it"
-                        + " is whole", null);
+                throw unusable(file, "has no seal beside it (" + sealOf(file).getFileName() + "), so it may be incomplete"
+                        + "", null);
             }
             seal = Seal.open(sealOf(file));
             Ledger ledger = new Ledger(file, lock, connection, seal);
@@ -290,7 +290,7 @@ public final class Ledger implements Closeable {
     private static void checkOwner(Path file, Owner owner) {
         try (Connection connection = connectToRead(file)) {
             if (!text(connection, "pragma application_id").equals(Integer.toString(APPLICATION))) {
-                throw unusable(file, "is no ledger of a node, but another database", null);
+                throw unusable(file, "is a database, but not a node's ledger", null);
             }
             for (String table : List.of("about", "state")) {
                 String check = text(connection, "pragma quick_check(" + table + ")");
@@ -383,7 +383,7 @@ public final class Ledger implements Closeable {
         if (Files.exists(synced(file))) {
             return;
         } else if (acknowledged < 0) {
-            throw unusable(file, "has a damaged seal beside it, so that nobody knows whether it is whole", null);
+            throw unusable(file, "has a damaged seal beside it, so it may be incomplete", null);
         } else if (acknowledged > commits) {
             throw unusable(file, "has lost what it had acknowledged: it has " + commits + " commits, and has had " + acknowledged
                     + ". The node must not take part with it, since it would deny what it has promised", null);

@@ -20,8 +20,8 @@ public final class Times {
     public static Duration parse(String text) {
         Matcher matcher = LENGTH.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("\"" + text + "\" is no length of time. Expected a whole number with ms, s, m or"
-                    + " h behind it, such as 500ms or 30s.");
+            throw new IllegalArgumentException("\"" + text + "\" is not a duration. Expected a whole number followed by ms,"
+                    + " s, m or h, such as 500ms or 30s.");
         }
         long number = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {

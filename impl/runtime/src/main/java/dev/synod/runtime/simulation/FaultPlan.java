@@ -182,7 +182,7 @@ public record FaultPlan(double loss, double duplication, Ticks delay, double cra
             throw new IllegalArgumentException("There are " + ensemble.nodes().size() + " nodes that can stop; found stops=" + stops
                     + ".");
         } else if (stops > 0 && !comesBack(ensemble)) {
-            throw new IllegalArgumentException("Algorithm " + name + " goes ahead in rounds, in which a node that crashes stops for"
+            throw new IllegalArgumentException("Algorithm " + name + " runs in synchronous rounds, in which a node that crashes stops for"
                     + " ever; run it with the fault crash instead of stops.");
         }
         if (ensemble.network().isReliable() && (loss > 0 || duplication > 0 || partition > 0)) {
@@ -190,7 +190,7 @@ public record FaultPlan(double loss, double duplication, Ticks delay, double cra
                     + " without the faults loss, duplication and partition. Delays are possible, however long.");
         }
         if (!comesBack(ensemble) && !downtime.equals(NONE.downtime)) {
-            throw new IllegalArgumentException("Algorithm " + name + " goes ahead in rounds, in which a node that has"
+            throw new IllegalArgumentException("Algorithm " + name + " runs in synchronous rounds, in which a node that has"
                     + " crashed does not come back; run it without the fault downtime.");
         }
     }

@@ -46,7 +46,7 @@ public final class Separability {
     }
 
     private SpecException inseparable(String why) {
-        return new SpecException("the events cannot be looked at apart by their argument " + argument + ": "
+        return new SpecException("the events cannot be partitioned by their argument " + argument + ": "
                 + specification.moduleName() + " " + why + ". Replay the trace as a whole (without --by)");
     }
 

@@ -119,7 +119,7 @@ public final class Explainer {
     }
 
     private String unevaluated(Throwable e) {
-        return tool.watch().isLate() ? "to say more takes too long" : "Synod cannot evaluate it: " + Evaluation.message(e);
+        return tool.watch().isLate() ? "a fuller diagnostic would take too long" : "Synod cannot evaluate it: " + Evaluation.message(e);
     }
 
     private Divergence closest(DecodedEvent decoded, ReducedStates states, long line) {
@@ -140,7 +140,7 @@ public final class Explainer {
     public Divergence notADisjunct(TraceEvent event, ReducedStates states, long line) {
         Position definition = specification.actionDefinition(event.action()).position();
         Attempt attempt = new Attempt(event.action(), Map.of(), event.action(), source.location(definition),
-                event.action() + " is defined, but it is no disjunct of the next-state relation, whose actions are "
+                event.action() + " is defined, but it is not a disjunct of the next-state relation, whose actions are "
                         + String.join(", ", specification.actions()),
                 List.of(), List.of(), 0);
         return divergence(event, specification.values().string(event.node()), List.of(attempt), states, line);

@@ -348,7 +348,7 @@ public final class EventReader {
 
     private TraceFormatException notAFunction(Variable variable, Value value, long line) {
         return new TraceFormatException(trace, line, 0,
-                variable.name() + " as observed, whose value is no function: " + ValueText.brief(value),
+                variable.name() + " as observed, whose value is not a function: " + ValueText.brief(value),
                 "a variable that is a function of the node", "List " + variable.name() + " under \"shared\"");
     }
 
@@ -484,7 +484,7 @@ public final class EventReader {
 
     private TraceFormatException noFunctionToChange(Variable variable, Value before, long line) {
         return new TraceFormatException(trace, line, 0,
-                "a change of entries (#except) of " + variable.name() + ", whose value is no function: "
+                "a change of entries (#except) of " + variable.name() + ", whose value is not a function: "
                         + ValueText.brief(before), "a whole value", "Log the variable's whole value");
     }
 

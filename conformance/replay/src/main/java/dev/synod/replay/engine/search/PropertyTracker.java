@@ -330,7 +330,7 @@ public final class PropertyTracker {
         } else if ((ways & OPEN) != 0) {
             return open;
         }
-        return (ways == KEPT ? "every behaviour that was looked at keeps " : "every behaviour that was looked at violates ")
+        return (ways == KEPT ? "every behaviour that was examined satisfies " : "every behaviour that was examined violates ")
                 + property.name() + ", but " + lost;
     }
 

@@ -40,7 +40,7 @@ public record SecondJudge(LoadedSpecification specification, StepJudge judge) {
             return null;
         }
         String reason = judge.reason();
-        return "two judges disagree on a step: " + plan.disjunct().name() + " leads to " + after
+        return "the two evaluators disagree on a step: " + plan.disjunct().name() + " leads to " + after
                 + " by the engine, and not by the other" + (reason.isEmpty() ? "" : ", for which this is FALSE: " + reason);
     }
 
@@ -66,7 +66,7 @@ public record SecondJudge(LoadedSpecification specification, StepJudge judge) {
         Attempt attempt = divergence.closest();
         SourceLocation at = attempt.location();
         String value = at == null ? "" : judge.valueAt(at.module() + ":" + at.line() + ":" + at.column());
-        return "two judges disagree on a step: by the engine " + divergence.event().describe() + " is none, for which this is FALSE: "
+        return "the two evaluators disagree on a step: by the engine " + divergence.event().describe() + " is none, for which this is FALSE: "
                 + attempt.conjunct() + (at == null ? "" : " (" + at.module() + ":" + at.line() + ":" + at.column() + ")") + ", as "
                 + attempt.reason() + "; by the other it is one" + (value.isEmpty() ? "" : ", and that is " + value);
     }

@@ -236,7 +236,7 @@ public final class Successors {
         }
         notes.miss("states outside of CONSTRAINT " + String.join(", ", specification.configuration().constraints()) + " of "
                 + specification.configuration().file() + " were not followed, as TLC would not explore what comes after them. "
-                + "Leave the constraint out to hold the trace to the specification alone");
+                + "Leave the constraint out to validate the trace against the specification alone");
         return true;
     }
 
@@ -247,7 +247,7 @@ public final class Successors {
         }
         notes.miss("steps that ACTION_CONSTRAINT " + String.join(", ", specification.configuration().actionConstraints())
                 + " of " + specification.configuration().file() + " excludes were not taken, as TLC would not take them. "
-                + "Leave it out to hold the trace to the specification alone");
+                + "Leave it out to validate the trace against the specification alone");
         return false;
     }
 

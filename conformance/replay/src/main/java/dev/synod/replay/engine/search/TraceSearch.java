@@ -332,7 +332,7 @@ public final class TraceSearch {
         }
         if (EventReader.isDetailed(event)) {
             if (!hiddenArguments.isEmpty() && !event.details().checks().isEmpty()) {
-                throw new SpecException("a logged expression, which may tie together the parts that --by looks at apart");
+                throw new SpecException("a logged expression, which may tie together the parts that --by separates");
             }
             detailed = true;
             lost = reduced && lost == null ? "hidden steps were left out that a logged expression may depend on" : lost;

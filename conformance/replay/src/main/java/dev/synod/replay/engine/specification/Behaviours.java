@@ -45,7 +45,7 @@ record Behaviours(List<Item> initial, Expr next, String nextName, List<String> n
                 formula.rest().stream().map(Item::expr).filter(expr -> !promises(expr, engine))).flatMap(exprs -> exprs).findFirst();
         if (ignored.isPresent()) {
             throw new SpecException(module + ": the specification has the conjunct at " + ignored.get().position()
-                    + ", which is no initial predicate, no [][Next]_vars and no fairness, and which a replay would pass over. "
+                    + ", which is no initial predicate, no [][Next]_vars and no fairness, and which trace validation would ignore. "
                     + "Put what it says into the next-state relation, or name it as a property and another formula as the specification");
         } else if (steps.isEmpty() || steps.get(0).around().stream().anyMatch(Expr.Bind.class::isInstance)) {
             throw new SpecException(module + ": the specification has no next-state relation");

@@ -45,7 +45,7 @@ record ConfigurationChecks(Path module, ResolvedSpec root, TraceHeader header, S
                 .forEach(w -> replacement(w.name() + " of " + w.module(), w.definition(), -1));
         String nothing = header.nullConstant();
         if (nothing != null && !declared.contains(nothing) && !(configuration.gives(nothing) && root.definition(nothing).isPresent())) {
-            throw new SpecException("the header says that null stands for " + nothing + ", which is no constant of " + module
+            throw new SpecException("the header says that null stands for " + nothing + ", which is not a constant of " + module
                     + ". Its constants are " + String.join(", ", declared) + (root.definition(nothing).isPresent()
                             ? ". Where a definition is meant, give it a value in a configuration (--cfg)" : ""));
         }
@@ -62,7 +62,7 @@ record ConfigurationChecks(Path module, ResolvedSpec root, TraceHeader header, S
             if (!declared.contains(given) && !configuration.declaresModelValue(given)
                     && !(configured && root.definition(given).isPresent())) {
                 throw new SpecException((configured ? configuration.file() : "the header") + " gives a value for " + given
-                        + ", which is no constant of " + module + ". Its constants are " + listed);
+                        + ", which is not a constant of " + module + ". Its constants are " + listed);
             }
         }
     }

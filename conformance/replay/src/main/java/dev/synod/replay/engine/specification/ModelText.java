@@ -181,7 +181,7 @@ public final class ModelText {
 
     private static String name(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new SpecException("\"" + name + "\" among the constants is no name in TLA+. Use letters, digits and _");
+            throw new SpecException("\"" + name + "\" among the constants is not a TLA+ identifier. Use letters, digits and _");
         }
         return name;
     }

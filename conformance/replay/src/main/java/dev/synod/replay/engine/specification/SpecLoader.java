@@ -278,8 +278,8 @@ public final class SpecLoader {
         }
         for (int i = 0; i < bounds.asked().size(); i++) {
             if (!definition(ASKED + i).level().atMost(Level.STATE)) {
-                throw new SpecException(bounds.asked().get(i) + " speaks of a next state, or of behaviours. What is to stay possible is a "
-                        + "predicate of one state");
+                throw new SpecException(bounds.asked().get(i) + " is an action or a temporal formula. What is to stay possible must"
+                        + " be a state predicate");
             }
         }
     }
@@ -308,8 +308,8 @@ public final class SpecLoader {
 
     private Expr constraint(String name, String shown) {
         if (!definition(name).level().atMost(Level.STATE)) {
-            throw new SpecException("the model's constraint " + shown + " speaks of a next state, or of behaviours. A constraint is a "
-                    + "predicate of one state");
+            throw new SpecException("the model's constraint " + shown + " is an action or a temporal formula. A constraint must"
+                    + " be a state predicate");
         }
         return definition(name).body();
     }
@@ -317,7 +317,7 @@ public final class SpecLoader {
     List<Expr> actionConstraints() {
         for (String name : configuration.actionConstraints()) {
             if (definition(checks.named("ACTION_CONSTRAINT", name)).level() == Level.TEMPORAL) {
-                throw new SpecException("the model's ACTION_CONSTRAINT " + name + " speaks of behaviours. It is a predicate of one step");
+                throw new SpecException("the model's ACTION_CONSTRAINT " + name + " is a temporal formula. It must be an action");
             }
         }
         return configuration.actionConstraints().stream().map(name -> definition(name).body()).toList();

@@ -71,7 +71,7 @@ final class ActionReads {
             } else if (path.get(depth) instanceof Condition condition) {
                 if (isStep(condition.expression())) {
                     throw new SpecException(specification.module() + ": the next-state relation applies "
-                            + plan.disjunct().name() + " inside of an IF whose condition speaks of the next state ("
+                            + plan.disjunct().name() + " inside of an IF whose condition has primed variables ("
                             + condition.expression().position() + "), which the explorer does not take apart. "
                             + "Write the condition as a conjunct of the action");
                 }

@@ -47,7 +47,7 @@ final class Budget {
                 throw new SpecException("the model allows " + action + " " + most[i] + " times. Allow it 0 times or more");
             }
             if (specification.plans().stream().noneMatch(p -> p.disjunct().names().contains(action))) {
-                throw new SpecException("the model counts " + action + ", which is no disjunct of the next-state relation "
+                throw new SpecException("the model counts " + action + ", which is not a disjunct of the next-state relation "
                         + "of " + specification.module() + ". Its disjuncts are " + String.join(", ", specification.actions()));
             }
         }
@@ -70,7 +70,7 @@ final class Budget {
             if (inside.contains(leaf) && !leaf.equals(disjunct.name())
                     && !Arrays.equals(counted(other.disjunct()), counted(disjunct))) {
                 throw new SpecException("the model counts " + String.join(", ", actions) + ", but "
-                        + disjunct.name() + " has " + leaf + " inside, so that nobody can say what a step counts. "
+                        + disjunct.name() + " has " + leaf + " inside, so its steps cannot be counted. "
                         + "Count another action");
             }
         }

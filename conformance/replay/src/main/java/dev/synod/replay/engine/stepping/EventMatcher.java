@@ -63,7 +63,7 @@ final class EventMatcher {
         }
         if (!states.specification.plans().containsAll(named)) {
             // Their places are those in another list than that of the disjuncts.
-            throw new SpecException("the action " + event.action() + ", which is no disjunct of the next-state relation "
+            throw new SpecException("the action " + event.action() + ", which is not a disjunct of the next-state relation "
                     + "but a part of one. Its disjuncts are " + String.join(", ", states.specification.actions()));
         }
         Value node = states.specification.values().string(event.node());

@@ -131,7 +131,7 @@ public final class Stepper implements SpecStepper {
                         specification.unknown()) instanceof BoolValue value) {
                     return value.value();
                 }
-                throw new SpecException(text + " is neither true nor false. Ask for a predicate of one state");
+                throw new SpecException(text + " is neither true nor false. Name a state predicate");
             }));
         }
     }
@@ -257,7 +257,7 @@ public final class Stepper implements SpecStepper {
 
     private List<dev.synod.trace.Value> elements(Value set, String what) {
         if (!(set instanceof SetValue enumerable) || !enumerable.isEnumerable()) {
-            throw new SpecException("a bound of " + what + " that is no finite set: " + ValueText.brief(set)
+            throw new SpecException("a bound of " + what + " that is not a finite set: " + ValueText.brief(set)
                     + ". Bound it by a finite set, such as 0..1");
         }
         Encoding encoding = new Encoding(specification.values());

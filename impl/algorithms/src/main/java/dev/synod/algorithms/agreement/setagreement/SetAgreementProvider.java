@@ -39,7 +39,7 @@ public final class SetAgreementProvider implements AlgorithmProvider<Participant
 
     @Override
     public List<Option> options() {
-        return List.of(new Option("f", "1", "for how many processes nobody waits, so that so many may crash"), Proposals.option());
+        return List.of(new Option("f", "1", "how many processes may crash"), Proposals.option());
     }
 
     /**

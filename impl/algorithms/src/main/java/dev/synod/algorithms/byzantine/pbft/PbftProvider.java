@@ -36,8 +36,8 @@ public final class PbftProvider implements AlgorithmProvider<Record, Message> {
                 new Option("f", AS_MANY_AS_POSSIBLE, "how many replicas may be traitors; \"most\" are less than a third, but at"
                         + " least one: of fewer than four replicas one can keep the others from answering, and not from being"
                         + " right"),
-                new Option("interval", "2", "after so many requests the replicas agree on a checkpoint"),
-                new Option("window", "4", "so many requests may be on their way after the last checkpoint"));
+                new Option("interval", "2", "the number of requests between checkpoints"),
+                new Option("window", "4", "how many requests may be pending after the last checkpoint"));
     }
 
     /** Returns settings, which are run with four replicas and with three by turns. */
