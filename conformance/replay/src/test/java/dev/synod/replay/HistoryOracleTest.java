@@ -75,6 +75,29 @@ class HistoryOracleTest {
         assertThat(result.exitCode()).as("seed %d: %s: %s", SEED, lines.values(), result.verdict()).isEqualTo(expected ? 0 : 1);
     }
 
+    /** Thirty concurrent updates have too many orders to try them all. */
+    private static int afterManyUpdates(Path folder, String update, String read, String result) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String type : List.of("invoke", "ok")) {
+            for (int p = 0; p < 30; p++) {
+                lines.add("{:process %d :type :%s :f :%s :value \"v%d\"}".formatted(p, type, update, p));
+            }
+        }
+        lines.add("{:process 0 :type :invoke :f :%s :value nil}".formatted(read));
+        lines.add("{:process 0 :type :ok :f :%s :value \"%s\"}".formatted(read, result));
+        try (Replayer replayer = Replayer.of(new SpecFolders(List.of()))
+                .withLimits(ReplayLimits.DEFAULT.with(300, null, null, null, null))) {
+            return replayer.replay(Files.write(folder.resolve("wide.edn"), lines)).exitCode();
+        }
+    }
+
+    @Test
+    void anImpossibleReadAfterManyConcurrentUpdatesDiverges(@TempDir Path folder) throws IOException {
+        assertThat(afterManyUpdates(folder, "write", "read", "v29")).isEqualTo(0);
+        assertThat(afterManyUpdates(folder, "write", "read", "v30")).isEqualTo(1);
+        assertThat(afterManyUpdates(folder, "append", "get", "v1v2")).isEqualTo(1);
+    }
+
     @Test
     void verdictsAreThoseOfAnExhaustiveSearch(@TempDir Path folder) throws IOException {
         try (Replayer replayer = Replayer.of(new SpecFolders(List.of()))) {
