@@ -179,6 +179,13 @@ class SparseTraceTest {
                 .noneMatch(warning -> warning.contains("held for no event"));
     }
 
+    @Test
+    void aCheckOfAnArgumentChoosesAmongItsValues() throws IOException {
+        String mapping = "'action':'/e','checks':[{'expr':'m.n - 1','at':'/n'},{'expr':'got','at':'/got'}]";
+        assertThat(logged(POST, mapping, "{'e':'Note','n':2,'got':13}\n").verdict()).isInstanceOf(Verdict.Ok.class);
+        assertThat(logged(POST, mapping, "{'e':'Note','n':2,'got':12}\n").verdict()).isInstanceOf(Verdict.Diverged.class);
+    }
+
     private Path purses(int first, int second) throws IOException {
         StringBuilder text = new StringBuilder("{'format':'synod-trace/1','spec':'Purses','constants':{},'observed':[]}\n");
         for (int i = 1; i <= 8; i++) {

@@ -2,6 +2,7 @@ package dev.synod.replay.source;
 
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.library.BundledModules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -34,6 +35,7 @@ import java.util.zip.ZipEntry;
  */
 public final class Library {
     private static final String CLASS = ".class";
+    private static final String OVERRIDES = "tlc2/overrides/";
     /** Classes that TLC asks for whatever the modules are. */
     private static final Set<String> ALWAYS = Set.of("Strings", "tlc2.overrides.TLCOverrides");
 
@@ -84,7 +86,7 @@ public final class Library {
                 }
                 try (JarFile jar = new JarFile(entry.toFile())) {
                     ZipEntry found = jar.getEntry(file);
-                    if (found != null && !found.isDirectory()) {
+                    if (found != null && !found.isDirectory() && !isReplaced(jar, file)) {
                         try (InputStream in = jar.getInputStream(found)) {
                             return in.readAllBytes();
                         }
@@ -97,6 +99,17 @@ public final class Library {
             }
         }
         return null;
+    }
+
+    /**
+     * Returns whether a file of a jar gives way to Synod's own implementation. The code in the CommunityModules jar needs TLC's evaluator,
+     * and the definitions that it overrides are often placeholders. Whoever allows Java code by name gets the jar as it is.
+     */
+    private boolean isReplaced(JarFile jar, String file) {
+        return allowed.isEmpty() && jar.getEntry(OVERRIDES + "TLCOverrides" + CLASS) != null
+                && jar.getEntry(OVERRIDES + "SequencesExt" + CLASS) != null
+                && (file.startsWith(OVERRIDES)
+                        || BundledModules.has(file) && jar.getEntry(OVERRIDES + file.replace(".tla", CLASS)) != null);
     }
 
     /** Returns where such a file is; null if there is none. */

@@ -4,6 +4,7 @@ import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.compile.Context;
+import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.Plan;
@@ -168,19 +169,40 @@ public final class Checks {
     public @Nullable Failure failure(DecodedEvent decoded, Plan plan, Context context, State from, State to) {
         TraceEvent event = decoded.event();
         for (Check check : event.details().checks()) {
-            Parsed own = parsed(check, event, plan);
-            Context bound = own.engine().top();
-            for (Symbol.Bound parameter : own.definition().parameters()) {
-                bound = bound.bind(parameter, argument(parameter.name(), decoded, plan, context, from, to));
-            }
-            Value logged = specification.values().pattern(check.value());
-            Value actual = own.evaluator().value(own.definition().body(), bound, check.before() ? from : to,
-                    check.before() ? to : specification.unknown());
-            if (!Partial.matches(logged, actual)) {
-                return new Failure(check, logged, actual);
+            Failure failure = failure(check, decoded, plan, context, from, to);
+            if (failure != null) {
+                return failure;
             }
         }
         return null;
+    }
+
+    /** Returns whether a check fails that does not depend on the next state, which then need not be computed. */
+    boolean failsBefore(DecodedEvent decoded, Plan plan, Context context, State from) {
+        try {
+            for (Check check : decoded.event().details().checks()) {
+                if (parsed(check, decoded.event(), plan).definition().level().atMost(check.before() ? Level.STATE : Level.CONSTANT)
+                        && failure(check, decoded, plan, context, from, specification.unknown()) != null) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (EvalException e) {
+            // It may have a value only where the action's guards hold.
+            return false;
+        }
+    }
+
+    private @Nullable Failure failure(Check check, DecodedEvent decoded, Plan plan, Context context, State from, State to) {
+        Parsed own = parsed(check, decoded.event(), plan);
+        Context bound = own.engine().top();
+        for (Symbol.Bound parameter : own.definition().parameters()) {
+            bound = bound.bind(parameter, argument(parameter.name(), decoded, plan, context, from, to));
+        }
+        Value logged = specification.values().pattern(check.value());
+        Value actual = own.evaluator().value(own.definition().body(), bound, check.before() ? from : to,
+                check.before() ? to : specification.unknown());
+        return Partial.matches(logged, actual) ? null : new Failure(check, logged, actual);
     }
 
     private Value argument(String name, DecodedEvent decoded, Plan plan, Context context, State from, State to) {

@@ -407,6 +407,11 @@ public final class EventReader {
             }
 
             @Override
+            public boolean exclude(Plan plan, Context context, State before) {
+                return checks.failsBefore(decoded, plan, context, before);
+            }
+
+            @Override
             public boolean accept(Plan plan, Context context, State before, State after) {
                 return checks.failure(decoded, plan, context, before, after) == null;
             }

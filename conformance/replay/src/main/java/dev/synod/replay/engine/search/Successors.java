@@ -43,6 +43,11 @@ public final class Successors {
             return List.of();
         }
 
+        /** Returns whether the arguments and the state before a step already show that it is not acceptable. */
+        default boolean exclude(Plan plan, Context context, State from) {
+            return false;
+        }
+
         /** Returns whether a step is acceptable. */
         default boolean accept(Plan plan, Context context, State from, State to) {
             return true;
@@ -132,6 +137,9 @@ public final class Successors {
 
         @Override
         public void body(List<Item> items, Context context) {
+            if (question.demands().exclude(plan, context, question.from())) {
+                return;
+            }
             try {
                 evaluate(items, context, question.given());
             } catch (EvalException.UndeterminedChoice e) {
