@@ -53,6 +53,10 @@ public final class Checks {
 
     private final Map<Use, Parsed> used = new HashMap<>();
     private final Set<Use> prepared = new HashSet<>();
+    /** The checks of one event and disjunct are evaluated for many arguments in a row. */
+    private final Map<String, Parsed> ofLast = new HashMap<>();
+    private @Nullable TraceEvent lastEvent;
+    private @Nullable Plan lastPlan;
 
     /** An expression with all that decides which of its words are parameters. */
     private record Use(String expression, @Nullable String action, Plan plan, Set<String> bindings) {
@@ -155,9 +159,16 @@ public final class Checks {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Parsed parsed(Check check, TraceEvent event, Plan plan) {
-        return used.computeIfAbsent(new Use(check.expression(), event.action(), plan, event.details().bindings().keySet()),
-                use -> Objects.requireNonNull(parsed.get(definition(check, event, plan))));
+        if (event != lastEvent || plan != lastPlan) {
+            lastEvent = event;
+            lastPlan = plan;
+            ofLast.clear();
+        }
+        return ofLast.computeIfAbsent(check.expression(), text -> used.computeIfAbsent(
+                new Use(text, event.action(), plan, event.details().bindings().keySet()),
+                use -> Objects.requireNonNull(parsed.get(definition(check, event, plan)))));
     }
 
     /** Returns whether a check of an event so far depends on a variable. */
