@@ -57,7 +57,7 @@ class SeededUnsoundnessTest {
             new Bug("an unproved lemma counts", Mode.UNSORTED, "language/ProofRun",
                     "result != null && result.isProved() ?", "result != null ?"),
             new Bug("< is encoded as =<", Mode.UNSORTED, "encoding/Encoder", "t.is(Op.LE) ? \"<=\" : \"<\"", "\"<=\""));
-    private static final int MOST = 3000;
+    private static final int MOST = 10_000;
 
     /**
      * A change to a source file, and what it affects.
