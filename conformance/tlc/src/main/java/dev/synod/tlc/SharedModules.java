@@ -37,6 +37,11 @@ public final class SharedModules {
     public static List<Path> library(Path module, List<Path> given) {
         List<Path> library = new ArrayList<>(given);
         Path own = module.toAbsolutePath().normalize().getParent();
+        // An earlier version of a module, in earlier/N beside it, shares what the module shares.
+        if (own != null && own.getParent() != null && own.getParent().endsWith("earlier")
+                && Files.isRegularFile(own.resolveSibling("versions.json"))) {
+            own = own.getParent().getParent();
+        }
         Path above = own;
         for (int i = 0; i < LEVELS && above != null && above.getParent() != null; i++, above = above.getParent()) {
             Path shared = above.resolveSibling(FOLDER);
