@@ -235,7 +235,7 @@ public final class Explorer {
      * @param seed  the first walk's seed; each has the next one
      */
     public PlantedSends planted(int walks, int steps, long seed) throws InterruptedException {
-        PlantedSends within = load(loaded -> new PlantedSearch<>(loaded).planted(walks, steps, seed, action -> true));
+        PlantedSends within = plantedWithin(walks, steps, seed);
         if (model.without().isEmpty()) {
             return within;
         }
@@ -246,6 +246,11 @@ public final class Explorer {
         } finally {
             model = own;
         }
+    }
+
+    /** Plants mistakes as {@link #planted} does, but not into the actions that the model leaves out. */
+    public PlantedSends plantedWithin(int walks, int steps, long seed) throws InterruptedException {
+        return load(loaded -> new PlantedSearch<>(loaded).planted(walks, steps, seed, action -> true));
     }
 
     /**

@@ -44,7 +44,7 @@ final class PlantedSearch<S extends Record, M> {
         right.sendings().entrySet().stream().filter(e -> into.test(e.getKey().action()))
                 .sorted(Comparator.comparing(e -> e.getKey().action() + " " + e.getKey().message()))
                 .forEach(e -> PlantedSends.mistakes(e.getKey(), e.getValue()).forEach(mistake -> results.add(
-                        planted(mistake, e.getValue(), everyStep, right.fresh().contains(e.getKey()), walks, steps, seed))));
+                        planted(mistake, e.getValue(), everyStep, right.fresh().get(e.getKey()), walks, steps, seed))));
         List<String> never = new ArrayList<>();
         List<String> leftOut = new ArrayList<>(settings.model().without());
         for (MachineAction<S> action : ensembles.get(0).actions()) {
@@ -64,16 +64,16 @@ final class PlantedSearch<S extends Record, M> {
      * Looks for one mistake.
      *
      * @param receivers to how many nodes it is sent at most
-     * @param fresh     whether what is sent there makes a difference to the network somewhere
+     * @param fresh     a walk on which what is sent there makes a difference to the network; null if there is none
      */
-    private PlantedSends.Result planted(PlantedSend mistake, int receivers, boolean everyStep, boolean fresh, int walks,
+    private PlantedSends.Result planted(PlantedSend mistake, int receivers, boolean everyStep, Probe.Start fresh, int walks,
             int steps, long seed) {
         List<Ensemble<S, M>> ensembles = instances.stream().map(Instance::ensemble).toList();
         if (mistake.mistake() == PlantedSend.Mistake.TWICE && !ensembles.get(0).network().countsCopies()) {
             return same(mistake, ensembles.get(0).network().isShared() ? "writing a value twice has the same effect as writing it once"
                     : "the network is a set, so a duplicate has no effect");
         }
-        if (!fresh) {
+        if (fresh == null) {
             // The walks with the mistake would be the same walks.
             return same(mistake, "the network is a set, and on every walk it already held the messages sent there");
         }
@@ -82,9 +82,10 @@ final class PlantedSearch<S extends Record, M> {
         List<Probe<S, M>> probes = ways.stream().map(way -> way.in(instances.get(0).ensemble().algorithm()))
                 .map(wrong -> new Probe<>(instances.stream().map(i -> LoadedModel.ensemble(wrong, i.model())).toList(),
                         stepper, settings.model(), everyStep)).toList();
-        for (int walk = 0; walk < walks; walk++) {
+        for (int walk = -1; walk < walks; walk++) {
             for (int way = 0; way < ways.size(); way++) {
-                Optional<Probe.Finding> found = probes.get(way).search(1, steps, seed + walk);
+                Optional<Probe.Finding> found = walk < 0 ? probes.get(way).repeat(fresh, steps)
+                        : probes.get(way).search(1, steps, seed + walk);
                 if (found.isPresent()) {
                     return new PlantedSends.Result(ways.get(way), Optional.empty(), found.get().steps(),
                             Optional.of(found.get().what()));

@@ -12,7 +12,6 @@ import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,11 @@ final class Probe<S extends Record, M> {
     private final List<Run> runs;
     private final boolean everyStep;
     private final Map<String, Integer> taken = new HashMap<>();
-    private final Set<Sending> fresh = new HashSet<>();
+    private final Map<Sending, Start> fresh = new HashMap<>();
+    private Start start;
+
+    /** What determines a walk: its seed, and how often each action was taken before it. */
+    record Start(long seed, Map<String, Integer> taken) {}
 
     /**
      * A difference that was found.
@@ -67,9 +70,15 @@ final class Probe<S extends Record, M> {
         return all;
     }
 
-    /** Returns the {@link #sendings()} that changed the network in some state. */
-    Set<Sending> fresh() {
+    /** Returns the {@link #sendings()} that changed the network in some state, each with the first walk on which it did. */
+    Map<Sending, Start> fresh() {
         return fresh;
+    }
+
+    /** Takes a walk of another probe again. */
+    Optional<Finding> repeat(Start walk, int steps) {
+        taken.putAll(walk.taken());
+        return search(1, steps, walk.seed());
     }
 
     /** Returns the actions that could be taken somewhere on the way. */
@@ -87,6 +96,7 @@ final class Probe<S extends Record, M> {
     Optional<Finding> search(int walks, int steps, long seed) {
         for (int i = 0; i < walks; i++) {
             Run run = runs.get((int) Math.floorMod(seed + i, (long) runs.size()));
+            start = new Start(seed + i, Map.copyOf(taken));
             Optional<Finding> found = run.walk(steps, new SplittableRandom(seed + i));
             if (found.isPresent()) {
                 return found;
@@ -215,9 +225,9 @@ final class Probe<S extends Record, M> {
                 if (letter.message() != null) {
                     Sending sending = new Sending(name(move), letter.message().getClass().getSimpleName());
                     Network network = system.networkOf(state);
-                    if (!fresh.contains(sending) && (!network.repeats()
+                    if (!fresh.containsKey(sending) && (!network.repeats()
                             || !network.step(move.node(), List.of(), List.of(letter)).equals(network))) {
-                        fresh.add(sending);
+                        fresh.put(sending, start);
                     }
                 }
             }
