@@ -12,6 +12,12 @@ FourReplicas == <<"r1", "r2", "r3", "r4">>
 
 \* Nobody hates the primary, and so there is one view.
 NobodyHates(p) == FALSE
+NobodyAccuses(p, s, t) == FALSE
+
+NoCheckpoint(p) == FALSE
+
+\* A message that is in msgs need not be sent again.
+NobodyRepeats(p) == FALSE
 
 -----------------------------------------------------------------------------
 (***************************************************************************)
@@ -26,6 +32,8 @@ FirstIsSilent ==
   /\ view = [p \in Replica |-> 0] /\ wants = view
   /\ history = [p \in Replica |-> << >>]
   /\ certificates = [p \in Replica |-> {}] /\ hates = certificates /\ reports = certificates
+  /\ begun = certificates /\ confirms = certificates
+  /\ tentative = certificates /\ checkpoints = certificates /\ stable = history
   /\ asked = [p \in Client |-> 0] /\ completed = [p \in Client |-> << >>]
   /\ answers = [p \in Client |-> {}] /\ commitments = answers
   /\ msgs = NoMessages
@@ -34,7 +42,7 @@ HatesTheFirst(p) ==
   /\ wants[p] = 0
   /\ p \notin traitors
   /\ p \notin hates[p]
-  /\ Hated(p, hates[p] \cup {p}, {[type |-> "Hate", hatred |-> Signed(p, [hated |-> wants[p]])]})
+  /\ Hated(p, hates[p] \cup {p}, {HateOf(p, wants[p])})
 
 SilentSpec ==
   /\ FirstIsSilent /\ [][Next]_vars

@@ -54,4 +54,8 @@ ordersTwice_Order(p, m) ==
 ordersTwice_Script(i) ==
   \/ i = 1 /\ Ask("c1")
   \/ i \in {2, 3} /\ Order("r1", Asks(A))
+
+\* A checkpoint is stable when F+1 replicas have kept its certificate.  The one that is loyal need
+\* not be among those whose reports begin the next view.
+stabilisesTooEarly_StableQuorum == F + 1
 =============================================================================

@@ -44,6 +44,12 @@ HeldBack == {Response(p, 0, B).response : p \in {"r1", "r2", "r3"}}
 ToViewOne == {Reports("r1", 1, 0, << >>, {}), Reports("r2", 1, 0, B, {}), Reports("r4", 1, 0, << >>, {})}
 ToViewTwo == {Reports("r1", 2, 0, << >>, {HeldBack}), Reports("r3", 2, 1, A, {}), Reports("r4", 2, 1, A, {})}
 
+\* Step k \in 0 .. 5 of those in which each loyal replica gets the confirmations of the other two.
+Confirmations(k, v, h) ==
+  LET Loyal(n) == FourReplicas[2 + (n % 3)]
+  IN  ReceiveViewConfirm(Loyal(k), [type |-> "ViewConfirm", confirmation |->
+                                      Signed(Loyal(k + 1 + (k \div 3)), [confirms |-> v, history |-> h])])
+
 Run(i) ==
   \/ i =  1 /\ Ask("c1")
   \/ i =  2 /\ Ask("c2")
@@ -63,32 +69,34 @@ Run(i) ==
   \/ i = 14 /\ BeginView("r2", Begins("r2", 1, ToViewOne))
   \/ i = 15 /\ BeginView("r3", Begins("r2", 1, ToViewOne))
   \/ i = 16 /\ BeginView("r4", Begins("r2", 1, ToViewOne))
-  \/ i = 17 /\ Order("r2", Asks(A))
-  \/ i = 18 /\ Execute("r3", Response("r2", 1, A))
-  \/ i = 19 /\ Execute("r4", Response("r2", 1, A))
-  \/ i = 20 /\ Betray("r1", Says(Response("r1", 1, A)))
-  \/ i = 21 /\ ReceiveResponse("c1", Response("r1", 1, A))
-  \/ i = 22 /\ ReceiveResponse("c1", Response("r2", 1, A))
-  \/ i = 23 /\ ReceiveResponse("c1", Response("r3", 1, A))
-  \/ i = 24 /\ ReceiveResponse("c1", Response("r4", 1, A))
+  \/ i \in 17 .. 22 /\ Confirmations(i - 17, 1, << >>)
+  \/ i = 23 /\ Order("r2", Asks(A))
+  \/ i = 24 /\ Execute("r3", Response("r2", 1, A))
+  \/ i = 25 /\ Execute("r4", Response("r2", 1, A))
+  \/ i = 26 /\ Betray("r1", Says(Response("r1", 1, A)))
+  \/ i = 27 /\ ReceiveResponse("c1", Response("r1", 1, A))
+  \/ i = 28 /\ ReceiveResponse("c1", Response("r2", 1, A))
+  \/ i = 29 /\ ReceiveResponse("c1", Response("r3", 1, A))
+  \/ i = 30 /\ ReceiveResponse("c1", Response("r4", 1, A))
   \* View 2: r1 shows the certificate.
-  \/ i = 25 /\ Hate("r3")
-  \/ i = 26 /\ Hate("r4")
-  \/ i = 27 /\ ReceiveHate("r3", Hates("r4", 1))
-  \/ i = 28 /\ ReceiveHate("r4", Hates("r3", 1))
-  \/ i = 29 /\ Betray("r1", Says(Reports("r1", 2, 0, << >>, {HeldBack})))
-  \/ i = 30 /\ ReceiveViewChange("r3", Reports("r1", 2, 0, << >>, {HeldBack}))
-  \/ i = 31 /\ ReceiveViewChange("r3", Reports("r3", 2, 1, A, {}))
-  \/ i = 32 /\ ReceiveViewChange("r3", Reports("r4", 2, 1, A, {}))
-  \/ i = 33 /\ BeginView("r3", Begins("r3", 2, ToViewTwo))
-  \/ i = 34 /\ BeginView("r2", Begins("r3", 2, ToViewTwo))
-  \/ i = 35 /\ BeginView("r4", Begins("r3", 2, ToViewTwo))
+  \/ i = 31 /\ Hate("r3")
+  \/ i = 32 /\ Hate("r4")
+  \/ i = 33 /\ ReceiveHate("r3", Hates("r4", 1))
+  \/ i = 34 /\ ReceiveHate("r4", Hates("r3", 1))
+  \/ i = 35 /\ Betray("r1", Says(Reports("r1", 2, 0, << >>, {HeldBack})))
+  \/ i = 36 /\ ReceiveViewChange("r3", Reports("r1", 2, 0, << >>, {HeldBack}))
+  \/ i = 37 /\ ReceiveViewChange("r3", Reports("r3", 2, 1, A, {}))
+  \/ i = 38 /\ ReceiveViewChange("r3", Reports("r4", 2, 1, A, {}))
+  \/ i = 39 /\ BeginView("r3", Begins("r3", 2, ToViewTwo))
+  \/ i = 40 /\ BeginView("r2", Begins("r3", 2, ToViewTwo))
+  \/ i = 41 /\ BeginView("r4", Begins("r3", 2, ToViewTwo))
   \* All answer for b.
-  \/ i = 36 /\ Betray("r1", Says(Response("r1", 2, B)))
-  \/ i = 37 /\ ReceiveResponse("c2", Response("r1", 2, B))
-  \/ i = 38 /\ ReceiveResponse("c2", Response("r2", 2, B))
-  \/ i = 39 /\ ReceiveResponse("c2", Response("r3", 2, B))
-  \/ i = 40 /\ ReceiveResponse("c2", Response("r4", 2, B))
+  \/ i \in 42 .. 47 /\ Confirmations(i - 42, 2, B)
+  \/ i = 48 /\ Betray("r1", Says(Response("r1", 2, B)))
+  \/ i = 49 /\ ReceiveResponse("c2", Response("r1", 2, B))
+  \/ i = 50 /\ ReceiveResponse("c2", Response("r2", 2, B))
+  \/ i = 51 /\ ReceiveResponse("c2", Response("r3", 2, B))
+  \/ i = 52 /\ ReceiveResponse("c2", Response("r4", 2, B))
 
 Script(i) == Run(i)
 
@@ -103,7 +111,7 @@ SaidInScript(p, Q) ==
 SaysNothing(p, Q) == {}
 
 \* So many steps of the script are taken, and what may happen after them.
-Last  == 40
+Last  == 52
 After == FALSE
 
 ScriptedInit == Init /\ at = 1
@@ -119,9 +127,9 @@ ScriptedSpec == ScriptedInit /\ [][ScriptedNext]_<<vars, at>>
 (* searched that leads to view 2: who hates the primary and when, whose    *)
 (* reports count, and what r1 reports.                                     *)
 (***************************************************************************)
-EndOfViewOne    == 24
-TwoHaveReported == 28
-BeginningOfTwo  == 35
+EndOfViewOne    == 30
+TwoHaveReported == 34
+BeginningOfTwo  == 41
 UpToViewTwo     == \A p \in Replica : wants[p] =< 2
 
 \* The first replica that begins view 2 shows with which history all do.
@@ -137,4 +145,34 @@ ChangeOfView ==
   \/ \E p \in Replica \ {"r1"} :
        \/ Hate(p)
        \/ \E m \in Arriving(msgs) : ReceiveHate(p, m) \/ ReceiveViewChange(p, m) \/ BeginView(p, m)
+
+-----------------------------------------------------------------------------
+(***************************************************************************)
+(* A CHECKPOINT.  r2 and r3 execute b, and with the traitor's help it      *)
+(* becomes stable at r2.  r4 knows nothing of it.                          *)
+(***************************************************************************)
+Proposes(p) == [type |-> "Tentative", response |-> Response(p, 0, B).response]
+Keeps(p)    == [type |-> "Checkpoint", commitment |-> Signed(p, [view |-> 0, committed |-> B])]
+
+ToCheckpoint(i) ==
+  \/ i =<  5 /\ Run(i)
+  \/ i =  6 /\ ProposeCheckpoint("r2")
+  \/ i =  7 /\ ProposeCheckpoint("r3")
+  \/ i =  8 /\ Betray("r1", [q \in Node |-> {Proposes("r1"), Keeps("r1")}])
+  \/ i \in  9 .. 11 /\ ReceiveTentative("r2", Proposes(FourReplicas[i - 8]))
+  \/ i \in 12 .. 13 /\ ReceiveCheckpoint("r2", Keeps(FourReplicas[i - 11]))
+  \/ i \in 14 .. 16 /\ ReceiveTentative("r3", Proposes(FourReplicas[i - 13]))
+  \/ i = 17 /\ ReceiveCheckpoint("r2", Keeps("r3"))
+
+TwoHaveKept   == 13
+ThreeHaveKept == 17
+
+\* All loyal replicas stop, r1 reports anything, and r2 begins view 1 with any three reports.
+FirstChangeOfView ==
+  \/ Betray("r1", [q \in Node |-> {Hates("r1", 0)} \cup
+                    {Reports("r1", 1, 0, h, C) : h \in {<< >>, A, B}, C \in {{}, {HeldBack}}}])
+  \/ \E p \in Replica \ {"r1"} :
+       /\ wants[p] = 0 /\ Hates("r1", 0) \in msgs
+       /\ IF hates[p] = {} THEN Hate(p) ELSE ReceiveHate(p, Hates("r1", 0))
+  \/ \E m \in Arriving(msgs) : ReceiveViewChange("r2", m) \/ BeginView("r2", m)
 =============================================================================

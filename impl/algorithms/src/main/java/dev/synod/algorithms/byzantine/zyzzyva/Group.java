@@ -13,8 +13,9 @@ import java.util.stream.Stream;
  * @param replicas     the replicas, in the order in which they are primaries
  * @param clients      the clients
  * @param mostRequests how many requests a client has
+ * @param interval     how many requests lie between two checkpoints
  */
-record Group(List<NodeId> replicas, List<NodeId> clients, int mostRequests) {
+record Group(List<NodeId> replicas, List<NodeId> clients, int mostRequests, int interval) {
 
     List<NodeId> nodes() {
         return Stream.concat(replicas.stream(), clients.stream()).toList();
@@ -39,6 +40,7 @@ record Group(List<NodeId> replicas, List<NodeId> clients, int mostRequests) {
         constants.put("Client", Sets.copyOf(clients));
         constants.put("F", mostTraitors());
         constants.put("Most", mostRequests);
+        constants.put("Interval", interval);
         return constants;
     }
 }

@@ -7,8 +7,10 @@ import dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva.Execution;
 import dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva.Message;
 import dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva.Message.Commit;
 import dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva.Message.LocalCommit;
+import dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva.Message.Proof;
 import dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva.Message.Request;
 import dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva.Message.Response;
+import dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva.Message.Retry;
 import dev.synod.algorithms.byzantine.zyzzyva.Zyzzyva.Numbered;
 import dev.synod.runtime.Action;
 import dev.synod.runtime.In;
@@ -74,6 +76,25 @@ public class ZyzzyvaClient extends Machine<ZyzzyvaClient.Client, Message> {
                 .and(p.asked() < group.mostRequests())
                 .then(() -> to(new Client(p.asked() + 1, Sets.empty(), Sets.empty(), p.completed()))
                         .send(group.replicas(), new Request(new Signed<>(self(), new Numbered(p.asked() + 1)))));
+    }
+
+    /** Retransmit(p): repeat the request. */
+    @Action
+    Step<Client> retransmit(Client p) {
+        return when(p.asked() > p.completed().size())
+                .then(() -> to(p).send(group.replicas(), new Retry(new Signed<>(self(), new Numbered(p.asked())))));
+    }
+
+    /** Accuse(p, s, t): show the replicas two orders that contradict each other. */
+    @Action
+    Step<Client> accuse(Client p, @In("orders") Signed<Execution> s, @In("orders") Signed<Execution> t) {
+        return when(Zyzzyva.isProof(group, Sets.of(s, t), s.says().view()))
+                .then(() -> to(p).send(group.replicas(), new Proof(Sets.of(s, t))));
+    }
+
+    /** Returns the answers of primaries. */
+    Collection<Signed<Execution>> orders(Client p) {
+        return Zyzzyva.those(p.answers(), s -> s.by().equals(group.primary(s.says().view())));
     }
 
     /** ReceiveResponse(p, m): get an answer; when all say the same the request is complete. */

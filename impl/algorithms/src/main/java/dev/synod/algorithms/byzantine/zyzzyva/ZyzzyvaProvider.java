@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -25,7 +26,10 @@ public final class ZyzzyvaProvider implements AlgorithmProvider<Record, Message>
 
     private static final int FEWEST = 4;
     private static final int MOST_REQUESTS = 1000;
+    /** An accusation stays possible after it has had its effect. */
+    private static final int MOST_ACCUSATIONS = 4;
     private static final String HATES = "hates";
+    private static final String INTERVAL = "interval";
 
     @Override
     public String spec() {
@@ -46,19 +50,20 @@ public final class ZyzzyvaProvider implements AlgorithmProvider<Record, Message>
     @Override
     public List<Option> options() {
         return List.of(new Option("requests", "2", "how many requests each client has, one after another"),
-                new Option(HATES, "3", "how often each replica loses its patience, at most; or \"any\" number: it never knows"
-                        + " whether a client still waits"));
+                new Option(HATES, "3", "how often each replica hates the primary without a reason, at most; or \"any\" number"),
+                new Option(INTERVAL, "2", "how many requests lie between two checkpoints"));
     }
 
     /** Returns settings with one request each, and more; and views that change without end. */
     @Override
     public List<Map<String, String>> settings(List<NodeId> nodes) {
-        return List.of(Map.of("requests", "1"), Map.of("requests", "4", HATES, "any"));
+        return List.of(Map.of("requests", "1", INTERVAL, "1"), Map.of("requests", "4", HATES, "any"));
     }
 
     private static Group group(List<NodeId> nodes, Options options) {
         return new Group(nodes.stream().filter(ZyzzyvaProvider::isReplica).toList(),
-                nodes.stream().filter(node -> !isReplica(node)).toList(), options.integer("requests", 1, MOST_REQUESTS));
+                nodes.stream().filter(node -> !isReplica(node)).toList(), options.integer("requests", 1, MOST_REQUESTS),
+                options.integer(INTERVAL, 1, Integer.MAX_VALUE));
     }
 
     private static boolean isReplica(NodeId node) {
@@ -74,9 +79,17 @@ public final class ZyzzyvaProvider implements AlgorithmProvider<Record, Message>
     /** Replicas are patient, and clients wait for the last answer for a while. */
     @Override
     public Policy<Record> policy(String name, Machine<Record, Message> machine, Options options) {
-        RandomPolicy<Record> policy = new RandomPolicy<>(machine);
-        return isReplica(machine.self()) ? policy.atMost(options, HATES, "Hate").rests("Hate", chance -> chance.between(20, 100))
-                : policy.rests("SendCommit", chance -> chance.between(5, 20));
+        if (isReplica(machine.self())) {
+            return new Timeouts(group(machine.nodes(), options).quorum(),
+                    options.text(HATES).equals("any") ? Integer.MAX_VALUE : options.integer(HATES, 0, Integer.MAX_VALUE));
+        }
+        return new RandomPolicy<>(machine).rests("SendCommit", chance -> chance.between(5, 20))
+                .rests("Retransmit", chance -> chance.between(15, 30)).atMost(MOST_ACCUSATIONS, "Accuse");
+    }
+
+    @Override
+    public OptionalInt mostDown(List<NodeId> nodes, Options options) {
+        return OptionalInt.of(mostTraitors(nodes, options));
     }
 
     @Override
@@ -91,7 +104,7 @@ public final class ZyzzyvaProvider implements AlgorithmProvider<Record, Message>
 
     @Override
     public Set<String> optional() {
-        return Set.of("Ask", "Hate", "SendCommit");
+        return Set.of("Ask", "Hate", "SendCommit", "Retransmit", "Accuse", "Repeat", "ProposeCheckpoint");
     }
 
     /** Returns whether a request of each client is complete. */
@@ -103,6 +116,7 @@ public final class ZyzzyvaProvider implements AlgorithmProvider<Record, Message>
     /** Returns a model with one view, in which one client has one request, and one replica may be a traitor. */
     @Override
     public SmallModel smallModel() {
-        return new SmallModel(5, Map.of("requests", "1"), Map.of("Sayable(p, Q)", "Answers(p, Q)"), List.of("Hate"));
+        return new SmallModel(5, Map.of("requests", "1", INTERVAL, "1"), Map.of("Sayable(p, Q)", "Answers(p, Q)"),
+                List.of("Hate", "Repeat", "Retransmit", "Accuse", "ProposeCheckpoint", "NoticeHole"));
     }
 }

@@ -42,6 +42,15 @@ public final class ZyzzyvaMutants implements MutantProvider {
                                 return true;
                             }
                         })),
+                new Mutant("stabilisesTooEarly",
+                        "F+1 checkpoints are not enough: the next view may begin without the reports of those replicas",
+                        "ReceiveCheckpoint", Mutant.Kind.EFFECT, "stable", "delay=1..30",
+                        Variant.ofRole(RIGHT, Zyzzyva.class, replica -> new Zyzzyva(replica) {
+                            @Override
+                            int stableQuorum() {
+                                return super.stableQuorum() / 2 + 1;
+                            }
+                        })),
                 new Mutant("ordersTwice",
                         "a request that comes again is not executed again",
                         "Order", Mutant.Kind.GUARD, "m.request \\notin InHistory(history[p])", "duplication=0.3",

@@ -9,11 +9,13 @@ import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.execution;
 import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.hate;
 import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.history;
 import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.localCommit;
+import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.message;
 import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.newView;
 import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.report;
 import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.request;
 import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.response;
 import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.viewChange;
+import static dev.synod.algorithms.byzantine.zyzzyva.ZyzzyvaScript.viewConfirm;
 import static dev.synod.recordings.Script.set;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -54,7 +56,10 @@ public final class ZyzzyvaRecordings extends Recordings {
         believedOfReplicas();
         believedOfClients();
         doneByTraitors();
+        recovered();
+        checkpointed();
         mutant("completesWithoutCommit", "A client is content with three equal answers of four.");
+        mutant("stabilisesTooEarly", "A replica is content with two checkpoints of four.");
         mutant("ignoresTheHistory", "A replica executes a request behind another history than the primary's.");
     }
 
@@ -102,12 +107,13 @@ public final class ZyzzyvaRecordings extends Recordings {
         ZyzzyvaScript viewOne = ZyzzyvaScript.asked().betrays("r1", response("r1", 0, other))
                 .each(List.of("r2", "r3"), "Execute", response("r1", 0, other))
                 .toViewOne("r4", first)
-                .each(List.of("r2", "r3", "r4"), "BeginView", newView("r2", 1, first));
+                .begun("r2", "r3", "r1", newView("r2", 1, first), 1, NONE).does("r4", "BeginView", newView("r2", 1, first))
+                .does("r4", "ReceiveViewConfirm", viewConfirm("r2", 1, NONE)).does("r4", "ReceiveViewConfirm", viewConfirm("r3", 1, NONE));
         written("begins-with-what-was-executed-later",
                 "A traitor shows an old certificate, and the view begins with what two replicas have "
                 + "executed since.", viewOne.does("r2", "Order", ask(B)).each(List.of("r3", "r4"), "Execute", response("r2", 1, kept))
                 .hated(1, "r3", "r4").betrays("r1", viewChange(second[0])).gathered("r3", second)
-                .each(List.of("r3", "r4"), "BeginView", newView("r3", 2, second))
+                .begun("r3", "r4", "r1", newView("r3", 2, second), 2, kept)
                 .does("r3", "Order", ask(A)).does("r4", "Execute", response("r3", 2, history(B, A))));
         written("executes-an-order-of-the-last-view", "A replica takes for an order what the primary has answered in the view before.",
                 viewOne.does("r3", "Execute", response("r2", 0, other)));
@@ -121,7 +127,7 @@ public final class ZyzzyvaRecordings extends Recordings {
                 .does("c2", "ReceiveResponse", response("r1", 0, kept)).does("c2", "ReceiveResponse", response("r2", 0, kept))
                 .does("c2", "ReceiveResponse", response("r3", 0, kept)).certifies("c2", 0, kept);
         ZyzzyvaScript next = committed.does("r2", "ReceiveCommit", commit(certificate)).toViewOne("r4", certified)
-                .each(List.of("r2", "r4"), "BeginView", newView("r2", 1, certified))
+                .begun("r2", "r4", "r1", newView("r2", 1, certified), 1, kept)
                 .does("r2", "Order", ask(A)).does("r4", "Execute", response("r2", 1, history(B, A)));
         written("begins-with-what-is-certified",
                 "Two replicas report one request and a third the certificate for another, of the same view: "
@@ -133,7 +139,7 @@ public final class ZyzzyvaRecordings extends Recordings {
                 + "that alone, since the second request does not follow it.",
                 committed.betrays("r1", response("r1", 0, two)).does("r4", "Execute", response("r1", 0, two))
                 .does("r2", "ReceiveCommit", commit(certificate)).toViewOne("r4", longer)
-                .each(List.of("r2", "r4"), "BeginView", newView("r2", 1, longer))
+                .begun("r2", "r4", "r1", newView("r2", 1, longer), 1, kept)
                 .does("r2", "Order", ask(A)).does("r4", "Execute", response("r2", 1, history(B, A))));
         written("keeps-a-certificate-for-another-history", "A replica keeps a certificate for what it has not executed.",
                 committed.does("r4", "ReceiveCommit", commit(certificate)));
@@ -152,7 +158,7 @@ public final class ZyzzyvaRecordings extends Recordings {
                 .does("r4", "Execute", response("r1", 0, other))
                 .toViewOne("r4", mixed)
                 .does("r3", "BeginView", newView("r2", 1, mixed)).hated(1, "r3", "r4").betrays("r1", viewChange(later[0]))
-                .gathered("r3", later).each(List.of("r3", "r4"), "BeginView", newView("r3", 2, later))
+                .gathered("r3", later).begun("r3", "r4", "r1", newView("r3", 2, later), 2, kept)
                 .does("r3", "Order", ask(A)).does("r4", "Execute", response("r3", 2, history(B, A))));
     }
 
@@ -183,7 +189,7 @@ public final class ZyzzyvaRecordings extends Recordings {
         String later = set(execution("r1", 1, a), execution("r2", 1, a), execution("r3", 1, a));
         written("keeps-a-certificate-of-a-later-view", "A replica keeps a certificate of a view that it has not begun.",
                 asked.betrays("r1", response("r1", 0, a)).each(List.of("r2", "r3", "r4"), "Execute", response("r1", 0, a))
-                .toViewOne("r3", executed).each(List.of("r2", "r3"), "BeginView", newView("r2", 1, executed))
+                .toViewOne("r3", executed).begun("r2", "r3", "r1", newView("r2", 1, executed), 1, a)
                 .betrays("r1", commit(later)).does("r4", "ReceiveCommit", commit(later)));
         written("believes-an-empty-certificate", "A replica keeps a certificate that nobody has signed.",
                 asked.betrays("r4", commit(set())).does("r2", "ReceiveCommit", commit(set())));
@@ -231,7 +237,7 @@ public final class ZyzzyvaRecordings extends Recordings {
                 reports[1], reports[2]);
         written("believes-a-certificate-of-the-view-that-begins",
                 "A traitor begins its view a second time, with a certificate that it has got in it.",
-                asked.hated(0, "r3", "r4").betrays("r2", first).each(List.of("r1", "r3"), "BeginView", first)
+                asked.hated(0, "r3", "r4").betrays("r2", first).begun("r1", "r3", "r2", first, 1, NONE)
                 .betrays("r2", response("r2", 1, a))
                         .each(List.of("r1", "r3"), "Execute", response("r2", 1, a)).betrays("r2", again).does("r4", "BeginView", again));
         begun("beginning-with-one-report", "A replica begins a view of which one replica has reported.", report("r4", 3, 0, NONE));
@@ -275,6 +281,71 @@ public final class ZyzzyvaRecordings extends Recordings {
                 .does("c1", "ReceiveResponse", response("r1", 0, more)).does("c1", "ReceiveResponse", response("r2", 0, more))
                 .does("c1", "ReceiveResponse", response("r3", 0, more)).does("c1", "ReceiveResponse", response("r4", 0, more))
                 .does("c1", "Ask"));
+    }
+
+    /** Retransmission, forwarding, fill-hole, proofs of misbehaviour and view confirmation, and what each must not do. */
+    private void recovered() throws IOException {
+        String a = history(A);
+        String ab = history(A, B);
+        String retry = message("Retry", "request", B);
+        String forwarded = "{'type': 'ConfirmRequest', 'view': 0, 'request': %s}".formatted(B);
+        String hole = "{'type': 'FillHole', 'view': 0, 'missing': 1}";
+        ZyzzyvaScript retried = ZyzzyvaScript.asked().does("r1", "Order", ask(A)).does("c2", "Retransmit").does("r2", "Forward", retry);
+        ZyzzyvaScript noticed = retried.does("r1", "ConfirmRequest", forwarded).does("r2", "NoticeHole", response("r1", 0, ab));
+        written("fills-a-hole", "A lost request is repeated and forwarded, and a replica asks for the order before it.",
+                noticed.does("r1", "FillHole", hole).does("r2", "Execute", response("r1", 0, a)).does("r1", "ConfirmRequest", forwarded)
+                .does("r2", "Execute", response("r1", 0, ab)).does("r2", "AnswerAgain", retry));
+        written("answers-what-it-has-not-executed", "A replica answers a repeated request that is new to it.",
+                retried.does("r2", "AnswerAgain", retry));
+        written("orders-as-a-backup", "A backup orders a forwarded request.", retried.does("r2", "ConfirmRequest", forwarded));
+        written("sees-a-hole-in-the-next-order", "A replica asks for the order that it has just got.",
+                retried.does("r2", "NoticeHole", response("r1", 0, a)));
+        written("fills-a-hole-as-a-backup", "A backup repeats an order.",
+                noticed.does("r3", "Execute", response("r1", 0, a)).does("r3", "FillHole", hole));
+
+        String proof = message("Proof", "orders", set(execution("r1", 0, history(B)), execution("r1", 0, ab)));
+        written("proves-misbehaviour", "The primary orders a request in two ways, and one replica that sees both reports to the next.",
+                ZyzzyvaScript.asked().betrays("r1", proof).does("r2", "ReceiveProof", proof).gathered("r2", report("r2", 1, 0, NONE)));
+        String consistent = message("Proof", "orders", set(execution("r1", 0, a), execution("r1", 0, ab)));
+        written("believes-a-proof-of-two-requests", "A traitor passes two orders of a loyal primary off as a proof.",
+                noticed.betrays("r4", consistent).does("r2", "ReceiveProof", consistent));
+        String own = message("Proof", "orders", set(execution("r4", 0, history(B)), execution("r4", 0, ab)));
+        written("believes-a-proof-against-a-backup", "A traitor passes two answers of its own off as a proof.",
+                ZyzzyvaScript.asked().betrays("r4", own).does("r2", "ReceiveProof", own));
+
+        String[] reports = {report("r1", 1, 0, NONE), report("r2", 1, 0, NONE), report("r4", 1, 0, NONE)};
+        ZyzzyvaScript begun = ZyzzyvaScript.asked().toViewOne("r4", reports)
+                .each(List.of("r2", "r4"), "BeginView", newView("r2", 1, reports));
+        written("orders-before-the-view-is-confirmed", "A primary orders a request when two replicas have begun its view.",
+                begun.does("r2", "ReceiveViewConfirm", viewConfirm("r4", 1, NONE)).does("r2", "Order", ask(A)));
+        written("believes-a-confirmation-of-another-history", "A replica counts a confirmation of a history that it has not begun with.",
+                begun.betrays("r1", viewConfirm("r1", 1, a)).does("r2", "ReceiveViewConfirm", viewConfirm("r1", 1, a)));
+    }
+
+    /** A checkpoint after two requests. */
+    private void checkpointed() throws IOException {
+        String a = history(A);
+        String ab = history(A, B);
+        List<String> three = List.of("r1", "r2", "r3");
+        ZyzzyvaScript one = ZyzzyvaScript.asked().does("r1", "Order", ask(A)).each(List.of("r2", "r3"), "Execute", response("r1", 0, a));
+        ZyzzyvaScript proposed = one.does("r1", "Order", ask(B)).each(List.of("r2", "r3"), "Execute", response("r1", 0, ab))
+                .does("r1", "ProposeCheckpoint").does("r2", "ProposeCheckpoint").does("r3", "ProposeCheckpoint");
+        ZyzzyvaScript stable = proposed;
+        for (String from : three) {
+            stable = stable.each(three, "ReceiveTentative", message("Tentative", "response", execution(from, 0, ab)));
+        }
+        for (String from : three) {
+            stable = stable.does("r2", "ReceiveCheckpoint", message("Checkpoint", "commitment", commitment(from, 0, ab)));
+        }
+        written("proposes-a-stable-checkpoint", "A checkpoint becomes stable, and the replica proposes it again.",
+                stable.does("r2", "ProposeCheckpoint"));
+        written("proposes-a-checkpoint-too-early", "A replica proposes a checkpoint after one request of two.",
+                one.does("r2", "ProposeCheckpoint"));
+        written("collects-for-what-it-has-not-executed", "A replica collects answers for a checkpoint that is ahead of it.",
+                proposed.does("r4", "ReceiveTentative", message("Tentative", "response", execution("r1", 0, ab))));
+        String between = message("Checkpoint", "commitment", commitment("r4", 0, a));
+        written("believes-a-checkpoint-within-an-interval", "A replica counts a checkpoint after one request of two.",
+                proposed.betrays("r4", between).does("r2", "ReceiveCheckpoint", between));
     }
 
     /** A replica that has committed treason takes no honest step. */

@@ -52,6 +52,15 @@ final class ZyzzyvaScript extends Script<ZyzzyvaScript> {
         return hated(0, "r2", other).betrays("r1", viewChange(reports[0])).gathered("r2", reports);
     }
 
+    /** These two replicas begin a view, and with the confirmations of each other and of the traitor they take part. */
+    ZyzzyvaScript begun(String one, String other, String traitor, String newView, int view, String history) {
+        String third = viewConfirm(traitor, view, history);
+        return each(List.of(one, other), "BeginView", newView).betrays(traitor, third)
+                .each(List.of(one, other), "ReceiveViewConfirm", third)
+                .does(one, "ReceiveViewConfirm", viewConfirm(other, view, history))
+                .does(other, "ReceiveViewConfirm", viewConfirm(one, view, history));
+    }
+
     // -- what is signed ------------------------------------------------------------------------------------------------
 
     static String request(String client, int number) {
@@ -107,7 +116,12 @@ final class ZyzzyvaScript extends Script<ZyzzyvaScript> {
                 "{'by': '%s', 'says': {'begins': %d, 'reports': %s}}".formatted(replica, view, set(reports)));
     }
 
-    private static String message(String type, String key, String content) {
+    static String viewConfirm(String replica, int view, String history) {
+        return message("ViewConfirm", "confirmation",
+                "{'by': '%s', 'says': {'confirms': %d, 'history': %s}}".formatted(replica, view, history));
+    }
+
+    static String message(String type, String key, String content) {
         return "{'type': '%s', '%s': %s}".formatted(type, key, content);
     }
 }

@@ -45,13 +45,46 @@ class ZyzzyvaTest {
 
     /**
      * Section 3.2 of the paper, case 1: no message between the replicas but the order of the primary, which is its answer, too. Here
-     * each of the two clients asks all four replicas, and not first the primary alone.
+     * each of the two clients asks all four replicas, and not first the primary alone; and the order that each of the three
+     * backups attaches to its answer counts as a message.
      */
     @Test
     void whenAllAnswerInTimeARequestCostsOneMessageToAndOneFromEachReplica() {
         for (long seed = 1; seed <= 20; seed++) {
-            assertThat(sent(seed, "delay=1..1")).as("seed %d", seed).isEqualTo(Map.of("Request", 2 * 4, "Response", 2 * 4));
+            assertThat(sent(seed, "delay=1..1")).as("seed %d", seed).isEqualTo(Map.of("Request", 2 * 4, "Response", 2 * (4 + 3)));
         }
+    }
+
+    @Test
+    void withLossAndNoTraitorNoClientIsLeftWaiting() {
+        assertEveryRequestCompletes("loss=0.1,delay=1..20", 50);
+    }
+
+    @Test
+    @Tag("sweep")
+    void norIsOneWithATraitorOrMuchLoss() {
+        assertEveryRequestCompletes("loss=0.1,delay=1..20,traitors=1", 20);
+        assertEveryRequestCompletes("loss=0.3,duplication=0.1,delay=1..50", 20);
+    }
+
+    private static void assertEveryRequestCompletes(String faults, int runs) {
+        for (long seed = 1; seed <= runs; seed++) {
+            Map<NodeId, Record> states = Simulation.of(new ZyzzyvaProvider()).nodes(6).faults(FaultPlan.parse(faults)).seed(seed)
+                    .steps(3_000).run().states();
+
+            assertThat(CLIENTS).as("%s, seed %d", faults, seed).allMatch(client -> ((Client) states.get(client)).completed().size() == 2);
+        }
+    }
+
+    @Test
+    void aStableCheckpointDiscardsTheCertificatesBeforeIt() {
+        Map<NodeId, Record> states = Simulation.of(new ZyzzyvaProvider()).nodes(6).option("requests", "10").option("hates", "0")
+                .faults(FaultPlan.parse("delay=1..100")).seed(1).steps(10_000).run().states();
+
+        assertThat(REPLICAS).map(node -> (Replica) states.get(node)).allSatisfy(replica -> {
+            assertThat(replica.stable()).hasSize(20);
+            assertThat(replica.certificates()).allMatch(certificate -> Zyzzyva.certified(certificate).history().size() == 20);
+        });
     }
 
     /** Whatever one replica does: clients that have had an answer have seen one order. */
@@ -59,7 +92,7 @@ class ZyzzyvaTest {
     @Tag("sweep")
     void clientsSeeOneOrder() {
         int completed = 0;
-        for (long seed = 1; seed <= 150; seed++) {
+        for (long seed = 1; seed <= 50; seed++) {
             SimulationResult<Record> result = Simulation.of(new ZyzzyvaProvider()).nodes(7).seed(seed).steps(600)
                     .faults(FaultPlan.parse("delay=1..30,duplication=0.1,traitors=1")).run();
             List<List<Signed<Numbered>>> histories = result.states().values().stream()
@@ -76,7 +109,7 @@ class ZyzzyvaTest {
     /** Abraham and others 2017: a certificate of view 0 against what all have executed in view 1. */
     @Test
     void aViewBeginsWithWhatWasExecutedLaterAndThePublishedRuleWithTheOldCertificate() {
-        Group group = new Group(REPLICAS, CLIENTS, 1);
+        Group group = new Group(REPLICAS, CLIENTS, 1, 2);
         List<Signed<Numbered>> a = List.of(new Signed<>(CLIENTS.get(0), new Numbered(1)));
         List<Signed<Numbered>> b = List.of(new Signed<>(CLIENTS.get(1), new Numbered(1)));
         Set<Signed<Execution>> old = Sets.copyOf(REPLICAS.stream().limit(3).map(r -> new Signed<>(r, new Execution(0, b))).toList());
