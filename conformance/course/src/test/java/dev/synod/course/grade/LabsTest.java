@@ -56,7 +56,7 @@ class LabsTest {
     @TestFactory
     Stream<DynamicTest> automaticMutantsOfTheReferenceLosePoints() {
         Labs labs = Labs.in(Path.of("labs"));
-        Map<String, List<String>> equivalent = Map.of("mutual-exclusion", List.of("RicartAgrawala.java:33: < and <="));
+        Map<String, List<String>> equivalent = Map.of("mutual-exclusion", List.of("RicartAgrawala.java:33: changed conditional boundary"));
         return labs.names().stream().filter(name -> !labs.named(name).provider().isEmpty()).map(name -> DynamicTest.dynamicTest(name, () -> {
             List<String> lines = LabCheck.mutants(labs.named(name), SPECS).lines();
             List<String> expected = equivalent.getOrDefault(name, List.of());

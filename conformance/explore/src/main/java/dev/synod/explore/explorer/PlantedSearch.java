@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Plants mistakes into what the machines send, and looks for each on random walks. */
 @NullMarked
@@ -66,8 +67,8 @@ final class PlantedSearch<S extends Record, M> {
      * @param receivers to how many nodes it is sent at most
      * @param fresh     a walk on which what is sent there makes a difference to the network; null if there is none
      */
-    private PlantedSends.Result planted(PlantedSend mistake, int receivers, boolean everyStep, Probe.Start fresh, int walks,
-            int steps, long seed) {
+    private PlantedSends.Result planted(PlantedSend mistake, int receivers, boolean everyStep, Probe.@Nullable Start fresh,
+            int walks, int steps, long seed) {
         List<Ensemble<S, M>> ensembles = instances.stream().map(Instance::ensemble).toList();
         if (mistake.mistake() == PlantedSend.Mistake.TWICE && !ensembles.get(0).network().countsCopies()) {
             return same(mistake, ensembles.get(0).network().isShared() ? "writing a value twice has the same effect as writing it once"

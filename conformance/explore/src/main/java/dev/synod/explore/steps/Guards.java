@@ -76,6 +76,7 @@ final class Guards<S extends Record> {
     }
 
     /** Divides the values of a component into a few kinds, numbered from 0. */
+    @SuppressWarnings("EnumOrdinal") // Any numbering of the constants would do.
     private static int kind(@Nullable Object value) {
         if (value instanceof Collection<?> all) {
             return Math.min(all.size(), SEVERAL);

@@ -18,6 +18,10 @@ record Walk<S extends Record>(Comparison<S> comparison, Chance chance, Map<Strin
 
     private static final int FIRST_TREASON_ONE_IN = 30;
     private static final int TREASON_ONE_IN = 4;
+    private static final int USUAL_ONE_IN = 8;
+    private static final int FEW_VISITS = 20;
+    /** The key under which {@code offered} counts the states in which any action was possible. */
+    private static final String VISITS = "";
 
     /** Returns the world after a step of a node; the same world if it has none. */
     World<S> step(World<S> world, int node) {
@@ -35,7 +39,10 @@ record Walk<S extends Record>(Comparison<S> comparison, Chance chance, Map<Strin
             World<S> other = any(any(actions));
             rarest = familiarity(other) < familiarity(rarest) ? other : rarest;
         }
-        return rarest;
+        // A node that can do nothing but the usual mostly waits, so that the others get to answer it.
+        int visits = offered.merge(VISITS, 1, Integer::sum);
+        return visits > FEW_VISITS && 2 * familiarity(rarest) > visits && rarest.lastWasSpontaneous() && !chance.oneIn(USUAL_ONE_IN)
+                ? world : rarest;
     }
 
     private int familiarity(World<S> next) {

@@ -37,6 +37,11 @@ record World<S extends Record>(Ensemble<S, ?> ensemble, List<S> states, Network 
         return past == null ? "" : past.step().action().name();
     }
 
+    /** Returns whether the step that led here received nothing. */
+    boolean lastWasSpontaneous() {
+        return past != null && !past.step().action().receives() && !past.step().action().receivesRound();
+    }
+
     /** Returns whether a node follows the algorithm, and has not crashed for good. */
     boolean isCorrect(int node) {
         return !traitors.contains(node) && !network.crashed().contains(node);
