@@ -19,7 +19,10 @@ public final class Comparisons {
         if (a.equals(b)) {
             return true;
         }
-        requireComparable(a, b);
+        // Most guards that fail compare two strings or two numbers.
+        if (a.kind() != b.kind() || a.kind() != Value.Kind.STRING && a.kind() != Value.Kind.INTEGER) {
+            requireComparable(a, b);
+        }
         return false;
     }
 
