@@ -18,7 +18,6 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Level;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.NullMarked;
@@ -42,7 +41,7 @@ final class Conditions {
 
     private final Engine engine;
     private final Evaluator evaluator;
-    private final Map<Expr, Boolean> ofState = new IdentityHashMap<>();
+    private final IdentityHashMap<Expr, Boolean> ofState = new IdentityHashMap<>();
 
     Conditions(Engine engine, Evaluator evaluator) {
         this.engine = engine;

@@ -82,6 +82,9 @@ class AuditTest {
                         + "1 policy",
                 "mutants: none",
                 "recorded traces: none", "enabled steps: ok: the same along 0 recorded traces and 46 runs, and on walks from them",
+                "conjuncts of guards: 1 of 1 alone disabled a step",
+                "searches from deep states: 1 of 1 actions, each from a state of 3 nodes in which it is enabled; one node moves, as far"
+                        + " as it can; 5 states",
                 "explorer: ok: equal, not pinned", "what it covered: 3 nodes");
         assertThat(report.standing()).isEqualTo(Standing.GOOD);
         assertThat(Audit.table(report)).last().asString()
