@@ -10,12 +10,16 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Reads a log that another program wrote, as a mapping says. Of a log with one record a line it holds one line in memory.
  */
 public final class MappedReader implements TraceSource {
+    /** An expression without a name other than these two says nothing about a state. */
+    private static final Pattern NAME = Pattern.compile("(?<![\\\\\\w])(?!(?:TRUE|FALSE)\\b)\\d*[A-Za-z_]");
+
     private final Records records;
     private final String name;
     private final Mapping mapping;
@@ -159,7 +163,8 @@ public final class MappedReader implements TraceSource {
     }
 
     private static boolean constrains(TraceEvent event) {
-        return !event.details().optional() && (event.action() != null || event.args() != null || !event.details().checks().isEmpty()
+        return !event.details().optional() && (event.action() != null || event.args() != null
+                || event.details().checks().stream().anyMatch(check -> NAME.matcher(check.expression()).find())
                 || event.state().values().stream().anyMatch(value -> value != Value.UNLOGGED));
     }
 

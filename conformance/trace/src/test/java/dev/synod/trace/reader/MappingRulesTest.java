@@ -52,9 +52,11 @@ class MappingRulesTest {
 
     @Test
     void aMappingThatConstrainsNothingIsNoPass() {
-        TraceSource log = open("'ignore':['']", json("{'e':'A'}"));
-        events(log);
-        assertThat(log.skipped().step()).contains("any steps would match");
+        for (String rules : List.of("", ",'rules':[{'stutter':true,'checks':['TRUE','1 < 2']}]")) {
+            TraceSource log = open("'ignore':['']" + rules, json("{'e':'A'}"));
+            events(log);
+            assertThat(log.skipped().step()).as(rules).contains("any steps would match");
+        }
     }
 
     @Test
