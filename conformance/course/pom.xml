@@ -15,6 +15,7 @@
     <dependency><groupId>dev.synod</groupId><artifactId>synod-explore</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-report</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-prove</artifactId></dependency>
+    <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId></dependency>
     <!-- Reads the classes of a submission before they run. -->
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
     <!-- Reads tables of points that a spreadsheet saved. -->

@@ -18,8 +18,8 @@
     <dependency><groupId>dev.synod</groupId><artifactId>synod-replay</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-runtime</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-recordings</artifactId></dependency>
-    <!-- Mutates the classes of machines and of labs. -->
-    <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId></dependency>
+    <!-- Mutates the classes of machines and of labs. Users of the Maven plugin and of JUnit need not download it. -->
+    <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><optional>true</optional></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-algorithms</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-algorithms</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

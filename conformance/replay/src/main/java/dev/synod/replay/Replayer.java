@@ -53,8 +53,8 @@ public final class Replayer implements Closeable {
 
     private static final int MAX_LOADED = 4;
     private static final Verdict STOPPED = new Verdict.Unknown("too many states to follow them all", List.of());
-    /** The reasons for an unknown verdict that a search for one behaviour can overcome. */
     private static final Verdict CROWDED = new Verdict.Unknown("too costly to follow all states", List.of());
+    /** The reasons for an unknown verdict that a search for one behaviour can overcome. */
     private static final Pattern TOO_MANY_STATES =
             Pattern.compile("^(more than|no explanation was found).*the limit --(candidates|hidden-steps|hidden-reach) ");
 
