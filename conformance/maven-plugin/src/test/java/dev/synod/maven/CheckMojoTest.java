@@ -218,11 +218,11 @@ class CheckMojoTest {
 
     @Test
     void unsupportedModelFailsUnlessAskedNotTo() throws Exception {
-        Files.writeString(folder.resolve("specs/light/Light.tla"), "---- MODULE Light ----\nEXTENDS ShiViz\n====\n");
+        Files.writeString(folder.resolve("specs/light/Light.tla"), "---- MODULE Light ----\nEXTENDS DifferentialEquations\n====\n");
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class)
                 .hasMessageContaining("not supported by this TLC");
         set("failOnUnsupported", false);
         mojo.execute();
-        assertThat(log.lines).anySatisfy(line -> assertThat(line).contains("NOT SUPPORTED: module ShiViz"));
+        assertThat(log.lines).anySatisfy(line -> assertThat(line).contains("NOT SUPPORTED: module DifferentialEquations"));
     }
 }

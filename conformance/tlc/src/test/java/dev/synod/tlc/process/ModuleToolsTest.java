@@ -57,10 +57,10 @@ class ModuleToolsTest {
     @Test
     void parserLooksIntoTheLibrary() throws Exception {
         assertThat(tools(Specs.path("library")).parse(Specs.path("UsesLibrary.tla")).status()).isEqualTo(Status.DONE);
-        Path proved = Files.writeString(folder.resolve("Proved.tla"), "---- MODULE Proved ----\nEXTENDS TLAPS, ShiViz\n====\n");
+        Path proved = Files.writeString(folder.resolve("Proved.tla"), "---- MODULE Proved ----\nEXTENDS TLAPS, DifferentialEquations\n====\n");
         ModuleReport report = tools().parse(proved);
         assertThat(report.status()).isEqualTo(Status.UNSUPPORTED);
-        assertThat(report.message()).contains("module ShiViz is not on the library path");
+        assertThat(report.message()).contains("module DifferentialEquations is not on the library path");
     }
 
     /** What a model finds the parser finds: neighbours, what the family shares, and what all share. */

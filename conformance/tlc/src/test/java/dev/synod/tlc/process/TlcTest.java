@@ -344,10 +344,10 @@ class TlcTest {
         assertThatThrownBy(() -> check(Specs.run("Counter", "Counter").search(new Search.Generation(10, 1))))
                 .isInstanceOf(UnsupportedByToolException.class).hasMessageContaining("-generate");
         Path module = Files.writeString(folder.resolve("Proved.tla"),
-                "---- MODULE Proved ----\nEXTENDS Naturals, ShiViz\n====\n");
+                "---- MODULE Proved ----\nEXTENDS Naturals, DifferentialEquations\n====\n");
         Path config = Files.writeString(folder.resolve("Proved.cfg"), "");
         assertThat(expect(CheckResult.Unsupported.class, check(ModelRun.of(module, config))).reason())
-                .startsWith("module ShiViz is not on the library path; it comes with the CommunityModules");
+                .startsWith("module DifferentialEquations is not on the library path; it comes with the CommunityModules");
         Files.writeString(module, "---- MODULE Proved ----\nEXTENDS Naturls\n====\n");
         assertThat(expect(CheckResult.SpecError.class, check(ModelRun.of(module, config))).message())
                 .contains("Naturls");

@@ -122,7 +122,7 @@ class LedgerTest {
     @ParameterizedTest
     @CsvSource({"update state set value = 4 where variable = 'promise',checksum of promise",
         "update state set key = '9' where key = '3',checksum of log", "drop table state,damaged",
-        "pragma application_id = 1,another database", "update about set value = 'synod-ledger/0' where key = 'format',format"})
+        "pragma application_id = 1,not a node's ledger", "update about set value = 'synod-ledger/0' where key = 'format',format"})
     void aDamagedOneIsRefusedAndStaysAsItIs(String damage, String why) throws Exception {
         written();
         try (Connection connection = open(); Statement statement = connection.createStatement()) {
