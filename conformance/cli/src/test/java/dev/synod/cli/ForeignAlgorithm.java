@@ -85,7 +85,7 @@ final class ForeignAlgorithm implements AutoCloseable {
                 assertThat(times).as(action).isPositive());
         Exploration explored = Explorer.of(algorithm, specs).tlc(false).pinned(PinnedCount.of(algorithm, folder)).run();
         assertThat(explored.outcome()).as(explored.reason()).isEqualTo(Exploration.Outcome.EQUAL);
-        assertThat(explored.reason()).endsWith("as many as are pinned");
+        assertThat(explored.reason()).endsWith("the pinned number");
         try (Replayer replayer = Replayer.of(specs)) {
             assertThat(NamingCheck.differences(
                     NamingContract.of(Simulation.of(algorithm).ensemble()),
