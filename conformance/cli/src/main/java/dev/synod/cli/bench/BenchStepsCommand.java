@@ -43,7 +43,7 @@ final class BenchStepsCommand implements Callable<Integer> {
     private int events;
 
     @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "2",
-            description = "The processor time for which each replay warms up. Default: ${DEFAULT-VALUE}")
+            description = "The time for which each replay warms up. Default: ${DEFAULT-VALUE}")
     private int warmUp;
 
     @Mixin

@@ -7,7 +7,6 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.trace.reader.TraceReader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,8 +20,7 @@ import java.util.stream.Stream;
 /**
  * Measures the warm speed of trace validation on the full traces of an algorithm, beside that of only parsing them.
  *
- * <p>Both take turns in one thread. What counts is that thread's processor time, because other processes change it less than the
- * time on the clock; the garbage collector has threads of its own.
+ * <p>Both take turns, and are timed by the clock, because a replay runs in a thread of its own.
  */
 public final class StepBench {
     private static final int MOST_TRACES = 400;
@@ -60,7 +58,7 @@ public final class StepBench {
         return this;
     }
 
-    /** Sets for how much processor time the replay warms up; 2 seconds if not chosen. */
+    /** Sets for how long the replay warms up; 2 seconds if not chosen. */
     public StepBench warmUp(Duration value) {
         warmUp = value;
         return this;
@@ -101,9 +99,8 @@ public final class StepBench {
             recorded += ReplayBench.simulation(algorithm, seed + i, events).record(out).events();
             traces.add(out.toByteArray());
         }
-        // Without a time limit the replay stays in this thread.
         try (Replayer replayer = Replayer.ofModule(module).withTimeLimit(Duration.ZERO)) {
-            for (long end = processorTime() + warmUp.toNanos(); processorTime() < end;) {
+            for (long end = System.nanoTime() + warmUp.toNanos(); System.nanoTime() < end;) {
                 seconds(traces, reader -> replay(replayer, reader));
             }
             double[] replays = new double[TURNS];
@@ -128,13 +125,9 @@ public final class StepBench {
     }
 
     private static double seconds(List<byte[]> traces, Consumer<TraceReader> use) {
-        long start = processorTime();
+        long start = System.nanoTime();
         traces.forEach(trace -> use.accept(TraceReader.of(new ByteArrayInputStream(trace), "benchmark")));
-        return (processorTime() - start) / 1e9;
-    }
-
-    private static long processorTime() {
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        return (System.nanoTime() - start) / 1e9;
     }
 
     private static double median(double[] values) {
