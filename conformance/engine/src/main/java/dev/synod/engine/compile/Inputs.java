@@ -29,7 +29,8 @@ final class Inputs {
     /** The modules whose Java operators depend on their arguments alone. Another one may read a file, a register or a clock. */
     private static final Set<String> PURE_MODULES = Set.of("Naturals", "Integers", "Sequences", "FiniteSets", "Bags", "BagsExt", "Bitwise",
             "FiniteSetsExt", "Folds", "Functions", "Graphs", "Relation", "SequencesExt", "UndirectedGraphs");
-    private static final Set<String> PURE_IN_TLC = Set.of(":>", "@@", "Assert", "Permutations", "SortSeq", "TLCEval", "ToString");
+    /** Not ToString, which tells equal values apart, such as {@code 1..2} and {@code {1, 2}}. */
+    private static final Set<String> PURE_IN_TLC = Set.of(":>", "@@", "Assert", "Permutations", "SortSeq", "TLCEval");
     private static final Set<Builtin> OF_TWO_STATES = Set.of(Builtin.PRIME, Builtin.UNCHANGED, Builtin.ENABLED, Builtin.COMPOSITION,
             Builtin.BOX_ACTION, Builtin.ANGLE_ACTION);
 

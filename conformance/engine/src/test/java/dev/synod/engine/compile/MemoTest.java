@@ -48,10 +48,11 @@ class MemoTest {
             {n \\in S : ENABLED (x = n /\\ x' = n)}
             {n \\in S : UNCHANGED f[n]}
             <<S \\subseteq 1..x, f \\in [1..2 -> S]>>
+            {{ToString(T) : n \\in S} : T \\in {IF x = 0 THEN 1..2 ELSE {1, 2}}}
             """.lines().toList();
     private static final String MODULE = """
             ---- MODULE M ----
-            EXTENDS Integers
+            EXTENDS Integers, TLC
             VARIABLES x, f, S
             Init == x \\in 0..1 /\\ f \\in [1..2 -> 0..1] /\\ S \\in SUBSET (1..2)
             At(p) == f[p]
