@@ -63,6 +63,8 @@ public final class Checker {
      * processor time as it saves.
      */
     private static final Duration BRIEF = Duration.ofSeconds(10);
+    /** The limit for a search of many states whose time was not measured with one worker, and so may be that of many cores. */
+    private static final Duration BRIEF_ON_ANY_CORES = Duration.ofSeconds(2);
     /** A search of so few states is brief, however busy the machine was that wrote its time into the manifest. */
     private static final long FEW_STATES = 50_000;
 
@@ -475,7 +477,9 @@ public final class Checker {
 
     /** Returns whether starting a virtual machine is most of what a model costs, going by its manifest. */
     private static boolean isBrief(Model model) {
-        return model.runtime().isPresent() && model.runtime().get().compareTo(BRIEF) <= 0
+        Duration longest = model.workers().equals(Optional.of(Workers.of(1))) || model.expectation().totalStates().isEmpty() ? BRIEF
+                : BRIEF_ON_ANY_CORES;
+        return model.runtime().isPresent() && model.runtime().get().compareTo(longest) <= 0
                 || model.expectation().totalStates().orElse(Long.MAX_VALUE) <= FEW_STATES;
     }
 
