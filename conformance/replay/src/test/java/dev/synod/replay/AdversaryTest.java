@@ -191,7 +191,7 @@ class AdversaryTest {
             NotBoolean | {'x':1} | unknown
             Infinite | {'x':1} | unknown
             Everything | {'x':1} | unknown
-            Random | {'x':1} | unknown
+            Random | {'x':1} | ok
             Counted | {'x':5} | unknown
             Timed | {'x':1} | unknown
             Becomes | {'x':true} | ok

@@ -5,6 +5,7 @@ import dev.synod.engine.value.Comparisons;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.RandomChoices;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,9 @@ public final class BuiltInLibrary implements Library {
 
     @Override
     public @Nullable Operator find(Definition.Source definition) {
-        if (!definition.builtIn()) {
+        if (RandomChoices.isRandom(definition)) {
+            return RandomOperators.refusing(definition.name());
+        } else if (!definition.builtIn()) {
             return null;
         }
         String name = definition.name();
@@ -27,6 +30,7 @@ public final class BuiltInLibrary implements Library {
             case "FiniteSets" -> finiteSets(name);
             case "Bags" -> BagOperators.find(name);
             case "TLC" -> TlcOperators.find(name);
+            case RandomChoices.MODULE -> RandomOperators.find(name);
             case "Json", "CSV", "IOUtils", "TLCExt", "SVG", "Statistics", "GraphViz" -> InputOperators.find(definition.module(), name);
             default -> CommunityOperators.find(definition.module(), name);
         };

@@ -126,7 +126,9 @@ public final class NextRelation {
     }
 
     private static boolean asserts(Expr expr, Definition action) {
-        return expr instanceof Expr.Let let ? asserts(let.body(), action) : action.equals(operator(expr))
+        Definition operator = operator(expr);
+        return expr instanceof Expr.Let let ? asserts(let.body(), action)
+                : operator != null && operator.name().equals(action.name()) && operator.position().equals(action.position())
                 || expr.is(Builtin.AND) && expr.parts().stream().anyMatch(part -> asserts(part, action));
     }
 

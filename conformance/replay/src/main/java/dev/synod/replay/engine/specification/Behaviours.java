@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,8 +38,10 @@ record Behaviours(List<Item> initial, Expr next, String nextName, List<String> n
     /**
      * Takes {@code Init /\ [][Next]_vars /\ fairness} apart. No finite trace can violate fairness; any other conjunct would be ignored, and
      * is refused.
+     *
+     * @param generated tests the name of a variable that the user has not declared
      */
-    static Behaviours of(Engine engine, Evaluator evaluator, Definition specification, Path module) {
+    static Behaviours of(Engine engine, Evaluator evaluator, Definition specification, Path module, Predicate<String> generated) {
         TemporalFormula formula = TemporalFormula.of(specification.body(), engine, evaluator);
         List<Part> steps = formula.parts(When.STEP);
         Optional<Expr> ignored = Stream.of(formula.parts(When.ALWAYS).stream().map(Part::expr), steps.stream().skip(1).map(Part::expr),
@@ -55,7 +58,8 @@ record Behaviours(List<Item> initial, Expr next, String nextName, List<String> n
         Definition named = engine.definition(next);
         boolean plain = named != null && named.arity() == 0;
         BitSet subscript = new Dependencies(engine).of(closed(step.expr().parts().get(1), step.around()));
-        List<String> lacking = engine.variables().stream().filter(v -> !subscript.get(v.index())).map(Variable::name).toList();
+        List<String> lacking = engine.variables().stream().filter(v -> !subscript.get(v.index())).map(Variable::name)
+                .filter(generated.negate()).toList();
         List<String> notes = lacking.isEmpty() ? List.of() : List.of("the subscript at " + step.expr().parts().get(1).position() + " lacks "
                 + String.join(", ", lacking) + ": by its text the specification lets that change in any way while the subscript stays the "
                 + "same; the replay, like TLC, takes the next-state relation alone");

@@ -64,6 +64,7 @@ public final class LoadedSpecification {
     private final TraceValues values;
     private final Dependencies dependencies;
     private final SourceText text;
+    private final Behaviours written;
     private final Behaviours behaviours;
     private final Map<String, Variable> variables = new LinkedHashMap<>();
     private final List<Plan> plans;
@@ -97,7 +98,8 @@ public final class LoadedSpecification {
         text = new SourceText(engine.spec(), loader.places());
         engine.variables().forEach(variable -> variables.put(variable.name(), variable));
         try {
-            behaviours = loader.behaviours(evaluator);
+            written = loader.behaviours(evaluator);
+            behaviours = loader.withoutDraws(written);
             plans = NextRelation.divide(behaviours.next(), behaviours.nextName(), null, Set.of()).stream().map(Plan::new).toList();
         } catch (EvalException | LimitException | ResolutionException e) {
             throw new SpecException(module() + ": the specification cannot be divided into actions: " + Evaluation.message(e));
@@ -205,7 +207,7 @@ public final class LoadedSpecification {
 
     /** Returns the first conjunct of the initial predicate, or its body if it is a name. */
     public Expr initialPredicate() {
-        Expr first = behaviours.initial().get(0).expr();
+        Expr first = written.initial().get(0).expr();
         Definition named = engine.definition(first);
         return named == null ? first : named.body();
     }
@@ -241,7 +243,7 @@ public final class LoadedSpecification {
 
     /** Returns the name of the initial predicate, or throws a {@link SpecException} if it has none. */
     public String initName() {
-        return engine.spec().names().entrySet().stream().filter(entry -> behaviours.initial().size() == 1 && entry.getValue().arity() == 0
+        return engine.spec().names().entrySet().stream().filter(entry -> written.initial().size() == 1 && entry.getValue().arity() == 0
                 && entry.getValue() instanceof Definition definition && definition.body() == initialPredicate())
                 .map(Map.Entry::getKey).findFirst().orElseGet(() -> {
                     if (loader.initName() == null) {

@@ -3,6 +3,7 @@ package dev.synod.replay.engine.specification;
 import dev.synod.bridge.JavaOverrides;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
+import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
@@ -22,6 +23,7 @@ import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.Overrides.Name;
+import dev.synod.spec.resolved.RandomChoices;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
@@ -33,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -68,12 +71,13 @@ public final class SpecLoader {
     private final ConfigurationChecks checks;
     private final ConfigurationChecks.Behaviour behaviour;
     private final List<String> passedOver;
-    private final Overrides overrides;
+    private Overrides overrides;
     private final Atoms atoms;
     private final TraceValues values;
     private final dev.synod.engine.library.Library java;
     private final Map<String, Value> constants = new LinkedHashMap<>();
-    private final String boundDefinitions;
+    private String boundDefinitions;
+    private final DrawnConstants drawn;
     private final Engine engine;
 
     /** Loads a module; the model is a module whose definitions are to be there too, or null. */
@@ -123,7 +127,14 @@ public final class SpecLoader {
         values = new TraceValues(atoms, models, new RecordShapes(spec, strings));
         java = library.hasCode() ? new JavaOverrides(library::read, atoms) : definition -> null;
         decodeConstants(spec);
-        engine = new Engine(spec, constants, atoms, java);
+        Engine written = new Engine(spec, constants, atoms, java);
+        drawn = DrawnConstants.of(written, Stream.of(behaviour.formula(), behaviour.init(), behaviour.next()).filter(Objects::nonNull)
+                .flatMap(name -> spec.definition(name).stream()).toList());
+        boundDefinitions += drawn.declarations();
+        overrides = drawn.added(overrides);
+        constants.putAll(drawn.constants());
+        engine = drawn.possible().isEmpty() ? written
+                : new Engine(resolve(properties == null ? "" : instance(properties)), constants, atoms, java);
         checkAssumptions();
     }
 
@@ -290,7 +301,14 @@ public final class SpecLoader {
 
     Behaviours behaviours(Evaluator evaluator) {
         return behaviour.formula() == null ? Behaviours.of(engine, definition(behaviour.init()), definition(behaviour.next()))
-                : Behaviours.of(engine, evaluator, definition(behaviour.formula()), source.module());
+                : Behaviours.of(engine, evaluator, definition(behaviour.formula()), source.module(), drawn::isVariable);
+    }
+
+    /** Returns the same behaviours with nondeterminism in the place of TLC's random operators. */
+    Behaviours withoutDraws(Behaviours written) {
+        RandomChoices choices = new RandomChoices();
+        return drawn.added(new Behaviours(written.initial().stream().map(item -> new Item(choices.formula(item.expr()), item.context()))
+                .toList(), choices.formula(written.next()), written.nextName(), written.notes()), engine);
     }
 
     @Nullable String initName() {
