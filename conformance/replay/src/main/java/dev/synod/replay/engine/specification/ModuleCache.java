@@ -6,12 +6,17 @@ import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ModuleFiles;
 import dev.synod.spec.sany.ResolvedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,8 +27,9 @@ final class ModuleCache {
     private static final Map<List<Object>, Read> KNOWN = new LinkedHashMap<>(MOST, 0.75f, true);
 
     /**
-     * A module with the content of all files that it was read from.
+     * A module with the files that it was read from.
      *
+     * @param contents what the user's folders and library had under each file's name; empty for a module that Synod brings
      * @param standard the names of the standard modules among them
      */
     record Read(ResolvedSpec spec, Map<String, byte[]> contents, List<String> standard) {
@@ -39,9 +45,24 @@ final class ModuleCache {
         this.library = library;
     }
 
-    private static Function<Overrides, Read> parse(String name, ModuleFiles files) {
+    private byte[] content(String name) {
+        String file = name.endsWith(".tla") ? name : name + ".tla";
+        try {
+            for (Path place : places) {
+                if (Files.isRegularFile(place.resolve(file))) {
+                    return Files.readAllBytes(place.resolve(file));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Objects.requireNonNullElse(library.read(file), new byte[0]);
+    }
+
+    private Function<Overrides, Read> parse(String name, ModuleFiles files) {
         Function<Overrides, ResolvedSpec> resolver = ResolvedReader.parse(name, files);
-        Map<String, byte[]> contents = files.contents();
+        Map<String, byte[]> contents = new LinkedHashMap<>();
+        files.contents().keySet().forEach(file -> contents.put(file, content(file)));
         List<String> standard = contents.keySet().stream().map(file -> file.replaceFirst("\\.tla$", "")).filter(files::isStandardModule)
                 .toList();
         return overrides -> new Read(resolver.apply(overrides), contents, standard);
@@ -55,16 +76,16 @@ final class ModuleCache {
      */
     Read read(String name, String text, Overrides overrides) {
         List<Object> key = List.of(places, name, text, overrides);
+        Read known;
+        synchronized (KNOWN) {
+            known = KNOWN.get(key);
+        }
+        if (known != null && known.contents().entrySet().stream().allMatch(e -> Arrays.equals(e.getValue(), content(e.getKey())))) {
+            return known;
+        }
         byte[] generated = text.getBytes(StandardCharsets.UTF_8);
         try (ModuleFiles files = ModuleFiles.unpacking(places, file -> !text.isEmpty() && file.equals(name + ".tla") ? generated
                 : library.read(file))) {
-            Read known;
-            synchronized (KNOWN) {
-                known = KNOWN.get(key);
-            }
-            if (known != null && files.have(known.contents())) {
-                return known;
-            }
             Read read = parsed.computeIfAbsent(List.of(name, text), absent -> parse(name, files)).apply(overrides);
             parsed.remove(text.isEmpty() ? List.of() : List.of(name, text));
             synchronized (KNOWN) {
