@@ -286,7 +286,7 @@ public final class Replayer implements Closeable {
     }
 
     private ReplayResult replayOnce(Path trace, TraceFormats formats) {
-        try (TraceSource reader = formats.open(trace)) {
+        try (TraceSource reader = BackgroundReader.of(formats.open(trace), trace)) {
             return withEitherVariants(replay(reader), reader);
         } catch (TraceFormatException e) {
             return ReplayResult.unusable(trace.toString(), null, e.getMessage());

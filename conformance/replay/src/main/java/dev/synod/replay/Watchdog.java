@@ -22,7 +22,7 @@ final class Watchdog {
     private static final long ABANDONED = -1;
     private static final long POLL = TimeUnit.MILLISECONDS.toNanos(100);
     /** The evaluator recurses deeply. With a stack of its own, a verdict does not depend on the caller's. */
-    private static final long STACK_BYTES = 16L << 20;
+    static final long STACK_BYTES = 16L << 20;
 
     private final Duration limit;
     /** The number of the running evaluation, or one of the two constants. */

@@ -1,12 +1,15 @@
 package dev.synod.explore.bench;
 
+import dev.synod.files.OutputFile;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.tlc.Folders;
 import dev.synod.trace.reader.TraceReader;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * Measures the warm speed of trace validation on the full traces of an algorithm, beside that of only parsing them.
  *
- * <p>Both take turns, and are timed by the clock, because a replay runs in a thread of its own.
+ * <p>Both read files, take turns, and are timed by the clock, because a replay runs in threads of its own.
  */
 public final class StepBench {
     private static final int MOST_TRACES = 400;
@@ -92,41 +95,58 @@ public final class StepBench {
      * @throws IllegalStateException if a replay does not end with ok
      */
     public Row run() {
-        List<byte[]> traces = new ArrayList<>();
+        try {
+            Path folder = Files.createTempDirectory("synod-bench-");
+            try {
+                return run(folder);
+            } finally {
+                Folders.delete(folder);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Row run(Path folder) throws IOException {
+        List<Path> traces = new ArrayList<>();
         long recorded = 0;
         for (int i = 0; i < MOST_TRACES && recorded < events; i++) {
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            recorded += ReplayBench.simulation(algorithm, seed + i, events).record(out).events();
-            traces.add(out.toByteArray());
+            traces.add(folder.resolve(i + ".ndjson"));
+            try (OutputFile out = OutputFile.open(traces.get(i))) {
+                recorded += ReplayBench.simulation(algorithm, seed + i, events).record(out.stream()).events();
+                out.commit();
+            }
         }
         try (Replayer replayer = Replayer.ofModule(module).withTimeLimit(Duration.ZERO)) {
             for (long end = System.nanoTime() + warmUp.toNanos(); System.nanoTime() < end;) {
-                seconds(traces, reader -> replay(replayer, reader));
+                seconds(traces, trace -> replay(replayer, trace));
             }
             double[] replays = new double[TURNS];
             double[] parses = new double[TURNS];
             for (int i = 0; i < TURNS; i++) {
-                replays[i] = seconds(traces, reader -> replay(replayer, reader));
+                replays[i] = seconds(traces, trace -> replay(replayer, trace));
                 parses[i] = seconds(traces, StepBench::parse);
             }
             return new Row(algorithm.name(), recorded, recorded / median(replays), recorded / median(parses));
         }
     }
 
-    private static void replay(Replayer replayer, TraceReader reader) {
-        Verdict verdict = replayer.replay(reader).verdict();
+    private static void replay(Replayer replayer, Path trace) {
+        Verdict verdict = replayer.replay(trace).verdict();
         if (!(verdict instanceof Verdict.Ok)) {
             throw new IllegalStateException(verdict.toString());
         }
     }
 
-    private static void parse(TraceReader reader) {
-        Stream.generate(reader::next).takeWhile(Objects::nonNull).forEach(event -> { });
+    private static void parse(Path trace) {
+        try (TraceReader reader = TraceReader.of(trace)) {
+            Stream.generate(reader::next).takeWhile(Objects::nonNull).forEach(event -> { });
+        }
     }
 
-    private static double seconds(List<byte[]> traces, Consumer<TraceReader> use) {
+    private static double seconds(List<Path> traces, Consumer<Path> use) {
         long start = System.nanoTime();
-        traces.forEach(trace -> use.accept(TraceReader.of(new ByteArrayInputStream(trace), "benchmark")));
+        traces.forEach(use);
         return (System.nanoTime() - start) / 1e9;
     }
 
