@@ -73,7 +73,8 @@ final class CheckCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "PATH", arity = "0..*",
             description = "A manifest; a folder, with the models that its manifests list, and where there is none every "
-                    + "configuration (.cfg); or a module (.tla) with a configuration of the same name beside it. "
+                    + "configuration (.cfg); a configuration; a module (.tla) with a configuration of the same name beside it; or a "
+                    + "model of the Toolbox (.launch). "
                     + "Default: specs")
     private List<Path> paths = new ArrayList<>();
 
@@ -344,9 +345,10 @@ final class CheckCommand implements Callable<Integer> {
         StringBuilder command = new StringBuilder("synod check ");
         boolean byModule = report.model().manifest().isEmpty()
                 && report.model().shortName().equals(report.model().moduleName());
-        command.append(shell(byModule ? report.model().module()
+        boolean byToolbox = report.model().config().source().toString().endsWith(".launch");
+        command.append(shell(byToolbox ? report.model().config().source() : byModule ? report.model().module()
                 : report.model().manifest().orElse(report.model().config().source().getParent())));
-        if (!byModule) {
+        if (!byModule && !byToolbox) {
             command.append(" --model ").append(report.model().name());
         }
         command.append(report.model().deep() ? " --deep --rerun" : " --rerun");

@@ -1,6 +1,7 @@
 package dev.synod.tlc.check;
 
 import dev.synod.tlc.ContentHash;
+import dev.synod.tlc.config.UserCache;
 import dev.synod.tlc.manifest.Model;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +34,7 @@ public final class WorkFiles {
      * @return the folder, which need not exist; never null
      */
     public static Path cache() {
-        String cache = System.getenv("XDG_CACHE_HOME");
-        Path base = cache == null || cache.isBlank()
-                ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(cache);
-        return base.resolve("synod");
+        return UserCache.folder();
     }
 
     /** Returns a file name of its own for every model: readable, and made unique by a hash of its paths. */

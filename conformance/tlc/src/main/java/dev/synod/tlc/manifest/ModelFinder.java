@@ -4,6 +4,7 @@ import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.config.ConfigParser;
 import dev.synod.tlc.config.SourceText;
+import dev.synod.tlc.config.UserCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemLoopException;
@@ -96,8 +97,8 @@ public final class ModelFinder {
 
     /**
      * Finds the models that a path stands for: a manifest, with the siblings beside it, or these alone; a folder with
-     * manifests below it, or, if there are none, with modules and configurations; or a module with a configuration of the
-     * same name beside it.
+     * manifests below it, or, if there are none, with modules and configurations; a module with a configuration of the
+     * same name beside it; a configuration; or a model of the Toolbox ({@code .launch}), which a folder stands for only if it has no other.
      *
      * <p>In a folder without a manifest every configuration that none names is a model that has to succeed. Its module is the one of the
      * same name beside it, or else the one with the longest name that the configuration's begins with:
@@ -152,6 +153,10 @@ public final class ModelFinder {
                 }
                 own.forEach(config -> models.add(stray.apply(config, reason)));
             });
+            if (models.isEmpty() && read.isEmpty()) {
+                files(path, ToolboxModel.EXTENSION).stream().filter(ToolboxModel::isCurrent)
+                        .forEach(launch -> models.add(launched(launch, stray)));
+            }
             if (models.isEmpty()) {
                 throw read.isEmpty() ? new UnusableInputException(path.toString(),
                         "no " + ManifestReader.FILE_NAME + " in or below it, and no configuration (.cfg)",
@@ -168,14 +173,51 @@ public final class ModelFinder {
         if (name.endsWith(MODULE)) {
             return List.of(module(path, name));
         }
+        if (name.endsWith(CONFIG)) {
+            return configured(path.toAbsolutePath().normalize(), stray);
+        }
+        if (name.endsWith(ToolboxModel.EXTENSION)) {
+            return List.of(launched(path, stray));
+        }
         if (name.endsWith(".json")) {
             boolean siblings = name.equals(SiblingsReader.FILE_NAME);
             Manifest manifest = ManifestReader.read(siblings ? path.resolveSibling(ManifestReader.FILE_NAME) : path);
             return Stream.concat((siblings ? manifest.siblings().models() : manifest.models()).stream(),
                     beside(manifest).stream().map(config -> stray.apply(config, notListed(manifest.file(), config)))).toList();
         }
-        throw new UnusableInputException(path.toString(), "a file that is neither",
-                "a manifest (.json) or a module (.tla)", "name one of these, or a folder with manifests");
+        throw new UnusableInputException(path.toString(), "a file of another kind",
+                "a manifest (.json), a module (.tla), a configuration (.cfg) or a model of the Toolbox (.launch)",
+                "name one of these, or a folder");
+    }
+
+    /** Returns the models of one configuration, with the results that the nearest manifest expects if it lists them. */
+    private static List<Model> configured(Path config, BiFunction<Path, UnusableInputException, Model> stray) {
+        List<Manifest> nearest = Stream.iterate(config.getParent(), folder -> folder != null, Path::getParent)
+                .map(folder -> folder.resolve(ManifestReader.FILE_NAME)).filter(file -> Files.isRegularFile(file) && names(file, config))
+                .limit(1).map(ManifestReader::read).toList();
+        List<Model> models = Stream.concat(nearest.stream().flatMap(manifest -> manifest.listed().stream())
+                .filter(model -> model.config().source().equals(config)), unlisted(List.of(config), nearest, stray).stream()).toList();
+        if (models.isEmpty()) {
+            throw new UnusableInputException(config.toString(), "a file that configures no model", "a configuration for TLC",
+                    "name another file");
+        }
+        return models;
+    }
+
+    private static boolean names(Path manifest, Path config) {
+        try {
+            return SourceText.read(manifest).contains(config.getFileName().toString());
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    private static Model launched(Path launch, BiFunction<Path, UnusableInputException, Model> stray) {
+        try {
+            return ToolboxModel.read(launch, UserCache.folder());
+        } catch (UnusableInputException e) {
+            return stray.apply(launch, e);
+        }
     }
 
     private static Path manifestBeside(Path config) {
@@ -310,7 +352,7 @@ public final class ModelFinder {
 
     private static String nameOf(Path config) {
         String name = config.getFileName().toString();
-        return name.substring(0, name.length() - CONFIG.length());
+        return name.substring(0, name.lastIndexOf('.'));
     }
 
     private static Model module(Path path, String name) {

@@ -1,0 +1,246 @@
+package dev.synod.tlc.manifest;
+
+import dev.synod.files.OutputFile;
+import dev.synod.tlc.ContentHash;
+import dev.synod.tlc.TlaSource;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.config.SourceText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.jspecify.annotations.NullMarked;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/**
+ * Turns a model of the TLA+ Toolbox, {@code SPEC.toolbox/SPEC___MODEL.launch}, into a module and a configuration. Repositories often have
+ * only this file, without the MC.tla and MC.cfg that the Toolbox generates from it.
+ */
+@NullMarked
+final class ToolboxModel {
+    static final String EXTENSION = ".launch";
+
+    private static final String MODULE = "ToolboxModel";
+    private static final String NAME = "\\w+";
+    /** Name, parameters, value, whether that consists of model values, and whether they are symmetric. */
+    private static final Pattern ASSIGNMENT = Pattern.compile("([^;]+);([^;]*);(.*);([01]);([01])", Pattern.DOTALL);
+
+    private final Path launch;
+    private final Map<String, List<String>> settings = new HashMap<>();
+    private final StringBuilder declarations = new StringBuilder();
+    private final StringBuilder definitions = new StringBuilder();
+    private final StringBuilder config = new StringBuilder();
+    private final List<String> symmetries = new ArrayList<>();
+    private int generated;
+
+    private ToolboxModel(Path launch) {
+        this.launch = launch;
+    }
+
+    /** Returns whether a file is a model of the Toolbox, and none of its snapshots. */
+    static boolean isCurrent(Path file) {
+        return String.valueOf(file.toAbsolutePath().normalize().getParent()).endsWith(".toolbox")
+                && !file.toString().matches(".*_SnapShot_\\d+\\.launch");
+    }
+
+    /** Reads a model. Like the Toolbox, it copies the specification's modules next to the generated one, in a folder of the cache. */
+    static Model read(Path launch, Path cache) {
+        try {
+            return new ToolboxModel(launch.toAbsolutePath().normalize()).model(cache);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Model model(Path cache) throws IOException {
+        parse();
+        Path folder = Objects.requireNonNull(launch.getParent()).resolve("..").normalize();
+        Path spec = folder.resolve(setting("specName") + ".tla");
+        if (!setting("specName").matches(NAME) || !Files.isRegularFile(spec)) {
+            throw unusable("a model of \"" + setting("specName") + "\"", "a module of that name in " + folder);
+        } else if (setting("mcMode").equals("false")) {
+            throw unusable("a simulation", "an exhaustive search, which --simulate can turn into one");
+        }
+        translate(spec);
+        Path work = cache.resolve("toolbox").resolve(new ContentHash().add("launch", launch.toString()).hex().substring(0, 12));
+        Path module = work.resolve(MODULE + ".tla");
+        Map<Path, byte[]> files = new HashMap<>();
+        for (Path original : modules(folder)) {
+            files.put(work.resolve(original.getFileName()), Files.readAllBytes(original));
+        }
+        files.put(module, ("---- MODULE " + MODULE + " ----\nEXTENDS " + setting("specName") + ", TLC\n" + declarations
+                + setting("modelParameterNewDefinitions") + "\n" + definitions + "====\n").getBytes(StandardCharsets.UTF_8));
+        refresh(work, files);
+        String name = launch.getFileName().toString().replaceFirst("^.*?___", "").replaceFirst("\\.launch$", "");
+        return new Model(setting("specName") + "/" + name, module,
+                new ModelConfig(name, launch, OptionalInt.empty(), Optional.of(config.toString())), new SearchMode.Exhaustive(),
+                Expectation.success(), Optional.empty(), Optional.empty(), false, Optional.empty(), false, folder, Optional.empty());
+    }
+
+    private static List<Path> modules(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith(".tla") && Files.isRegularFile(file)).toList();
+        }
+    }
+
+    private static void refresh(Path work, Map<Path, byte[]> files) throws IOException {
+        for (Path old : modules(Files.createDirectories(work))) {
+            if (!files.containsKey(old)) {
+                Files.deleteIfExists(old);
+            }
+        }
+        for (Map.Entry<Path, byte[]> file : files.entrySet()) {
+            if (!Files.isRegularFile(file.getKey()) || !Arrays.equals(Files.readAllBytes(file.getKey()), file.getValue())) {
+                OutputFile.write(file.getKey(), file.getValue());
+            }
+        }
+    }
+
+    private void parse() throws IOException {
+        Element root;
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
+            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+            DocumentBuilder builder = factory.newDocumentBuilder();
+            builder.setErrorHandler(new DefaultHandler());
+            root = builder.parse(launch.toFile()).getDocumentElement();
+        } catch (SAXException | ParserConfigurationException | IOException e) {
+            throw unusable("XML that cannot be read: " + e.getMessage(), "a model that the Toolbox has saved");
+        }
+        NodeList all = root.getElementsByTagName("*");
+        for (int i = 0; i < all.getLength(); i++) {
+            Element element = (Element) all.item(i);
+            Element keyed = element.hasAttribute("key") ? element : (Element) element.getParentNode();
+            if (element.hasAttribute("value")) {
+                settings.computeIfAbsent(keyed.getAttribute("key"), key -> new ArrayList<>()).add(element.getAttribute("value"));
+            }
+        }
+    }
+
+    private List<String> settings(String key) {
+        return settings.getOrDefault(key, List.of());
+    }
+
+    private String setting(String key) {
+        return String.join("", settings(key));
+    }
+
+    private void translate(Path spec) throws IOException {
+        declare(setting("modelParameterModelValues"));
+        for (String assignment : Stream.of("modelParameterConstants", "modelParameterDefinitions").map(this::settings)
+                .flatMap(List::stream).toList()) {
+            assign(assignment, spec);
+        }
+        state("SYMMETRY", String.join(" \\cup ", symmetries));
+        switch (setting("modelBehaviorSpecType")) {
+            case "0" -> config.append("\\* No behaviour: only the assumptions are checked.\n");
+            case "1" -> state("SPECIFICATION", setting("modelBehaviorSpec"));
+            case "2" -> {
+                state("INIT", setting("modelBehaviorInit"));
+                state("NEXT", setting("modelBehaviorNext"));
+            }
+            default -> throw unusable("the modelBehaviorSpecType \"" + setting("modelBehaviorSpecType") + "\"", "0, 1 or 2");
+        }
+        // The Toolbox spells this key so.
+        state("CONSTRAINT", setting("modelParameterContraint"));
+        state("ACTION_CONSTRAINT", setting("modelParameterActionConstraint"));
+        state("VIEW", setting("view"));
+        state("POSTCONDITION", setting("postCondition"));
+        state("ALIAS", setting("alias"));
+        stateSelected("INVARIANT", "modelCorrectnessInvariants");
+        stateSelected("PROPERTY", "modelCorrectnessProperties");
+        config.append(setting("modelCorrectnessCheckDeadlock").equals("false") ? "CHECK_DEADLOCK FALSE\n" : "");
+    }
+
+    private void assign(String assignment, Path spec) throws IOException {
+        Matcher parts = ASSIGNMENT.matcher(assignment);
+        if (!parts.matches() || parts.group(3).isBlank()) {
+            throw unusable("the assignment \"" + assignment + "\"", "one with a value, such as \"N;;3;0;0\"");
+        }
+        String name = parts.group(1).substring(parts.group(1).lastIndexOf('!') + 1);
+        String within = name.equals(parts.group(1)) ? "" : "[" + instantiated(parts.group(1), spec) + "]";
+        String value = parts.group(3);
+        if (parts.group(4).equals("1") && !value.strip().startsWith("{")) {
+            config.append("CONSTANT ").append(name).append(" = ").append(within).append(name).append('\n');
+            return;
+        } else if (parts.group(4).equals("1")) {
+            declare(value);
+        }
+        String defined = define(parts.group(2).isBlank() ? "" : "(" + parts.group(2) + ")", value);
+        config.append("CONSTANT ").append(name).append(" <- ").append(within).append(defined).append('\n');
+        if (parts.group(5).equals("1")) {
+            symmetries.add("Permutations(" + defined + ")");
+        }
+    }
+
+    /** Returns the module of a name like {@code V!Ballot}, which is how a configuration refers to it. */
+    private String instantiated(String name, Path spec) throws IOException {
+        Path module = spec;
+        String found = "";
+        for (String instance : name.substring(0, name.lastIndexOf('!')).split("!", -1)) {
+            Matcher definition = Pattern.compile("\\b" + Pattern.quote(instance) + "\\s*(?:\\([^)]*\\)\\s*)?==\\s*INSTANCE\\s+(\\w+)")
+                    .matcher(Files.isRegularFile(module) ? TlaSource.ofModule(SourceText.read(module)) : "");
+            if (!definition.find()) {
+                throw unusable("an override of " + name, "a definition of the instance " + instance + " in " + module.getFileName());
+            }
+            found = definition.group(1);
+            module = spec.resolveSibling(found + ".tla");
+        }
+        return found;
+    }
+
+    private void declare(String modelValues) {
+        Pattern.compile(NAME).matcher(modelValues).results().map(value -> "CONSTANT " + value.group())
+                .filter(declaration -> declarations.indexOf(declaration + "\n") < 0).forEach(declaration -> {
+                    declarations.append(declaration).append('\n');
+                    config.append(declaration).append(" =").append(declaration.substring(declaration.indexOf(' '))).append('\n');
+                });
+    }
+
+    /** Each formula begins with 1 if its box is ticked, and else with 0. */
+    private void stateSelected(String keyword, String key) {
+        for (String entry : settings(key)) {
+            if (!entry.matches("(?s)[01].*")) {
+                throw unusable("the formula \"" + entry + "\" in " + key, "1 or 0 before it");
+            }
+            state(keyword, entry.startsWith("1") ? entry.substring(1) : "");
+        }
+    }
+
+    private void state(String keyword, String formula) {
+        if (!formula.isBlank()) {
+            boolean named = formula.strip().matches(NAME) && !formula.strip().matches("TRUE|FALSE|\\d+");
+            config.append(keyword).append(' ').append(named ? formula.strip() : define("", formula)).append('\n');
+        }
+    }
+
+    /** The text begins a line, so that its lists stay aligned. */
+    private String define(String parameters, String text) {
+        String name = MODULE + "_" + ++generated;
+        definitions.append(name).append(parameters).append(" ==\n").append(text).append("\n----\n");
+        return name;
+    }
+
+    private UnusableInputException unusable(String found, String expected) {
+        return new UnusableInputException(launch.toString(), found, expected,
+                "correct the model in the Toolbox, or write a configuration (.cfg)");
+    }
+}
