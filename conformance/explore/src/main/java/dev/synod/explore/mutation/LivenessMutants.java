@@ -1,17 +1,14 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.explore.mutation.WrittenModules.Written;
 import dev.synod.files.OutputFile;
-import dev.synod.spec.Binding;
 import dev.synod.spec.Builtin;
-import dev.synod.spec.Formula;
-import dev.synod.spec.Formula.Apply;
-import dev.synod.spec.Formula.Bind;
 import dev.synod.spec.Formula.Binder;
-import dev.synod.spec.Module;
-import dev.synod.spec.Operator;
-import dev.synod.spec.Origin;
-import dev.synod.spec.Specification;
-import dev.synod.spec.Unit;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Expr.Bind;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Symbol;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
@@ -53,9 +50,7 @@ import java.util.stream.Stream;
 final class LivenessMutants {
     private final Path folder;
     private final List<Path> library;
-    private final Map<Path, Specification> specifications = new HashMap<>();
-    private final Map<Path, ModuleText> texts = new HashMap<>();
-    private final Map<String, Optional<Path>> files = new HashMap<>();
+    private final WrittenModules modules;
     private final Map<String, Edit> edits = new LinkedHashMap<>();
 
     private record Edit(String what, ModuleText module, int from, String text, Optional<String> specification,
@@ -64,25 +59,25 @@ final class LivenessMutants {
     /**
      * A definition whose text can be changed.
      *
-     * @param specification what its module was read with
-     * @param module        its module
-     * @param unit          the definition
+     * @param module its module
+     * @param unit   the definition
      */
-    private record Own(Specification specification, String module, Unit.Definition unit) {
+    private record Own(Written module, Definition unit) {
         String name() {
             return unit.name();
         }
 
-        Formula body() {
-            return unit.parts().get(unit.parts().size() - 1);
+        Expr body() {
+            return unit.body();
         }
     }
 
-    private record Goal(Own definition, Formula formula) {}
+    private record Goal(Own definition, Expr formula) {}
 
     private LivenessMutants(Path folder) {
         this.folder = folder.toAbsolutePath().normalize();
         this.library = SharedModules.library(this.folder.resolve("Any.tla"), List.of(this.folder));
+        this.modules = new WrittenModules(library);
     }
 
     /**
@@ -112,8 +107,8 @@ final class LivenessMutants {
     /** Mutates what a model rests on, if it is held to a promise. */
     private void promising(Model model, List<String> failing) {
         Configuration config = Configuration.parse(model.config().place(), model.config().text());
-        Specification module = specification(model.module());
-        List<Own> promises = config.names(Keyword.PROPERTY).stream().flatMap(name -> own(module, module.root(), name).stream())
+        Written module = modules.of(model.module());
+        List<Own> promises = config.names(Keyword.PROPERTY).stream().flatMap(name -> own(module, module.spec().names().get(name)).stream())
                 .filter(property -> !goals(property).isEmpty()).toList();
         if (promises.isEmpty()) {
             return;
@@ -121,8 +116,8 @@ final class LivenessMutants {
         Set<Own> seen = new LinkedHashSet<>();
         promises.forEach(promise -> reach(promise, seen));
         String specification = config.name(Keyword.SPECIFICATION);
-        if (specification != null && module.find(module.root(), specification).isPresent()) {
-            own(module, module.root(), specification).ifPresent(definition -> reach(definition, seen));
+        if (specification != null && module.spec().names().containsKey(specification)) {
+            own(module, module.spec().names().get(specification)).ifPresent(definition -> reach(definition, seen));
             for (Own promise : promises) {
                 assume(model, specification, promise.name(), failing);
                 again(promise).ifPresent(goal -> assume(model, specification, "[]<>(" + goal + ")", failing));
@@ -146,9 +141,9 @@ final class LivenessMutants {
         ModelFinder.models(folder).forEach(model -> roots.add(model.module().toAbsolutePath().normalize()));
         try (Stream<Path> beside = Files.list(folder)) {
             for (Path file : beside.filter(f -> f.toString().endsWith(".tla") && !roots.contains(f)).sorted().toList()) {
-                Specification specification = specification(file);
-                specification.module().units(Unit.Definition.class)
-                        .map(definition -> new Own(specification, specification.root(), definition))
+                Written module = modules.of(file);
+                module.spec().names().values().stream().filter(symbol -> symbol instanceof Definition unit && module.has(unit))
+                        .map(definition -> new Own(module, (Definition) definition))
                         .forEach(definition -> fairness(definition, definition.body(), Set.of()));
             }
         } catch (IOException e) {
@@ -156,53 +151,35 @@ final class LivenessMutants {
         }
     }
 
-    private Specification specification(Path module) {
-        return specifications.computeIfAbsent(module.toAbsolutePath().normalize(),
-                file -> SpecificationReader.read(file, library));
+    /** Returns a symbol as it is written, if it is a definition which is no part of the standard modules, nor of an instance. */
+    private Optional<Own> own(Written user, Symbol symbol) {
+        if (!(symbol instanceof Definition definition) || !definition.name().equals(definition.source().name())
+                || !user.spec().extended().contains(definition.source().module())) {
+            return Optional.empty();
+        }
+        return (user.has(definition) ? Optional.of(user) : modules.home(definition))
+                .flatMap(home -> home.spec().definition(definition.name()).map(unit -> new Own(home, unit)));
     }
 
-    /** Returns the file of a module, in this folder or in one that it shares with others. */
-    private Optional<Path> file(String module) {
-        return files.computeIfAbsent(module, name -> library.stream().map(place -> place.resolve(name + ".tla"))
-                .filter(Files::isRegularFile).findFirst());
+    private static ModuleText text(Own definition) {
+        return definition.module().text();
     }
 
-    /** Returns what a name means, if that is a definition which is no part of the standard modules, nor of an instance. */
-    private Optional<Own> own(Specification specification, String module, String name) {
-        return specification.find(module, name)
-                .filter(meaning -> meaning.unit() instanceof Unit.Definition && meaning.instances().isEmpty()
-                        && file(meaning.module()).isPresent())
-                .map(meaning -> new Own(specification, meaning.module(), (Unit.Definition) meaning.unit()));
-    }
-
-    private ModuleText text(Own definition) {
-        return texts.computeIfAbsent(file(definition.module()).orElseThrow(), ModuleText::read);
-    }
-
-    private String line(Own definition, Formula formula) {
-        return text(definition).line(formula.origin());
+    private String line(Own definition, Expr formula) {
+        return text(definition).line(formula.position());
     }
 
     /** Returns what no state satisfies, in words that TLC does not see through. */
     private static String falsehood(Own definition) {
-        return variable(definition.specification(), definition.module()).map(any -> any + " # " + any).orElse("TRUE # TRUE");
+        return definition.module().spec().variables().stream().findFirst().map(any -> any + " # " + any).orElse("TRUE # TRUE");
     }
 
-    /** Returns the first variable that a module knows. */
-    private static Optional<String> variable(Specification specification, String name) {
-        Module module = specification.modules().get(name);
-        return Stream.concat(module.extendedModules().stream().flatMap(extended -> variable(specification, extended).stream()),
-                module.units(Unit.Declaration.class).filter(d -> d.declaration() == Operator.Declaration.VARIABLE)
-                        .map(d -> d.parameter().name())).findFirst();
+    private static boolean isTemporal(Expr formula) {
+        return formula.level() == Level.TEMPORAL;
     }
 
-    private static boolean isTemporal(Formula formula) {
-        return formula.origin().level() == Origin.Level.TEMPORAL;
-    }
-
-    private static boolean isFairness(Formula formula) {
-        return formula instanceof Apply apply
-                && (apply.operator() == Builtin.WEAK_FAIRNESS || apply.operator() == Builtin.STRONG_FAIRNESS);
+    private static boolean isFairness(Expr formula) {
+        return formula.is(Builtin.WEAK_FAIRNESS) || formula.is(Builtin.STRONG_FAIRNESS);
     }
 
     /** Notes a definition of a temporal formula, and those that it uses. */
@@ -212,40 +189,40 @@ final class LivenessMutants {
         }
     }
 
-    private void reachFrom(Own definition, Formula formula, Set<Own> seen) {
+    private void reachFrom(Own definition, Expr formula, Set<Own> seen) {
         if (isFairness(formula) || !isTemporal(formula)) {
             return;
         }
-        if (formula instanceof Apply apply && apply.operator() instanceof Operator.Defined used) {
-            own(definition.specification(), definition.module(), used.name()).ifPresent(next -> reach(next, seen));
+        if (formula instanceof Expr.Call used) {
+            own(definition.module(), used.symbol()).ifPresent(next -> reach(next, seen));
         }
         formula.parts().forEach(part -> reachFrom(definition, part, seen));
     }
 
     /** Returns the conditions of fairness in a formula, in the order of the text. */
-    private static Stream<Formula> fair(Formula formula) {
+    private static Stream<Expr> fair(Expr formula) {
         return isFairness(formula) ? Stream.of(formula) : formula.parts().stream().flatMap(LivenessMutants::fair);
     }
 
     /** Weakens the fairness in a formula in every way. */
-    private void fairness(Own definition, Formula formula, Set<String> models) {
+    private void fairness(Own definition, Expr formula, Set<String> models) {
         ModuleText text = text(definition);
-        int from = text.from(formula.origin());
+        int from = text.from(formula.position());
         if (isFairness(formula)) {
             replace(definition, formula, "TRUE", "without " + line(definition, formula), models);
-            if (((Apply) formula).operator() == Builtin.STRONG_FAIRNESS) {
+            if (formula.is(Builtin.STRONG_FAIRNESS)) {
                 edit(definition, from, from + 1, "W", "weakly " + line(definition, formula), models);
             }
             return;
         }
         if (formula instanceof Bind all && all.binder() == Binder.FOR_ALL && fair(formula).findAny().isPresent()) {
-            for (Binding binding : all.bindings()) {
-                binding.set().map(Formula::origin).ifPresent(set -> {
+            for (Expr.Range binding : all.ranges()) {
+                Optional.ofNullable(binding.set()).map(Expr::position).ifPresent(set -> {
                     String elements = text.text(set);
                     // What follows stays in its column, on which a list of conjuncts depends.
                     edit(definition, text.from(set), text.to(set), "{one \\in " + elements + " : one # CHOOSE other \\in "
                             + elements + " : TRUE}\n" + " ".repeat(text.column(text.to(set)) - 1),
-                            "all but one of " + binding.names().get(0) + " \\in " + text.line(set) + " in "
+                            "all but one of " + binding.symbols().get(0) + " \\in " + text.line(set) + " in "
                                     + line(definition, formula), models);
                 });
             }
@@ -260,7 +237,7 @@ final class LivenessMutants {
         return found;
     }
 
-    private void goals(Own definition, Formula formula, boolean promised, List<Goal> found) {
+    private void goals(Own definition, Expr formula, boolean promised, List<Goal> found) {
         if (!isTemporal(formula)) {
             if (promised) {
                 found.add(new Goal(definition, formula));
@@ -269,51 +246,48 @@ final class LivenessMutants {
         } else if (formula instanceof Bind bind && bind.binder().compareTo(Binder.EXISTS) <= 0) {
             goals(definition, bind.body(), promised, found);
         }
-        if (!(formula instanceof Apply apply)) {
-            return;
-        }
-        List<Formula> args = apply.arguments();
-        if (apply.operator() == Builtin.LEADS_TO) {
+        List<Expr> args = formula.parts();
+        if (formula.is(Builtin.LEADS_TO)) {
             goals(definition, args.get(1), true, found);
-        } else if (apply.operator() == Builtin.IMPLIES) {
+        } else if (formula.is(Builtin.IMPLIES)) {
             goals(definition, args.get(1), promised, found);
-        } else if (apply.operator() == Builtin.ALWAYS || apply.operator() == Builtin.EVENTUALLY) {
-            goals(definition, args.get(0), promised || apply.operator() == Builtin.EVENTUALLY, found);
-        } else if (apply.operator() == Builtin.AND || apply.operator() == Builtin.OR) {
+        } else if (formula.is(Builtin.ALWAYS) || formula.is(Builtin.EVENTUALLY)) {
+            goals(definition, args.get(0), promised || formula.is(Builtin.EVENTUALLY), found);
+        } else if (formula.is(Builtin.AND) || formula.is(Builtin.OR)) {
             // Each part of a disjunction promises something too, or it need not be there.
             args.forEach(part -> goals(definition, part, promised, found));
-        } else if (apply.operator() instanceof Operator.Defined used) {
-            own(definition.specification(), definition.module(), used.name())
+        } else if (formula instanceof Expr.Call used) {
+            own(definition.module(), used.symbol())
                     .ifPresent(next -> goals(next, next.body(), promised, found));
         }
     }
 
     /** Returns the goal of {@code \A p \in S : A(p) ~> B(p)} for some p, or of the same without the quantifier. */
     private Optional<String> again(Own promise) {
-        Formula formula = promise.body();
+        Expr formula = promise.body();
         ModuleText text = text(promise);
         StringBuilder bounds = new StringBuilder();
         while (formula instanceof Bind all && all.binder() == Binder.FOR_ALL) {
-            bounds.append("\\E").append(text.source(), text.from(all.origin()) + 2, text.from(all.body().origin()));
+            bounds.append("\\E").append(text.source(), text.from(all.position()) + 2, text.from(all.body().position()));
             formula = all.body();
         }
-        return formula instanceof Apply apply && apply.operator() == Builtin.LEADS_TO
-                ? Optional.of(ModuleText.line(bounds + text.text(apply.arguments().get(1).origin())))
+        return formula.is(Builtin.LEADS_TO)
+                ? Optional.of(ModuleText.line(bounds + text.text(formula.parts().get(1).position())))
                         .filter(goal -> !goal.endsWith("...")) : Optional.empty();
     }
 
     /** Assumes more than a specification does, at the end of the model's module, where everything is defined. */
     private void assume(Model model, String specification, String what, List<String> failing) {
-        ModuleText text = texts.computeIfAbsent(model.module().toAbsolutePath().normalize(), ModuleText::read);
-        int end = text.offset(specification(model.module()).module().origin().endLine(), 1);
+        ModuleText text = modules.of(model.module()).text();
+        int end = text.end();
         String definition = LivenessMutant.CHANGED + " == " + specification + " /\\ (" + what + ")\n";
         add(specification + ": assume " + what, text, end, text.with(end, end, definition), Optional.of(specification),
                 Set.copyOf(failing));
     }
 
-    private void replace(Own definition, Formula formula, String replacement, String what, Set<String> models) {
+    private void replace(Own definition, Expr formula, String replacement, String what, Set<String> models) {
         ModuleText text = text(definition);
-        edit(definition, text.from(formula.origin()), text.to(formula.origin()), replacement, what, models);
+        edit(definition, text.from(formula.position()), text.to(formula.position()), replacement, what, models);
     }
 
     private void edit(Own definition, int from, int to, String replacement, String what, Set<String> models) {

@@ -1,17 +1,18 @@
 package dev.synod.explore.mutation;
 
-import dev.synod.spec.Origin;
+import dev.synod.spec.resolved.Position;
 import dev.synod.tlc.TlaSource;
-import dev.synod.tlc.UnusableInputException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The text of a module, in which the parser's places are found. */
 final class ModuleText {
     private static final int LONGEST = 70;
+    private static final int TAB = 8;
+    private static final Pattern MARK = Pattern.compile("-{4,}+\\s*+MODULE\\b|={4,}");
 
     private final Path file;
     private final String source;
@@ -29,25 +30,29 @@ final class ModuleText {
         lineStarts = starts.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    /**
-     * Reads a module.
-     *
-     * @throws UnusableInputException if it cannot be read, or has a tab, which the parser counts as several columns
-     */
-    static ModuleText read(Path file) {
-        String source;
-        try {
-            source = Files.readString(file);
-        } catch (IOException e) {
-            throw new UnusableInputException(file.toString(), "a file that cannot be read", "a module",
-                    "check its name and permissions");
+    /** Takes the lines as the parser read them. Tabs become spaces, so that its columns are the text's. */
+    static ModuleText of(Path file, List<String> lines) {
+        StringBuilder source = new StringBuilder();
+        for (String line : lines) {
+            int start = source.length();
+            line.chars().forEach(c -> source.append(c == '\t' ? " ".repeat(TAB - (source.length() - start) % TAB) : (char) c));
+            source.append('\n');
         }
-        int tab = source.indexOf('\t');
-        if (tab >= 0) {
-            throw new UnusableInputException(file + ":" + (1 + source.substring(0, tab).chars().filter(c -> c == '\n').count()),
-                    "a tab", "spaces only, so that the parser's columns are the text's", "replace the tabs by spaces");
+        return new ModuleText(file, source.toString());
+    }
+
+    /** Returns the start of the line that ends the module. */
+    int end() {
+        Matcher mark = MARK.matcher(withoutComments);
+        int depth = 0;
+        while (mark.find()) {
+            if (mark.group().startsWith("-")) {
+                depth++;
+            } else if (depth > 0 && --depth == 0) {
+                return offset(line(mark.start()), 1);
+            }
         }
-        return new ModuleText(file, source);
+        return source.length();
     }
 
     Path file() {
@@ -83,16 +88,16 @@ final class ModuleText {
     }
 
     /** Returns the place of the first character. */
-    int from(Origin at) {
-        return offset(at.beginLine(), at.beginColumn());
+    int from(Position at) {
+        return offset(at.line(), at.column());
     }
 
     /** Returns the place behind the last character. */
-    int to(Origin at) {
+    int to(Position at) {
         return offset(at.endLine(), at.endColumn()) + 1;
     }
 
-    String text(Origin at) {
+    String text(Position at) {
         return source.substring(from(at), to(at));
     }
 
@@ -102,7 +107,7 @@ final class ModuleText {
     }
 
     /** Returns the text there on one line, cut where it is long. */
-    String line(Origin at) {
+    String line(Position at) {
         return line(text(at));
     }
 

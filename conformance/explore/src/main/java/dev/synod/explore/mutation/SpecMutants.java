@@ -1,14 +1,13 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.explore.mutation.WrittenModules.Written;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.Builtin;
-import dev.synod.spec.Formula;
-import dev.synod.spec.Formula.Apply;
 import dev.synod.spec.Formula.Binder;
-import dev.synod.spec.Operator;
-import dev.synod.spec.Origin;
-import dev.synod.spec.Specification;
-import dev.synod.spec.Unit;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Symbol;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.SharedModules;
@@ -26,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,7 +35,7 @@ import java.util.stream.Stream;
  * Makes mutants of a specification: all that one small edit gives in what {@code Init} and {@code Next} use. Those of its
  * fairness and of what it promises are made by {@link LivenessMutants}.
  *
- * <p>The parser's tree says what stands where; an edit replaces the text there. The edits:
+ * <p>The resolved form says what stands where; an edit replaces the text there. The edits:
  * <ul>
  *   <li>a guard is dropped (a conjunct without primes), an action is never taken (a disjunct of the relation)
  *   <li>a comparison is weakened, strengthened or negated
@@ -52,19 +50,19 @@ import java.util.stream.Stream;
  */
 public final class SpecMutants {
     private static final Set<String> ORDER = Set.of("<", ">", "\\leq", "\\geq");
-    private static final Set<Operator> SETS = Set.of(Builtin.CUP, Builtin.CAP, Builtin.DIFFERENCE);
+    private static final Set<Builtin> SETS = Set.of(Builtin.CUP, Builtin.CAP, Builtin.DIFFERENCE);
     /** A symbol between its two arguments, which can stand in parentheses. */
     private static final Pattern SYMBOL = Pattern.compile("[\\s)]*(\\S+?)[\\s(]*");
 
     private final Path module;
     /** Where other modules are looked for: first beside this one. */
     private final List<Path> library;
-    private final Specification specification;
-    private final Map<String, Optional<ModuleText>> texts = new HashMap<>();
+    private final WrittenModules modules;
+    private final Written root;
     private final Set<Used> definitions = new LinkedHashSet<>();
     private final Set<String> ordered = new HashSet<>();
     private final Map<String, Edit> edits = new LinkedHashMap<>();
-    private final List<Origin> enclosing = new ArrayList<>();
+    private final List<String> enclosing = new ArrayList<>();
     private Used current;
     /** The text in which the current definition stands. */
     private ModuleText source;
@@ -77,9 +75,13 @@ public final class SpecMutants {
      * @param text where it stands
      * @param unit what it says
      */
-    private record Used(String name, ModuleText text, Unit.Definition unit) {
-        Stream<Formula> formulas() {
-            return unit.parts().stream().flatMap(Formula::all);
+    private record Used(String name, ModuleText text, Definition unit) {
+        Stream<Expr> formulas() {
+            return all(unit.body());
+        }
+
+        private static Stream<Expr> all(Expr formula) {
+            return Stream.concat(Stream.of(formula), formula.parts().stream().flatMap(Used::all));
         }
     }
 
@@ -88,8 +90,8 @@ public final class SpecMutants {
     private SpecMutants(Path module, List<Path> library) {
         this.module = module.toAbsolutePath().normalize();
         this.library = Stream.concat(Stream.of(this.module.getParent()), library.stream()).toList();
-        specification = SpecificationReader.read(this.module, library);
-        texts.put(specification.root(), Optional.of(ModuleText.read(this.module)));
+        modules = new WrittenModules(this.library);
+        root = modules.of(this.module);
     }
 
     /**
@@ -109,14 +111,14 @@ public final class SpecMutants {
 
     private void collect() {
         for (String needed : List.of("Init", "Next")) {
-            if (specification.find(specification.root(), needed).isEmpty()) {
+            if (root.spec().definition(needed).isEmpty()) {
                 throw new UnusableInputException(module.toString(), "no definition of " + needed, "Init and Next",
                         "name the module of the algorithm");
             }
         }
-        reach("Init");
+        reach(root.spec().definition("Init").orElseThrow());
         Set<Used> ofInit = Set.copyOf(definitions);
-        reach("Next");
+        reach(root.spec().definition("Next").orElseThrow());
         for (Used definition : definitions) {
             source = definition.text();
             definition.formulas().forEach(this::noteOrdered);
@@ -125,86 +127,90 @@ public final class SpecMutants {
             current = definition;
             source = definition.text();
             initial = definition.name().equals("Init") || ofInit.contains(definition) && !definition.name().equals("Next")
-                    && definition.unit().origin().level() != Origin.Level.CONSTANT;
-            definition.unit().parts().forEach(this::visit);
+                    && definition.unit().level() != Level.CONSTANT;
+            visit(definition.unit().body());
         }
     }
 
     /** Notes a definition that this module has of its own or by an instance, and all that its own ones use. */
-    private void reach(String name) {
-        specification.find(specification.root(), name).ifPresent(meaning -> {
-            boolean own = meaning.module().equals(specification.root());
-            boolean instantiated = !meaning.instances().isEmpty()
-                    && meaning.instances().get(0).module().equals(specification.root());
-            if (meaning.unit() instanceof Unit.Definition unit && (own || instantiated)) {
-                text(meaning.module()).map(text -> new Used(name, text, unit)).filter(definitions::add).filter(u -> own)
-                        .ifPresent(used -> used.formulas().forEach(this::reachFrom));
+    private void reach(Definition definition) {
+        if (root.has(definition)) {
+            Used used = new Used(definition.name(), root.text(), definition);
+            if (definitions.add(used)) {
+                used.formulas().forEach(this::reachFrom);
             }
-        });
-    }
-
-    private void reachFrom(Formula formula) {
-        if (formula instanceof Apply application) {
-            reach(application.operator().symbol());
-        } else if (formula instanceof Formula.OperatorArgument argument) {
-            reach(argument.operator().symbol());
+        } else if (!root.spec().extended().contains(definition.source().module())) {
+            modules.home(definition).ifPresent(home -> home.spec().definition(definition.source().name())
+                    .ifPresent(unit -> definitions.add(new Used(definition.name(), home.text(), unit))));
         }
     }
 
-    /** Returns the text of a module; empty for a standard one. */
-    private Optional<ModuleText> text(String name) {
-        return texts.computeIfAbsent(name, n -> library.stream().map(place -> place.resolve(n + ".tla"))
-                .filter(Files::isRegularFile).findFirst().map(ModuleText::read));
+    private void reachFrom(Expr formula) {
+        if (formula instanceof Expr.Call call && call.symbol() instanceof Definition definition) {
+            reach(definition);
+        }
     }
 
     /**
      * Notes the expressions that are compared by their order. They are numbers, so an equation on them can be weakened to an
      * inequality.
      */
-    private void noteOrdered(Formula formula) {
-        if (formula instanceof Apply application && ORDER.contains(application.operator().symbol())) {
+    private void noteOrdered(Expr formula) {
+        if (formula instanceof Expr.Call application && ORDER.contains(application.symbol().name())) {
             application.arguments().forEach(argument -> ordered.add(line(argument)));
         }
     }
 
-    private void visit(Formula formula) {
-        if (formula instanceof Formula.Numeral number && number.value().bitLength() < Integer.SIZE) {
-            for (int change : number.value().signum() > 0 ? new int[] {1, -1} : new int[] {1}) {
-                String other = number.value().add(BigInteger.valueOf(change)).toString();
+    private void visit(Expr formula) {
+        if (formula instanceof Expr.Literal literal && literal.value() instanceof BigInteger number && number.bitLength() < Integer.SIZE) {
+            for (int change : number.signum() > 0 ? new int[] {1, -1} : new int[] {1}) {
+                String other = number.add(BigInteger.valueOf(change)).toString();
                 edit(formula, other, line(formula) + " to " + other + whole(formula));
             }
-        } else if (formula instanceof Apply application) {
-            apply(application);
-        } else if (formula instanceof Formula.Bind bind) {
+        } else if (formula instanceof Expr.Op || formula instanceof Expr.Call) {
+            apply(formula);
+        } else if (formula instanceof Expr.Bind bind) {
             exchangeQuantifier(bind);
         }
-        enclosing.add(formula.origin());
-        if (formula instanceof Formula.RecordValue made) {
-            made.fields().forEach(field -> visit(field.origin(), Stream.of(field.value())));
-        } else if (formula instanceof Formula.RecordSet set) {
-            set.fields().forEach(field -> visit(field.origin(), Stream.of(field.value())));
-        } else if (formula instanceof Formula.Case choice) {
-            choice.arms().forEach(arm -> visit(arm.origin(), Stream.concat(arm.condition().stream(), Stream.of(arm.value()))));
-        } else if (formula instanceof Formula.Except except) {
+        enclosing.add(line(formula));
+        if (formula instanceof Expr.Fields made) {
+            for (int i = 0; i < made.names().size(); i++) {
+                visit(after(made.names().get(i), made.values().get(i)), Stream.of(made.values().get(i)));
+            }
+        } else if (formula instanceof Expr.Case choice) {
+            for (int i = 0; i < choice.guards().size(); i++) {
+                Expr guard = choice.guards().get(i);
+                visit(upTo(source.from(guard.position()), choice.values().get(i)), Stream.of(guard, choice.values().get(i)));
+            }
+            Stream.ofNullable(choice.other()).forEach(other -> visit(after("OTHER", other), Stream.of(other)));
+        } else if (formula instanceof Expr.Except except) {
             visit(except.function());
-            except.updates().forEach(update -> visit(update.origin(),
-                    Stream.concat(update.path().stream(), Stream.of(update.value()))));
+            visit(source.line(except.old().position()), Stream.concat(except.path().stream(), Stream.of(except.value())));
         } else {
             formula.parts().forEach(this::visit);
         }
         enclosing.remove(enclosing.size() - 1);
     }
 
-    private void visit(Origin around, Stream<Formula> formulas) {
+    private void visit(String around, Stream<Expr> formulas) {
         enclosing.add(around);
         formulas.forEach(this::visit);
         enclosing.remove(enclosing.size() - 1);
     }
 
+    /** Returns an expression with the text before it, from the last occurrence of a word on. */
+    private String after(String word, Expr formula) {
+        return upTo(source.withoutComments().lastIndexOf(word, source.from(formula.position()) - 1), formula);
+    }
+
+    private String upTo(int from, Expr last) {
+        return ModuleText.line(source.source().substring(Math.max(0, from), source.to(last.position())));
+    }
+
     /** Says where a number stands, since many are alike. */
-    private String whole(Formula number) {
+    private String whole(Expr number) {
         for (int i = enclosing.size() - 1; i >= 0; i--) {
-            String outer = source.line(enclosing.get(i));
+            String outer = enclosing.get(i);
             if (outer.length() > line(number).length() + 1) {
                 return " in " + outer;
             }
@@ -212,27 +218,26 @@ public final class SpecMutants {
         return "";
     }
 
-    private void exchangeQuantifier(Formula.Bind bind) {
+    private void exchangeQuantifier(Expr.Bind bind) {
         boolean forall = bind.binder() == Binder.FOR_ALL;
-        int from = source.from(bind.origin());
-        if ((forall || bind.binder() == Binder.EXISTS) && bind.bindings().get(0).set().isPresent() && isOfOneState(bind)
+        int from = source.from(bind.position());
+        if ((forall || bind.binder() == Binder.EXISTS) && bind.ranges().get(0).set() != null && isOfOneState(bind)
                 && source.source().startsWith(forall ? "\\A" : "\\E", from)) {
             edit(from, from + 2, forall ? "\\E" : "\\A", (forall ? "\\A to \\E" : "\\E to \\A") + " in " + line(bind));
         }
     }
 
-    private void apply(Apply application) {
-        List<Formula> args = application.arguments();
-        if (application.operator() instanceof Builtin builtin) {
-            switch (builtin) {
+    private void apply(Expr application) {
+        List<Expr> args = application.parts();
+        if (application instanceof Expr.Op op) {
+            switch (op.operator()) {
                 case AND -> args.stream().filter(conjunct -> !initial && isOfOneState(conjunct))
                         .forEach(conjunct -> edit(conjunct, "TRUE", "drop " + line(conjunct)));
                 case OR -> args.stream().filter(disjunct -> !isOfOneState(disjunct))
                         .forEach(disjunct -> edit(disjunct, "FALSE", "never " + line(disjunct)));
                 case EQUAL -> {
-                    if (args.get(0) instanceof Apply primed && primed.operator() == Builtin.PRIME
-                            && primed.arguments().get(0) instanceof Apply variable
-                            && variable.operator() instanceof Operator.Declared) {
+                    if (args.get(0).is(Builtin.PRIME) && args.get(0).parts().get(0) instanceof Expr.Call variable
+                            && variable.symbol() instanceof Symbol.Declared) {
                         edit(args.get(1), line(variable), "keep " + line(variable));
                     }
                 }
@@ -251,13 +256,13 @@ public final class SpecMutants {
         }
     }
 
-    private void infix(Apply application, Formula left, Formula right) {
-        boolean sets = SETS.contains(application.operator());
-        if (!isOfOneState(application) && !sets || initial && application.operator() == Builtin.EQUAL
-                || source.to(left.origin()) > source.from(right.origin())) {
+    private void infix(Expr application, Expr left, Expr right) {
+        boolean sets = SETS.stream().anyMatch(application::is);
+        if (!isOfOneState(application) && !sets || initial && application.is(Builtin.EQUAL)
+                || source.to(left.position()) > source.from(right.position())) {
             return;
         }
-        Matcher between = SYMBOL.matcher(source.withoutComments()).region(source.to(left.origin()), source.from(right.origin()));
+        Matcher between = SYMBOL.matcher(source.withoutComments()).region(source.to(left.position()), source.from(right.position()));
         if (!between.matches()) {
             return;
         }
@@ -281,31 +286,31 @@ public final class SpecMutants {
         }
         if (sets) {
             edit(application, text(left), "only the left of " + line(application));
-            if (application.operator() != Builtin.DIFFERENCE) {
+            if (!application.is(Builtin.DIFFERENCE)) {
                 edit(application, text(right), "only the right of " + line(application));
             }
         }
     }
 
     /** Takes each variable out of what an UNCHANGED names. */
-    private void forget(Formula unchanged) {
-        if (unchanged instanceof Apply tuple && tuple.operator() == Builtin.TUPLE) {
-            for (Formula element : tuple.arguments()) {
-                String rest = tuple.arguments().stream().filter(e -> e != element).map(this::text)
+    private void forget(Expr unchanged) {
+        if (unchanged.is(Builtin.TUPLE)) {
+            for (Expr element : unchanged.parts()) {
+                String rest = unchanged.parts().stream().filter(e -> e != element).map(this::text)
                         .collect(Collectors.joining(", ", "<<", ">>"));
                 edit(unchanged, rest, "forget " + line(element));
             }
-        } else if (unchanged instanceof Apply) {
+        } else if (unchanged instanceof Expr.Call) {
             edit(unchanged, "<<>>", "forget " + line(unchanged));
         }
     }
 
-    private static boolean isOfOneState(Formula formula) {
-        return formula.origin().level().compareTo(Origin.Level.STATE) <= 0;
+    private static boolean isOfOneState(Expr formula) {
+        return formula.level().atMost(Level.STATE);
     }
 
-    private void edit(Formula formula, String replacement, String what) {
-        edit(source.from(formula.origin()), source.to(formula.origin()), replacement, what);
+    private void edit(Expr formula, String replacement, String what) {
+        edit(source.from(formula.position()), source.to(formula.position()), replacement, what);
     }
 
     private void edit(int from, int to, String replacement, String what) {
@@ -315,12 +320,12 @@ public final class SpecMutants {
         }
     }
 
-    private String text(Formula formula) {
-        return source.text(formula.origin());
+    private String text(Expr formula) {
+        return source.text(formula.position());
     }
 
-    private String line(Formula formula) {
-        return source.line(formula.origin());
+    private String line(Expr formula) {
+        return source.line(formula.position());
     }
 
     private List<SpecMutant> parsing(EarlierFindings earlier) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SpecMutantsTest {
     @TempDir
@@ -53,6 +54,13 @@ class SpecMutantsTest {
                         "19:16 Tell: forget count",
                         "21:25 Next: never Step(p)",
                         "21:36 Next: never Tell(p)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Next ==\tx > 0 /\\\tx' = x", "Next == x > 0 /\\ x' = x\r", "Next ≜ x > 0 ∧ x' = x"})
+    void tabsLineEndsAndUnicodeChangeNoMutant(String next) throws IOException {
+        assertThat(mutants("EXTENDS Naturals VARIABLE x Init == x\n" + next)).extracting(SpecMutant::key).containsExactly(
+                "Next: drop x > 0", "Next: > to >= in x > 0", "Next: > to =< in x > 0", "Next: 0 to 1 in x > 0");
     }
 
     @Test
@@ -119,7 +127,6 @@ class SpecMutantsTest {
         "Next == TRUE           | no definition of Init",
         "Init == TRUE           | no definition of Next",
         "Init == TRUE Next == ( | does not parse",
-        "`Init ==\tTRUE`        | a tab",
     })
     void whatCannotBeMutatedIsAnError(String text, String found) {
         assertThatThrownBy(() -> mutants(text)).isInstanceOf(UnusableInputException.class)

@@ -11,12 +11,15 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.AtNode;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelNode;
@@ -46,6 +49,21 @@ final class Nodes {
     static Position position(TreeNode syntax) {
         Location at = syntax.getLocation();
         return new Position(at.source(), at.beginLine(), at.beginColumn(), at.endLine(), at.endColumn());
+    }
+
+    /** Returns where the arguments of an application that are {@code @} are written. */
+    static List<Position> oldValues(OpApplNode node) {
+        if (node.getTreeNode() == null || Arrays.stream(node.getArgs()).noneMatch(AtNode.class::isInstance)) {
+            return List.of();
+        }
+        List<Position> others = Arrays.stream(node.getArgs()).filter(argument -> !(argument instanceof AtNode)).map(Nodes::position)
+                .toList();
+        return tokens(node.getTreeNode()).filter(token -> token.getImage().equals("@")).map(Nodes::position)
+                .filter(mark -> others.stream().noneMatch(other -> other.contains(mark))).toList();
+    }
+
+    private static Stream<TreeNode> tokens(TreeNode node) {
+        return node.heirs().length == 0 ? Stream.of(node) : Arrays.stream(node.heirs()).flatMap(Nodes::tokens);
     }
 
     static Bound bound(SymbolNode parameter) {

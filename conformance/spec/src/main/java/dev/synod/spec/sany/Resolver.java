@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,13 +84,25 @@ final class Resolver {
         return Arrays.stream(nodes).map(node -> expr(node, scope)).toList();
     }
 
+    /** The parser gives an {@code @} the position of its whole EXCEPT clause; as an argument it gets its own. */
+    private List<Expr> arguments(OpApplNode node, Scope scope) {
+        List<Expr> all = new ArrayList<>(exprs(node.getArgs(), scope));
+        Iterator<Position> marks = Nodes.oldValues(node).iterator();
+        for (int i = 0; i < all.size() && marks.hasNext(); i++) {
+            if (node.getArgs()[i] instanceof AtNode && all.get(i) instanceof Expr.Call old) {
+                all.set(i, new Expr.Call(old.symbol(), List.of(), marks.next()));
+            }
+        }
+        return List.copyOf(all);
+    }
+
     Expr expr(SemanticNode node, Scope scope) {
         Position at = Nodes.position(node);
         if (!scope.instance().onlyRenames() && Nodes.bindsPrimes(node)) {
             return instantiated(node, scope);
         } else if (node instanceof OpApplNode application) {
             return application.getOperator().getKind() == ASTConstants.BuiltInKind ? builtIn(application, scope)
-                    : call(application.getOperator(), exprs(application.getArgs(), scope), scope, at);
+                    : call(application.getOperator(), arguments(application, scope), scope, at);
         } else if (node instanceof OpArgNode argument) {
             return operator(argument.getOp(), scope, at);
         } else if (node instanceof NumeralNode) {
@@ -158,7 +171,7 @@ final class Resolver {
         Builtin builtin = Nodes.builtin(name);
         Binder binder = Nodes.binder(name);
         if (builtin != null) {
-            return new Expr.Op(builtin, exprs(args, scope), at);
+            return new Expr.Op(builtin, arguments(node, scope), at);
         } else if (binder != null) {
             Scoped<List<Expr.Range>> ranges = ranges(node, scope);
             return new Expr.Bind(binder, ranges.value(), expr(args[0], ranges.scope()), at);
