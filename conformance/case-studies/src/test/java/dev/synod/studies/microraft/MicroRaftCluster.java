@@ -29,6 +29,7 @@ final class MicroRaftCluster {
                 .constant("Command", new TreeSet<>(IntStream.range(0, 100).boxed().toList())).constant("Variants", new TreeSet<>(variants))
                 .nullIs("Nil").observe("term", "role", "votedFor", "log", "durable", "commit");
         return SimulationTest.of(Replayer.ofModule(Path.of("specs/raft/Raft.tla")), trace, servers, new MicroRaftLoader(change)::node)
-                .faults(FAULTS).duration(Duration.ofSeconds(10)).requestsEvery(Duration.ofMillis(900 / size));
+                .faults(FAULTS).lateDuplicates(Duration.ofSeconds(3))
+                .duration(Duration.ofSeconds(10)).requestsEvery(Duration.ofMillis(900 / size));
     }
 }

@@ -7,8 +7,10 @@ import dev.synod.junit.simulation.Finding;
 import dev.synod.junit.simulation.Schedule;
 import dev.synod.junit.simulation.SimulationTest;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +56,9 @@ class MicroRaftTest {
             """)
     void aSeededBugIsRejectedForItsReason(SeededBug bug, String reason) {
         try (SimulationTest<Object> test = MicroRaftCluster.of(3, VARIANTS, bug::apply)) {
-            assertThat(test.search(1, 10).finding()).map(Finding::reason).contains(reason);
+            // Some bugs break two rules, and which of them a run breaks first depends on its faults.
+            assertThat(LongStream.rangeClosed(1, 20).mapToObj(seed -> test.search(seed, 1).finding()).flatMap(Optional::stream)
+                    .map(Finding::reason).filter(reason::equals).findFirst()).isPresent();
         }
     }
 

@@ -2,66 +2,68 @@ package dev.synod.junit.simulation;
 
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Schedule.Kind;
+import dev.synod.runtime.simulation.FaultDraws;
 import dev.synod.runtime.simulation.FaultPlan;
-import dev.synod.runtime.simulation.Ticks;
 import dev.synod.runtime.system.Chance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Draws the events of a schedule from a fault plan, in which a tick is a millisecond.
+ * Writes down the runtime's draws of a fault plan as events of a schedule, which can be shrunk. A tick is a millisecond.
  *
  * @param requestRate the probability of a client's request in a millisecond
+ * @param lateness    the longest delay of a late duplicate; zero if there are none
  * @param start       the time before which nothing is drawn
  */
 @NullMarked
-record RandomFaults(FaultPlan plan, double requestRate, Chance chance, long start) {
+record RandomFaults(FaultDraws draws, double requestRate, int lateness, Chance chance, long start) {
     static RandomFaults none() {
-        return new RandomFaults(FaultPlan.NONE, 0, new Chance(0), 0);
+        return new RandomFaults(new FaultDraws(FaultPlan.NONE), 0, 0, new Chance(0), 0);
     }
 
     /** Returns the crashes, partitions and requests up to a time. */
     List<Event> ofNodes(List<String> nodes, long end) {
         List<Event> events = new ArrayList<>();
-        for (String node : nodes) {
-            add(events, Kind.CRASH, List.of(node), end, plan.crash());
-            add(events, Kind.REQUEST, List.of(node), end, requestRate / nodes.size());
+        int[] stops = draws.stops(nodes.size(), (int) end, chance);
+        for (int i = 0; i < nodes.size(); i++) {
+            List<String> node = List.of(nodes.get(i));
+            repeat(events, end, () -> draws.untilCrash(chance), time -> new Event(Kind.CRASH, node, time, draws.downtime(chance)));
+            repeat(events, end, () -> requestRate > 0 ? chance.waiting(nodes.size() / requestRate) : FaultDraws.NEVER,
+                    time -> new Event(Kind.REQUEST, node, time, 0));
+            // A variation of a run keeps the stops of its prefix, and more would exceed the plan.
+            if (stops[i] != FaultDraws.NEVER && start == 0) {
+                events.add(new Event(Kind.CRASH, node, stops[i], end));
+            }
         }
-        if (nodes.size() > 1) {
-            add(events, Kind.PARTITION, nodes, end, plan.partition());
-        }
-        for (String node : start > 0 ? List.<String>of() : chance.<String>shuffled(nodes).subList(0, plan.stops())) {
-            events.add(new Event(Kind.CRASH, List.of(node), chance.between(1, (int) end), end));
-        }
+        repeat(events, end, () -> draws.untilPartition(nodes.size(), chance), time -> {
+            boolean[] sides = draws.sides(nodes.size(), chance);
+            return new Event(Kind.PARTITION, IntStream.range(0, sides.length).filter(i -> sides[i]).mapToObj(nodes::get).toList(), time,
+                    draws.healing(chance));
+        });
         return events;
     }
 
-    private void add(List<Event> events, Kind kind, List<String> nodes, long end, double rate) {
+    private void repeat(List<Event> events, long end, LongSupplier pause, LongFunction<Event> at) {
         long time = start;
-        while (rate > 0 && time <= end) {
-            time += chance.waiting(1 / rate);
-            int duration = kind == Kind.REQUEST ? 0 : draw(kind == Kind.CRASH ? plan.downtime() : plan.healing());
-            List<String> affected = kind != Kind.PARTITION ? nodes
-                    : chance.<String>shuffled(nodes).stream().limit(chance.between(1, nodes.size() / 2)).sorted().toList();
-            events.add(new Event(kind, affected, time, duration));
-            time += duration;
+        for (long wait = pause.getAsLong(); wait != FaultDraws.NEVER && time + wait <= end; wait = pause.getAsLong()) {
+            Event event = at.apply(time + wait);
+            events.add(event);
+            time = event.time() + event.duration();
         }
     }
 
-    /** Returns the faults of what one node sends to another at a time. A duplicate may be as late as a partition is long. */
+    /** Returns the faults of what one node sends to another at a time. The delay of the first copy follows from the schedule's seed. */
     List<Event> ofLink(List<String> link, long time) {
-        List<Event> events = new ArrayList<>();
-        if (time >= start && chance.happens(plan.loss())) {
-            events.add(new Event(Kind.LOSE, link, time, 0));
+        if (time < start) {
+            return List.of();
         }
-        if (time >= start && chance.happens(plan.duplication())) {
-            events.add(new Event(Kind.DUPLICATE, link, time, draw(chance.oneIn(2) ? plan.delay() : plan.healing())));
-        }
-        return events;
-    }
-
-    private int draw(Ticks ticks) {
-        return chance.between(ticks.least(), ticks.most());
+        List<Integer> delays = draws.delays(chance);
+        return delays.isEmpty() ? List.of(new Event(Kind.LOSE, link, time, 0)) : delays.stream().skip(1)
+                .map(delay -> new Event(Kind.DUPLICATE, link, time, lateness > 0 && chance.oneIn(2) ? chance.between(1, lateness) : delay))
+                .toList();
     }
 }

@@ -10,8 +10,10 @@ import dev.synod.replay.result.Coverage;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
+import dev.synod.runtime.simulation.FaultDraws;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.system.Chance;
+import dev.synod.runtime.system.NetworkKind;
 import dev.synod.tlc.Words;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.reader.TraceReader;
@@ -45,10 +47,11 @@ public final class SimulationTest<M> implements AutoCloseable {
     private final Tracer.Description description;
     private final List<String> nodes;
     private final Function<Host<M>, ? extends SimulatedNode<M>> factory;
-    private FaultPlan faults = FaultPlan.NONE;
+    private FaultDraws faults = new FaultDraws(FaultPlan.NONE);
+    private NetworkKind network = NetworkKind.LOSSY;
     private long duration = 10_000;
     private double requestRate;
-    private boolean fifo;
+    private int lateness;
     private boolean steered;
     private Set<String> unseen = Set.of();
 
@@ -99,7 +102,7 @@ public final class SimulationTest<M> implements AutoCloseable {
         if (plan.traitors() > 0 || plan.stops() > nodes.size()) {
             throw new IllegalArgumentException("Expected no traitors and at most " + nodes.size() + " stops; found " + plan + ".");
         }
-        faults = plan;
+        faults = new FaultDraws(plan);
         return this;
     }
 
@@ -122,9 +125,22 @@ public final class SimulationTest<M> implements AutoCloseable {
         return time.toMillis();
     }
 
-    /** Keeps the messages of each link in order. Duplicates may still be late. */
-    public SimulationTest<M> fifo() {
-        fifo = true;
+    /**
+     * Sets the network that orders the messages which are not lost; by default they arrive in any order. Duplicates are not ordered.
+     *
+     * @throws IllegalArgumentException for synchronous rounds and shared memory, which need machines
+     */
+    public SimulationTest<M> network(NetworkKind kind) {
+        if (kind.inRounds() || kind.isShared()) {
+            throw new IllegalArgumentException("Expected a network of asynchronous messages, such as FIFO or CAUSAL; found " + kind + ".");
+        }
+        network = kind;
+        return this;
+    }
+
+    /** Delays half of the duplicates by up to this time, in place of the fault plan's delay, so that they can outlive a crash. */
+    public SimulationTest<M> lateDuplicates(Duration longest) {
+        lateness = (int) milliseconds(longest);
         return this;
     }
 
@@ -192,7 +208,7 @@ public final class SimulationTest<M> implements AutoCloseable {
             long fork = parent == null ? 0 : chance.split("fork").between(1, (int) duration);
             Run run = simulate(parent == null ? new Schedule(seed + i, duration, List.of())
                     : new Schedule(parent.seed(), duration, parent.events().stream().filter(event -> event.time() < fork).toList()),
-                    new RandomFaults(faults, requestRate, chance.split("faults"), fork));
+                    new RandomFaults(faults, requestRate, lateness, chance.split("faults"), fork));
             Judged judged = judge(run);
             steps += judged.replay().events();
             Optional<Finding> finding = difference(run).or(() -> Optional.ofNullable(judged.finding()));
@@ -230,7 +246,7 @@ public final class SimulationTest<M> implements AutoCloseable {
     }
 
     private Run simulate(Schedule schedule, RandomFaults random) {
-        return new Simulator<>(new Simulator.Setup<>(description, nodes, factory, faults.delay(), fifo), schedule, random).run();
+        return new Simulator<>(new Simulator.Setup<>(description, nodes, factory, faults, network), schedule, random).run();
     }
 
     private Optional<Finding> difference(Run run) {

@@ -2,8 +2,9 @@ package dev.synod.junit.simulation;
 
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Schedule.Kind;
-import dev.synod.runtime.simulation.Ticks;
+import dev.synod.runtime.simulation.FaultDraws;
 import dev.synod.runtime.system.Chance;
+import dev.synod.runtime.system.NetworkKind;
 import dev.synod.trace.Tracer;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +33,8 @@ final class Simulator<M> {
     private static final long MAX_TASKS = 10_000_000;
 
     /** The system under test, and what the network guarantees. */
-    record Setup<M>(Tracer.Description trace, List<String> nodes, Function<Host<M>, ? extends SimulatedNode<M>> factory, Ticks latency,
-            boolean fifo) {
+    record Setup<M>(Tracer.Description trace, List<String> nodes, Function<Host<M>, ? extends SimulatedNode<M>> factory,
+            FaultDraws draws, NetworkKind network) {
     }
 
     /**
@@ -62,7 +63,7 @@ final class Simulator<M> {
     private final List<Event> partitions = new ArrayList<>();
     private final Map<Sending, List<Event>> planned = new HashMap<>();
     private final Map<Sending, List<Event>> applied = new HashMap<>();
-    private final Map<List<String>, Long> lastArrival = new HashMap<>();
+    private final Deliveries deliveries;
     private final List<Long> times = new ArrayList<>();
     private final ByteArrayOutputStream trace = new ByteArrayOutputStream();
     private final Tracer tracer;
@@ -80,6 +81,7 @@ final class Simulator<M> {
         this.setup = setup;
         this.given = given;
         this.random = random;
+        this.deliveries = new Deliveries(setup.network(), setup.nodes().size());
         this.tracer = setup.trace().to(trace);
     }
 
@@ -152,8 +154,8 @@ final class Simulator<M> {
             }
         };
         if (faults.stream().noneMatch(fault -> fault.kind() == Kind.LOSE)) {
-            long arrival = now + new Chance(given.seed()).split(link + "@" + now).between(setup.latency().least(), setup.latency().most());
-            at(setup.fifo() ? lastArrival.merge(link, arrival, Math::max) : arrival, delivery);
+            at(now + setup.draws().delay(new Chance(given.seed()).split(link + "@" + now)),
+                    deliveries.send(setup.nodes().indexOf(from.name), setup.nodes().indexOf(to.name), delivery));
         }
         faults.stream().filter(fault -> fault.kind() == Kind.DUPLICATE).forEach(fault -> at(now + Math.max(1, fault.duration()), delivery));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.replay.Replayer;
 import dev.synod.runtime.simulation.FaultPlan;
+import dev.synod.runtime.system.NetworkKind;
 import dev.synod.trace.Tracer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,7 +157,32 @@ class SimulationTestTest {
         }).faults(FaultPlan.parse("delay=1..200"));
 
         assertThat(test.search(1, 5).finding().orElseThrow().thrown()).hasMessage("out of order");
-        assertThat(test.fifo().search(1, 5).finding()).isEmpty();
+        assertThat(test.network(NetworkKind.FIFO).search(1, 5).finding()).isEmpty();
+        assertThatThrownBy(() -> test.network(NetworkKind.ROUNDS)).hasMessageContaining("such as FIFO or CAUSAL");
+    }
+
+    /** The server sends each ticket to the client, and then to a relay, whose copy must not arrive first. */
+    @Test
+    void aCausalNetworkOrdersMessagesAcrossLinks() {
+        Function<Host<Integer>, SimulatedNode<Integer>> relaying = host -> new Desk(host) {
+            @Override
+            public void receive(String from, Integer ticket) {
+                if (host.name().equals("relay")) {
+                    host.send("client", ticket);
+                } else if (ticket == 0) {
+                    host.step("Issue").arg("n", ++issued).log();
+                    List.of("client", "relay").forEach(to -> host.send(to, issued));
+                } else if (held.add(ticket) && from.equals("relay")) {
+                    throw new IllegalStateException("overtaken");
+                }
+            }
+        };
+        SimulationTest<Integer> test = SimulationTest.of(Replayer.ofModule(Path.of("src/test/resources/model/Tickets.tla")),
+                Tracer.of("Tickets"), List.of("client", "relay", "server"), relaying).faults(FaultPlan.parse("delay=1..200"))
+                .duration(Duration.ofSeconds(1)).requestsEvery(Duration.ofMillis(50));
+
+        assertThat(test.network(NetworkKind.FIFO).search(1, 5).finding().orElseThrow().thrown()).hasMessage("overtaken");
+        assertThat(test.network(NetworkKind.CAUSAL).search(1, 5).finding()).isEmpty();
     }
 
     @Test

@@ -60,7 +60,7 @@ final class Run<S extends Record, M> {
 
     private final Ensemble<S, M> ensemble;
     private final String policy;
-    private final FaultPlan faults;
+    private final FaultDraws faults;
     private final long seed;
     private final long steps;
     private final boolean untilDone;
@@ -114,7 +114,7 @@ final class Run<S extends Record, M> {
             EventSink<? super S> sink) {
         this.ensemble = ensemble;
         this.policy = policy;
-        this.faults = faults;
+        this.faults = new FaultDraws(faults);
         this.seed = seed;
         this.steps = steps;
         this.untilDone = untilDone;
@@ -141,14 +141,8 @@ final class Run<S extends Record, M> {
             }
             nodes.get(node).traitor = true;
         }
-        Chance stops = chance.split("stops");
-        for (int i = 0; i < faults.stops(); i++) {
-            int node = stops.below(nodes.size());
-            while (nodes.get(node).stops >= 0) {
-                node = (node + 1) % nodes.size();
-            }
-            nodes.get(node).stops = stops.between(1, LATEST_STOP);
-        }
+        int[] stops = this.faults.stops(nodes.size(), LATEST_STOP, chance.split("stops"));
+        nodes.forEach(node -> node.stops = stops[node.index]);
         ensemble.actions().forEach(action -> taken.put(action.name(), new long[1]));
     }
 
@@ -300,19 +294,17 @@ final class Run<S extends Record, M> {
     }
 
     private void planCut() {
-        if (faults.partition() > 0 && nodes.size() > 1) {
-            plan(now + partitions.waiting(1 / faults.partition()), What.CUT, -1);
+        long whole = faults.untilPartition(nodes.size(), partitions);
+        if (whole != FaultDraws.NEVER) {
+            plan(now + whole, What.CUT, -1);
         }
     }
 
     private void cut() {
         cut = true;
-        nodes.forEach(node -> node.side = partitions.oneIn(2));
-        int one = partitions.below(nodes.size());
-        int other = (one + 1 + partitions.below(nodes.size() - 1)) % nodes.size();
-        nodes.get(one).side = true;
-        nodes.get(other).side = false;
-        plan(now + faults.healing().draw(partitions), What.HEAL, -1);
+        boolean[] sides = faults.sides(nodes.size(), partitions);
+        nodes.forEach(node -> node.side = sides[node.index]);
+        plan(now + faults.healing(partitions), What.HEAL, -1);
     }
 
     private void perform(Node node, Transition<S> transition, List<Letter> letters, VectorClock clock) {
@@ -350,14 +342,10 @@ final class Run<S extends Record, M> {
     private void send(Node from, Letter letter) {
         sent++;
         boolean faulty = !reliable && now < faultsEnd;
-        if (faulty && travels.happens(faults.loss())) {
-            lost++;
-            return;
-        }
         boolean onItsWay = false;
-        do {
-            onItsWay |= travels(from, letter, now + faults.delay().draw(travels));
-        } while (faulty && travels.happens(faults.duplication()));
+        for (int delay : faulty ? faults.delays(travels) : List.of(faults.delay(travels))) {
+            onItsWay |= travels(from, letter, now + delay);
+        }
         if (!onItsWay) {
             lost++;
         }
@@ -426,8 +414,9 @@ final class Run<S extends Record, M> {
             }
             up = true;
             policy = ensemble.policy(Run.this.policy, index);
-            if (faults.crash() > 0 && machine.crashAction().isPresent()) {
-                plan(now + crashes.waiting(1 / faults.crash()), What.CRASH, index);
+            long uptime = machine.crashAction().isPresent() ? faults.untilCrash(crashes) : FaultDraws.NEVER;
+            if (uptime != FaultDraws.NEVER) {
+                plan(now + uptime, What.CRASH, index);
             }
             if (!hasBetrayed()) {
                 byPolicy("starting", () -> policy.start(this));
@@ -500,7 +489,7 @@ final class Run<S extends Record, M> {
             wake = -1;
             crashed++;
             Run.this.perform(this, machine.crash(state).orElseThrow(), List.of(), clock.tick(index, written));
-            plan(now + faults.downtime().draw(crashes), What.RESTART, index);
+            plan(now + faults.downtime(crashes), What.RESTART, index);
         }
 
         private boolean hasBetrayed() {
