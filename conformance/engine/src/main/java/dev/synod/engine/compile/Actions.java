@@ -7,6 +7,7 @@ import dev.synod.engine.compile.Scope.Mode;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
@@ -183,7 +184,7 @@ final class Actions {
     private static SetValue enumerable(Term set, Frame f, Position at) {
         try {
             SetValue all = SetValue.cast(set.eval(f));
-            return all instanceof ArraySet || all.isEnumerable() ? all : all.explicit();
+            return all instanceof ArraySet ? all : all.isEnumerable() ? Sets.forLoop(all) : all.explicit();
         } catch (EvalException e) {
             throw e.at(at);
         }

@@ -67,7 +67,7 @@ final class Binders {
         Term set = unit.set(range, bind.position(), outside, mode);
         Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
         Term body = quantifier(bind, index + 1, outside, pattern.scope(), mode);
-        return (Term.Guard) f -> find(f, SetValue.cast(set.eval(f)), pattern, body, wanted) == wanted;
+        return (Term.Guard) f -> find(f, Sets.forLoop(SetValue.cast(set.eval(f))), pattern, body, wanted) == wanted;
     }
 
     /** An element for which the body fails matters only if no other element decides, so the result does not depend on the order. */

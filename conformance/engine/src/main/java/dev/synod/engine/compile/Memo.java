@@ -2,9 +2,9 @@ package dev.synod.engine.compile;
 
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LargeSet;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
-import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +54,8 @@ final class Memo implements Term {
     private long evaluationNanos;
     private int lookups;
     private long lookupNanos;
+    /** The mean time of an evaluation when the table was last judged. */
+    private long meanNanos;
 
     /** The analysis runs only once the term has proved costly. */
     Memo(Term term, Supplier<@Nullable Inputs> analysis, Globals globals) {
@@ -81,6 +83,7 @@ final class Memo implements Term {
         Value value = timed(f);
         if (f.watch.alwaysRemembers() || evaluations >= SAMPLES) {
             if (f.watch.alwaysRemembers() || evaluationNanos / SAMPLES > threshold) {
+                meanNanos = evaluationNanos / SAMPLES;
                 Inputs inputs = analysis.get();
                 threshold = inputs == null ? Long.MAX_VALUE : threshold;
                 resize(null, inputs, SMALLEST);
@@ -110,7 +113,7 @@ final class Memo implements Term {
                     hash = Value.mix(hash + (input == null ? 1 : input.hash()));
                 }
                 Entry entry = known.entries[(int) hash & known.entries.length - 1];
-                found = entry != null && entry.hash == hash && Arrays.equals(entry.key, key) ? entry : null;
+                found = entry != null && entry.hash == hash && same(entry.key, key) ? entry : null;
             }
         } catch (EvalException | LimitException e) {
             // An input has a part that is unknown or too large to hash, which the term may not need. A limit will be met again.
@@ -121,6 +124,10 @@ final class Memo implements Term {
             lookups++;
         }
         if (found != null) {
+            if (sampled && lookups % SMALLEST == 0 && lookupNanos / SMALLEST >= meanNanos * (lookups / SMALLEST)
+                    && !f.watch.alwaysRemembers()) {
+                drop(known);
+            }
             return found.value;
         }
         Value value = sampled ? timed(f) : term.eval(f);
@@ -133,13 +140,29 @@ final class Memo implements Term {
         return value;
     }
 
+    /** Large sets that were built apart cost more to compare than most evaluations, so they count as different. */
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean same(Value[] left, Value[] right) {
+        for (int i = 0; i < left.length; i++) {
+            if (left[i] != right[i] && (left[i] == null || left[i] instanceof LargeSet || !left[i].equals(right[i]))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void drop(Table known) {
+        threshold = 2 * Math.max(threshold, meanNanos);
+        resize(known, null, 0);
+        forgetSamples();
+    }
+
     /** Enlarges a table that has filled up and saves time, and drops one that does not. */
     private void review(Table known) {
         int misses = Math.max(1, evaluations);
-        long mean = evaluationNanos / misses;
-        if ((lookups - misses) * mean <= lookupNanos + misses * STORE_NANOS) {
-            threshold = 2 * Math.max(threshold, mean);
-            resize(known, null, 0);
+        meanNanos = evaluationNanos / misses;
+        if ((lookups - misses) * meanNanos <= lookupNanos + misses * STORE_NANOS) {
+            drop(known);
         } else if (known.entries.length < LARGEST) {
             resize(known, known.inputs, 4 * known.entries.length);
         }

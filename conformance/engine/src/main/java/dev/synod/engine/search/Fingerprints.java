@@ -42,6 +42,12 @@ final class Fingerprints {
         }
     }
 
+    /** Loads the place of a fingerprint into the processor's cache. Several such loads overlap, where several additions would wait. */
+    long prefetch(long fingerprint) {
+        long[] table = shards[(int) (fingerprint >>> Long.SIZE - SHARD_BITS)].table;
+        return table[(int) (fingerprint >>> 1) & table.length - 1];
+    }
+
     /** Returns whether the fingerprint is new. */
     boolean add(long fingerprint) {
         return shards[(int) (fingerprint >>> Long.SIZE - SHARD_BITS)].add(fingerprint | 1);

@@ -119,6 +119,11 @@ public final class ModelSearch {
         private final List<List<State>> found = new ArrayList<>();
         private final Model.Check[] onStates = checks(When.ALWAYS);
         private final Model.Check[] onSteps = checks(When.STEP);
+        /** Generated states that have not been looked up yet. */
+        private final State[] pending = new State[BATCH];
+        private final long[] fingerprints = new long[BATCH];
+        private final long[] stored = new long[BATCH];
+        private int waiting;
         private @Nullable StateIdentity identity;
         private boolean moved;
 
@@ -158,6 +163,7 @@ public final class ModelSearch {
             List<Item> initial = model.initial();
             if (!initial.isEmpty()) {
                 evaluator.initialStates(initial, engine.unknown(), state -> reach(null, state) || violates(initially, state, state));
+                settle();
             }
         }
 
@@ -175,6 +181,7 @@ public final class ModelSearch {
                         }
                     });
                 }
+                settle();
             }
         }
 
@@ -189,15 +196,35 @@ public final class ModelSearch {
             if (identity == null) {
                 identity = new StateIdentity(model, evaluator);
             }
-            boolean isNew = inModel && seen.add(identity.of(to));
-            if (isNew) {
-                if (found.isEmpty() || found.get(found.size() - 1).size() == BATCH) {
-                    found.add(new ArrayList<>(BATCH));
-                }
-                found.get(found.size() - 1).add(to);
-                listener.accept(to);
+            if (inModel) {
+                fingerprints[waiting] = identity.of(to);
+                pending[waiting++] = to;
             }
-            return (isNew || !inModel) && violates(onStates, to, to) || from != null && violates(onSteps, from, to);
+            return !inModel && violates(onStates, to, to) || from != null && violates(onSteps, from, to) || waiting == BATCH && settle();
+        }
+
+        /** Keeps and checks those of the pending states that are new, and returns whether the search ends. */
+        private boolean settle() {
+            int count = waiting;
+            waiting = 0;
+            for (int i = 0; i < count; i++) {
+                stored[i] = seen.prefetch(fingerprints[i]);
+            }
+            for (int i = 0; i < count; i++) {
+                State state = pending[i];
+                if (stored[i] != (fingerprints[i] | 1) && seen.add(fingerprints[i])) {
+                    if (found.isEmpty() || found.get(found.size() - 1).size() == BATCH) {
+                        found.add(new ArrayList<>(BATCH));
+                    }
+                    found.get(found.size() - 1).add(state);
+                    listener.accept(state);
+                    guarded(state, () -> violates(onStates, state, state));
+                    if (failure.get() != null) {
+                        return true;
+                    }
+                }
+            }
+            return false;
         }
 
         private boolean violates(Model.Check[] checks, State from, State to) {

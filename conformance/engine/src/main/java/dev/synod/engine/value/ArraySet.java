@@ -76,8 +76,13 @@ public final class ArraySet extends SetValue {
     }
 
     /** Returns the index of an element, or the complement of the index at which it would be inserted. */
-    @SuppressWarnings("ReferenceEquality")
     public int indexOf(Value value) {
+        return search(value, true);
+    }
+
+    /** Returns the index of an element, or a negative number. Where it would be inserted is found only if that is asked for. */
+    @SuppressWarnings("ReferenceEquality")
+    int search(Value value, boolean placed) {
         Value[] all = elements;
         if (all.length <= FEW) {
             for (int i = 0; i < all.length; i++) {
@@ -95,6 +100,9 @@ public final class ArraySet extends SetValue {
                 if (element.hash == wanted && element.equals(value)) {
                     return known[at] - 1;
                 }
+            }
+            if (!placed) {
+                return -1;
             }
         }
         int low = 0;
@@ -220,7 +228,7 @@ public final class ArraySet extends SetValue {
 
     @Override
     public boolean contains(Value value) {
-        return elements.length > 0 && indexOf(value) >= 0;
+        return elements.length > 0 && search(value, false) >= 0;
     }
 
     @Override

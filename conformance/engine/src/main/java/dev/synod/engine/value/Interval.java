@@ -8,6 +8,20 @@ import org.jspecify.annotations.Nullable;
 /** The integers from one number to another. */
 @NullMarked
 final class Interval extends LazySet {
+    private static final int SHARED = 64;
+    /** Most intervals are short and begin at 0 or 1, as the domains of sequences do. */
+    private static final ArraySet[] FROM_ZERO_OR_ONE = new ArraySet[2 * SHARED];
+
+    static {
+        for (int i = 0; i < FROM_ZERO_OR_ONE.length; i++) {
+            Value[] elements = new Value[i % SHARED + 1 - i / SHARED];
+            for (int k = 0; k < elements.length; k++) {
+                elements[k] = IntValue.of(k + i / SHARED);
+            }
+            FROM_ZERO_OR_ONE[i] = new ArraySet(elements);
+        }
+    }
+
     final IntValue low;
     final IntValue high;
     /** The elements of a short interval, once they were asked for. */
@@ -35,9 +49,15 @@ final class Interval extends LazySet {
         return false;
     }
 
+    /** Returns the elements if they are at hand, and else this. */
+    SetValue shared() {
+        return low.isSmall() && high.isSmall() && low.hash >= 0 && low.hash <= 1 && high.hash < SHARED
+                ? FROM_ZERO_OR_ONE[(int) (low.hash * SHARED + high.hash)] : this;
+    }
+
     @Override
     public ArraySet explicit() {
-        ArraySet known = few;
+        ArraySet known = shared() instanceof ArraySet common ? common : few;
         if (known != null) {
             return known;
         }

@@ -18,7 +18,7 @@ public final class MapValue extends FunctionValue {
 
     @Override
     public @Nullable Value get(Value argument) {
-        int at = domain.indexOf(argument);
+        int at = domain.search(argument, false);
         return at < 0 ? null : values[at];
     }
 

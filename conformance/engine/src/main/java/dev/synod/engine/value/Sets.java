@@ -92,6 +92,11 @@ public final class Sets {
         return set instanceof LazySet && set.bound() > LazySet.SMALL;
     }
 
+    /** Returns a set in the form that is fastest to loop over, with its elements in the same order. */
+    public static SetValue forLoop(SetValue set) {
+        return set instanceof Interval range ? range.shared() : set;
+    }
+
     /** Returns whether a set consists of integers and is enumerated in ascending order. */
     public static boolean isAscending(SetValue set) {
         return set instanceof Interval || set instanceof ArraySet && set.allMatch(element -> element instanceof IntValue n && n.isSmall());
