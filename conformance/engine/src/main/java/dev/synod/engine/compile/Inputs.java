@@ -52,8 +52,7 @@ final class Inputs {
         if (!mode.substituted.isEmpty() || !walk.visit(expr, scope)) {
             return null;
         }
-        return new Inputs(walk.found.stream().filter(input -> input.variable() == NONE || input.slot() == NONE
-                || !walk.found.contains(new Input(input.variable(), NONE))).toArray(Input[]::new), mode.primed);
+        return new Inputs(walk.found.toArray(Input[]::new), mode.primed);
     }
 
     /** Returns the present values, with null for one that is absent; or null if one is lazy, and so costly to compare. */
@@ -106,6 +105,13 @@ final class Inputs {
                     && variable.isVariable() && resolved(index.argument(), scope) instanceof InSlot slot && slot.mode() == null) {
                 found.add(new Input(globals.index(variable), slot.slot()));
                 return true;
+            } else if (expr instanceof Expr.Bind bind) {
+                Scope inside = scope;
+                for (Symbol symbol : bind.ranges().stream().flatMap(range -> range.symbols().stream()).toList()) {
+                    inside = new Scope(symbol, null, inside);
+                }
+                return bind.ranges().stream().allMatch(range -> range.set() == null || visit(range.set(), scope))
+                        && visit(bind.body(), inside);
             }
             return expr.parts().stream().allMatch(part -> visit(part, scope));
         }

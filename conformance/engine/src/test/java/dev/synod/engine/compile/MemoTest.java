@@ -32,6 +32,7 @@ class MemoTest {
             {n + x : n \\in S}
             [p \\in 1..2 |-> {n + f[p] : n \\in S}]
             [p \\in 1..2 |-> {n + f[p] + f[3 - p] : n \\in S}]
+            [p \\in 1..2 |-> {f[p] - f[n] : n \\in S}]
             [p \\in 1..2 |-> {n + At(p) + p : n \\in S}]
             [p \\in 1..3 |-> \\E n \\in S : n = 1 \\/ Of(f, p) = n]
             [p \\in 1..2 |-> {Of(f, n) + p : n \\in S}]
