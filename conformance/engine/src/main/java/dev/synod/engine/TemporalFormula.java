@@ -82,6 +82,9 @@ public record TemporalFormula(List<Part> parts, List<Item> rest) {
             expr.parts().forEach(part -> split(part, context, around, engine, evaluator));
         } else if (expr instanceof Expr.Let let) {
             split(let.body(), context.enter(let), with(around, let), engine, evaluator);
+        } else if (definition != null && definition.kind() == Definition.Kind.OPERATOR
+                && expr.parts().stream().anyMatch(Expr.Lambda.class::isInstance)) {
+            split(Exprs.unfold(definition, expr.parts()), context, around, engine, evaluator);
         } else if (definition != null && definition.kind() == Definition.Kind.OPERATOR) {
             split(definition.body(), context.enter((Expr.Call) expr), definition.arity() == 0 ? around
                     : with(around, expr), engine, evaluator);

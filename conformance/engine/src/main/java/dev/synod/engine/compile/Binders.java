@@ -185,9 +185,10 @@ final class Binders {
         int selfSlot = unit.allocate(1);
         Pattern[] patterns = patterns(bind, self == null ? scope : scope.with(self, new Scope.InSlot(selfSlot, mode, null, false)));
         Term body = unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode);
+        boolean recursive = self != null || readsOwnRow(bind.body(), scope);
         return f -> {
             SetValue keys = SetValue.cast(domain.eval(f));
-            if (self == null && !Sets.staysLazy(keys)) {
+            if (!recursive && !Sets.staysLazy(keys)) {
                 try {
                     return table(f, keys.explicit(), patterns, body);
                 } catch (EvalException e) {
@@ -200,6 +201,17 @@ final class Binders {
                 bind(g, patterns, key);
             }, body, selfSlot));
         };
+    }
+
+    /** Returns whether a function may need its own values, as the inner one of {@code f[i \in S] == [j \in T |-> f[i][j - 1]]}. */
+    private static boolean readsOwnRow(Expr expr, Scope scope) {
+        if (expr instanceof Expr.Index index && index.function() instanceof Expr.Call name && name.symbol() instanceof Definition
+                && scope.lookup(name.symbol()) instanceof Scope.InSlot
+                && (index.argument().is(Builtin.TUPLE) ? index.argument().parts() : List.of(index.argument())).stream()
+                        .allMatch(key -> key instanceof Expr.Call plain && plain.arguments().isEmpty())) {
+            return true;
+        }
+        return expr.parts().stream().anyMatch(part -> readsOwnRow(part, scope));
     }
 
     private static Value table(Frame f, ArraySet keys, Pattern[] patterns, Term body) {

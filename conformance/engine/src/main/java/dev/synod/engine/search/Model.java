@@ -42,7 +42,7 @@ public record Model(Engine engine, List<Item> initial, List<Item> next, List<Che
             formula.parts(When.INITIAL).forEach(part -> initial.add(new Item(part.expr(), part.context())));
             formula.parts(When.STEP).forEach(part -> next.add(new Item(part.formula(), part.context())));
         }
-        if (next.size() > 1 || next.isEmpty() != initial.isEmpty()) {
+        if (next.size() > 1 || next.isEmpty() != initial.isEmpty() || next.isEmpty() && !names.apply("SPECIFICATION").isEmpty()) {
             throw new EvalException("the specification is not an initial predicate and one [][Next]_vars");
         }
         List<Check> checks = new ArrayList<>();
