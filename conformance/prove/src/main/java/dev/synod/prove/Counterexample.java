@@ -1,5 +1,6 @@
 package dev.synod.prove;
 
+import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,28 +35,14 @@ public record Counterexample(Map<String, Value> constants, Map<String, Value> be
         after = Collections.unmodifiableMap(new LinkedHashMap<>(after));
     }
 
-    /** Returns this counterexample with the evaluator's verdict. */
-    Counterexample judged(Optional<String> disagreement) {
-        return new Counterexample(constants, before, action, arguments, after, goal, undefined, disagreement, reached);
+    /** Returns the report of a candidate. */
+    static Counterexample of(Candidate found) {
+        return new Counterexample(found.constants(), found.before(), found.action(), found.arguments(), found.after(), found.goal(),
+                found.undefined(), found.confirmed(), found.reached());
     }
 
-    /**
-     * Returns this counterexample with the reason why its step or its goal has no meaning.
-     *
-     * @param withNext whether to keep the state that would be the next if there were a meaning
-     */
-    Counterexample undefined(String why, boolean withNext) {
-        return new Counterexample(constants, before, action, arguments, withNext ? after : Map.of(), goal, why, confirmed, reached);
-    }
-
-    /** Returns whether the step, or the goal if there is no step, is said to have no meaning. */
-    boolean isWithoutMeaning() {
+    private boolean isWithoutMeaning() {
         return !undefined.isEmpty();
-    }
-
-    /** Returns this counterexample with what is known of whether its state can be reached. */
-    Counterexample reached(String words) {
-        return new Counterexample(constants, before, action, arguments, after, goal, undefined, confirmed, words);
     }
 
     /** Returns the counterexample as a story, line by line: what changes comes first. */

@@ -1,5 +1,10 @@
 package dev.synod.prove;
 
+import dev.synod.prove.counterexamples.Examples;
+import dev.synod.prove.encoding.sorted.UntranslatableException;
+import dev.synod.prove.obligations.induction.FiniteSets;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.Specification;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.UnusableInputException;
@@ -7,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -176,7 +182,7 @@ public final class Prover {
      * large for the solver; and some are needed only because a step would have no meaning without them, or the invariant itself. Where
      * nothing shows that one is needed, there is a proof to try. Only if that fails, too, is it worth to look for longer.
      *
-     * <p>Before all that, a person may have written what goes wrong: see {@link Examples}. These are about the whole proof, so that they are not
+     * <p>Before all that, a person may have written what goes wrong: see {@code X_needed.tla}. These are about the whole proof, so that they are not
      * read for another invariant, or for sets of fixed sizes.
      *
      * @param module  the proof module's file
@@ -189,8 +195,11 @@ public final class Prover {
         String name = module.getFileName().toString();
         boolean isWhole = name.endsWith(PROOF) && without.isEmpty() && sizes.isEmpty() && replaced.isEmpty()
                 && invariant.equals(ProofModule.INVARIANT);
-        Map<String, ProofResult.Judged> written = isWhole
-                ? Examples.confirmed(module.resolveSibling(name.replace(PROOF, EXAMPLES)), library) : Map.of();
+        Map<String, ProofResult.Judged> written = new LinkedHashMap<>();
+        if (isWhole) {
+            Examples.confirmed(module.resolveSibling(name.replace(PROOF, EXAMPLES)), library)
+                    .forEach((conjunct, shown) -> written.put(conjunct, Refuting.judged(shown)));
+        }
         written.forEach((conjunct, shown) -> each.accept(new Needed(conjunct, shown)));
         return refuting(module, library, (refuting, induction) -> {
             int longer = (int) limit.toMillis();

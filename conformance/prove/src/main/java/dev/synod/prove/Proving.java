@@ -3,7 +3,13 @@ package dev.synod.prove;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Version;
 import dev.synod.files.OutputFile;
+import dev.synod.prove.counterexamples.Candidate;
+import dev.synod.prove.counterexamples.Worlds;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.Obligation;
+import dev.synod.prove.solver.Digests;
 import dev.synod.prove.solver.ProofCache;
+import dev.synod.prove.solver.Solving;
 import dev.synod.spec.Specification;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -161,7 +167,7 @@ final class Proving implements AutoCloseable {
             return new ProofResult.Judged(obligation.name(), obligation.step(), obligation.goal(), ProofVerdict.PROVED, "",
                     Optional.empty());
         }
-        Optional<Counterexample> against = isGoal && refuting ? worlds.search(obligation, search) : Optional.empty();
+        Optional<Candidate> against = isGoal && refuting ? worlds.search(obligation, search) : Optional.empty();
         boolean refuted = against.isPresent() && against.get().confirmed().isEmpty();
         if (refuted) {
             reason = Refuting.REFUTED;
@@ -173,7 +179,7 @@ final class Proving implements AutoCloseable {
             reason += ". It has no facts about " + String.join(", ", worlds.unspoken()) + ", which has no translation";
         }
         return new ProofResult.Judged(obligation.name(), obligation.step(), obligation.goal(),
-                refuted ? ProofVerdict.REFUTED : ProofVerdict.UNKNOWN, reason, against);
+                refuted ? ProofVerdict.REFUTED : ProofVerdict.UNKNOWN, reason, against.map(Counterexample::of));
     }
 
     /** Asks the solver; once only if that is for no obligation. */

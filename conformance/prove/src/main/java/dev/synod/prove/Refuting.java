@@ -1,6 +1,11 @@
 package dev.synod.prove;
 
 import com.microsoft.z3.Context;
+import dev.synod.prove.counterexamples.Weakened;
+import dev.synod.prove.counterexamples.Candidate;
+import dev.synod.prove.counterexamples.Worlds;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.Specification;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,14 +47,14 @@ final class Refuting implements AutoCloseable {
     }
 
     /** Returns what a counterexample refutes. */
-    static ProofResult.Judged judged(Counterexample c) {
+    static ProofResult.Judged judged(Candidate c) {
         // Either a step has no meaning or a part of the invariant: one of the two names is empty.
         String name = c.isWithoutMeaning() ? c.action() + c.goal() + " can be evaluated"
                 : c.before().isEmpty() ? "Init gives " + c.goal()
                 : c.action().isEmpty() ? "the invariant implies " + c.goal()
                 : c.action() + " keeps " + c.goal();
         return new ProofResult.Judged(name, c.before().isEmpty() ? "Init" : c.action(), c.goal(), ProofVerdict.REFUTED, REFUTED,
-                Optional.of(c));
+                Optional.of(Counterexample.of(c)));
     }
 
     /**
@@ -76,7 +81,7 @@ final class Refuting implements AutoCloseable {
         return worlds.withoutMeaning(without(conjunct), longest).map(Refuting::judged);
     }
 
-    /** Returns such a counterexample from states that {@link Mixing} puts together, which may be too large for the solver. */
+    /** Returns such a counterexample from states that {@code Mixing} puts together, which may be too large for the solver. */
     Optional<ProofResult.Judged> mixWithout(ProofModule.Conjunct conjunct, int longest) {
         return worlds.mixed(conjunct, without(conjunct), longest).map(Refuting::judged);
     }
@@ -87,8 +92,8 @@ final class Refuting implements AutoCloseable {
 
     /** Returns the smallest counterexample to the whole induction, and whether its state can be reached. */
     ProofResult refute() {
-        ProofResult.Judged judged = refute(induction.proof().conjuncts(), List.of(), milliseconds)
-                .map(r -> new ProofResult.Judged(r.name(), r.step(), r.goal(), r.verdict(), r.reason(), r.against().map(worlds::reached)))
+        ProofResult.Judged judged = worlds.search(induction.proof().conjuncts(), List.of(), milliseconds)
+                .filter(c -> c.confirmed().isEmpty()).map(worlds::reached).map(Refuting::judged)
                 .orElseGet(() -> new ProofResult.Judged("the invariant is inductive, and implies the properties", "", "",
                         ProofVerdict.UNKNOWN, "No counterexample was found in finite instances. That proves nothing", Optional.empty()));
         return new ProofResult(specification.root(), List.of(judged), List.of(), List.of());

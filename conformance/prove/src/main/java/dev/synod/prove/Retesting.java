@@ -2,8 +2,10 @@ package dev.synod.prove;
 
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
+import dev.synod.prove.encoding.sorted.Kind;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.SpotCheck;
+import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;

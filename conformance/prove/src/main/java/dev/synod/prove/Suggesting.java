@@ -17,6 +17,8 @@ import dev.synod.prove.instance.Instances;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
 import dev.synod.spec.resolved.Expr;

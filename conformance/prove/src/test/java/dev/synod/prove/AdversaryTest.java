@@ -2,6 +2,8 @@ package dev.synod.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.Specification;
 import dev.synod.spec.sany.SpecificationReader;
 import java.io.IOException;

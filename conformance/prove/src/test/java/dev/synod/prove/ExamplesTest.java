@@ -3,12 +3,14 @@ package dev.synod.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.prove.counterexamples.Examples;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +62,8 @@ class ExamplesTest {
                 %s
                 ====
                 """.formatted(examples));
-        return Examples.confirmed(module, List.of());
+        return Examples.confirmed(module, List.of()).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, example -> Refuting.judged(example.getValue())));
     }
 
     @Test

@@ -2,6 +2,11 @@ package dev.synod.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prove.counterexamples.Variations;
+import dev.synod.prove.counterexamples.Weakened;
+import dev.synod.prove.encoding.sorted.Kind;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.Specification;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.trace.Value;

@@ -2,6 +2,10 @@ package dev.synod.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prove.counterexamples.Candidate;
+import dev.synod.prove.counterexamples.Judge;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.Specification;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.trace.Value;
@@ -22,8 +26,8 @@ class SecondJudgeTest {
     @TempDir
     private Path folder;
 
-    private static Counterexample found(int before, String action, int n, int after, String goal) {
-        return new Counterexample(Map.of("Most", Value.of(9L)), before < 0 ? Map.of() : Map.of("x", Value.of((long) before)), action,
+    private static Candidate found(int before, String action, int n, int after, String goal) {
+        return new Candidate(Map.of("Most", Value.of(9L)), before < 0 ? Map.of() : Map.of("x", Value.of((long) before)), action,
                 action.isEmpty() ? Map.of() : Map.of("n", Value.of((long) n)),
                 after < 0 ? Map.of() : Map.of("x", Value.of((long) after)), goal, "", Optional.empty(), "");
     }
@@ -76,10 +80,10 @@ class SecondJudgeTest {
                 """);
         Specification specification = SpecificationReader.read(module, List.of());
         Induction induction = new Induction(specification, "Invariant", Map.of(), Set.of(), Map.of());
-        Counterexample found = new Counterexample(Map.of(), Map.of("x", Value.of(0L)), action, Map.of(), Map.of("x", Value.of(5L)), "",
+        Candidate found = new Candidate(Map.of(), Map.of("x", Value.of(0L)), action, Map.of(), Map.of("x", Value.of(5L)), "",
                 "nobody has asked", Optional.empty(), "");
 
-        Counterexample judged = new Judge(specification, module, List.of(), induction).judged(found, induction.proof().conjuncts(), 1);
+        Candidate judged = new Judge(specification, module, List.of(), induction).judged(found, induction.proof().conjuncts(), 1);
         assertThat(judged.confirmed().isEmpty()).as(judged.toString()).isEqualTo(confirmed);
     }
 }

@@ -1,6 +1,6 @@
 package dev.synod.prove.language;
 
-import dev.synod.prove.Entailment;
+import dev.synod.prove.entailment.Entailment;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Name;

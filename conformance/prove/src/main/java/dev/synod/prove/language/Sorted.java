@@ -1,7 +1,7 @@
 package dev.synod.prove.language;
 
 import dev.synod.prove.Claim;
-import dev.synod.prove.Entailment;
+import dev.synod.prove.entailment.Entailment;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;

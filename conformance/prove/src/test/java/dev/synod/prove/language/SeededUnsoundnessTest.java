@@ -24,16 +24,16 @@ import org.junit.jupiter.params.provider.FieldSource;
 @Tag("deep")
 class SeededUnsoundnessTest {
     static final List<Bug> BUGS = List.of(
-            new Bug("constant definitions are cached by their bodies", Mode.AUTOMATIC, "Evaluator",
+            new Bug("constant definitions are cached by their bodies", Mode.AUTOMATIC, "encoding/sorted/Evaluator",
                     " && scope.within == null && found.scope().within == null", ""),
             new Bug("instances share their definitions", Mode.UNSORTED, "obligations/Translator", "Name known = names.get(symbol);",
                     "Name known = symbol instanceof Definition d ? names.entrySet().stream().filter(e -> e.getKey() instanceof Definition o"
                             + " && o.arity() == d.arity() && o.position().equals(d.position())).map(Map.Entry::getValue).findAny()"
                             + ".orElse(null) : names.get(symbol);"),
-            new Bug("a function of an instance ignores WITH", Mode.SORTED, "Evaluator",
+            new Bug("a function of an instance ignores WITH", Mode.SORTED, "encoding/sorted/Evaluator",
                     "function(function, inside(meaning, operands, scope))",
                     "function(function, Scope.of(meaning.module(), null, scope.next))"),
-            new Bug("a later definition captures a recursive function", Mode.SORTED, "Evaluator",
+            new Bug("a later definition captures a recursive function", Mode.SORTED, "encoding/sorted/Evaluator",
                     "result.with(function.name(), new Scope.Itself())", "result",
                     "if (operator instanceof Operator.Bound) {", "if (false) {"),
             new Bug("a nested ASSUME holds in all states", Mode.UNSORTED, "obligations/Walk",
@@ -41,7 +41,7 @@ class SeededUnsoundnessTest {
                     "new Fact(label(step), translated(given), given instanceof Expr.Sequent ? Fact.Extent.EVERYWHERE : Fact.Extent.HERE,"
                             + " null, given.position())"),
             new Bug("an operator argument primes nothing", Mode.UNSORTED, "logic/Modal", "if (arg.is(Op.LAMBDA)) {", "if (false) {"),
-            new Bug("@' is @", Mode.SORTED, "Evaluator", "if (primed && !evaluated.next()) {", "if (false) {"),
+            new Bug("@' is @", Mode.SORTED, "encoding/sorted/Evaluator", "if (primed && !evaluated.next()) {", "if (false) {"),
             new Bug("a second theorem on a line is skipped", Mode.UNSORTED, "language/ModuleProofs", "Walk.theorems(spec).forEach(",
                     "Walk.theorems(spec).stream().filter(t -> theorems.keySet().stream()"
                             + ".noneMatch(p -> p.line() == t.source().position().line())).forEach("),

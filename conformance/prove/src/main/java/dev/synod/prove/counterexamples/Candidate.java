@@ -1,0 +1,45 @@
+package dev.synod.prove.counterexamples;
+
+import dev.synod.trace.Value;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** A counterexample to induction while it is being checked. The components are those of {@code dev.synod.prove.Counterexample}. */
+@NullMarked
+public record Candidate(Map<String, Value> constants, Map<String, Value> before, String action, Map<String, Value> arguments,
+        Map<String, Value> after, String goal, String undefined, Optional<String> confirmed, String reached) {
+    /** Copies the maps. */
+    public Candidate {
+        constants = Collections.unmodifiableMap(new LinkedHashMap<>(constants));
+        before = Collections.unmodifiableMap(new LinkedHashMap<>(before));
+        arguments = Collections.unmodifiableMap(new LinkedHashMap<>(arguments));
+        after = Collections.unmodifiableMap(new LinkedHashMap<>(after));
+    }
+
+    /** Returns this counterexample with the evaluator's verdict. */
+    Candidate judged(Optional<String> disagreement) {
+        return new Candidate(constants, before, action, arguments, after, goal, undefined, disagreement, reached);
+    }
+
+    /**
+     * Returns this counterexample with the reason why its step or its goal has no meaning.
+     *
+     * @param withNext whether to keep the state that would be the next if there were a meaning
+     */
+    Candidate undefined(String why, boolean withNext) {
+        return new Candidate(constants, before, action, arguments, withNext ? after : Map.of(), goal, why, confirmed, reached);
+    }
+
+    /** Returns whether the step, or the goal if there is no step, is said to have no meaning. */
+    public boolean isWithoutMeaning() {
+        return !undefined.isEmpty();
+    }
+
+    /** Returns this counterexample with what is known of whether its state can be reached. */
+    Candidate reached(String words) {
+        return new Candidate(constants, before, action, arguments, after, goal, undefined, confirmed, words);
+    }
+}

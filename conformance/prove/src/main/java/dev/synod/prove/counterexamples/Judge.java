@@ -1,0 +1,418 @@
+package dev.synod.prove.counterexamples;
+
+import dev.synod.evaluate.Truth;
+import dev.synod.evaluate.Undetermined;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.replay.BoundedSpec;
+import dev.synod.replay.EvaluatedValues;
+import dev.synod.replay.SpecStepper;
+import dev.synod.replay.source.SpecBounds;
+import dev.synod.replay.source.SpecConfiguration;
+import dev.synod.replay.source.SpecException;
+import dev.synod.spec.Formula;
+import dev.synod.spec.Operator;
+import dev.synod.spec.Parameter;
+import dev.synod.spec.Specification;
+import dev.synod.spec.Unit;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.Value;
+import java.nio.IntBuffer;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Holds counterexamples to two evaluators, which know nothing of the translation into logic: the engine takes the step, and looks for
+ * the state before it among those that the specification reaches with the same constants; the second must not object.
+ */
+public final class Judge {
+    /** How many states to explore in search of one. */
+    private static final int MOST = 20_000;
+    private static final int FEWER = 3_000;
+    private static final long NONE = Long.MIN_VALUE;
+
+    private final Specification specification;
+    private final Path module;
+    private final List<Path> library;
+    private final Induction induction;
+    /** How many states the next search explores: what is wrong with the specification itself the first one finds, most often. */
+    private int most = MOST;
+
+    public Judge(Specification specification, Path module, List<Path> library, Induction induction) {
+        this.specification = specification;
+        this.module = module;
+        this.library = List.copyOf(library);
+        this.induction = induction;
+    }
+
+    /** Returns a counterexample with the evaluator's verdict on it. */
+    public Candidate judged(Candidate found, List<ProofModule.Conjunct> held, int highest) {
+        if (found.isWithoutMeaning()) {
+            return withoutMeaning(found, held, highest);
+        }
+        return found.judged(refusal(found, held, highest).or(() -> objection(found, held)));
+    }
+
+    private Optional<String> refusal(Candidate found, List<ProofModule.Conjunct> held, int highest) {
+        return disagreement(found, ProofModule.text(held), highest).map(d -> "by the engine " + d);
+    }
+
+    /** Returns what the evaluator says against a counterexample that shares nothing with the engine; nothing where it cannot say. */
+    public Optional<String> objection(Candidate found, List<ProofModule.Conjunct> held) {
+        dev.synod.evaluate.Evaluator second = second(found);
+        ProofModule proof = induction.proof();
+        Map<String, dev.synod.evaluate.Value> before = values(found.before());
+        Map<String, dev.synod.evaluate.Value> after = values(found.after().isEmpty() ? found.before() : found.after());
+        String goal = Stream.concat(proof.conjuncts().stream(), proof.properties().stream())
+                .filter(c -> c.name().equals(found.goal()) && second.truth(c.formula(), null, List.of(), after, null).isTrue())
+                .findFirst().map(c -> found.goal() + " is true").orElse(null);
+        if (goal == null && before.isEmpty()) {
+            goal = second.truth(proof.init(), null, List.of(), after, null).isFalse() ? "this is not an initial state" : null;
+        } else if (goal == null) {
+            goal = held.stream().filter(c -> second.truth(c.formula(), null, List.of(), before, null).isFalse())
+                    .findFirst().map(c -> c.name() + " is false before the step").orElse(null);
+            if (goal == null && !found.action().isEmpty()
+                    && second.leads(proof.next(), isNameless(found) ? null : found.action(), values(found.arguments()), before, after).isFalse()) {
+                goal = "this is not a step";
+            }
+        }
+        return Optional.ofNullable(goal).map(g -> "by the second evaluator " + g);
+    }
+
+    /**
+     * Returns a step that is said to have no meaning, with the verdicts. Here both evaluators must agree: the engine fails also where a
+     * model has too few numbers, or a set is too large for it, and the second where it does not find what there is.
+     */
+    private Candidate withoutMeaning(Candidate found, List<ProofModule.Conjunct> held, int highest) {
+        dev.synod.evaluate.Evaluator second = second(found);
+        Map<String, dev.synod.evaluate.Value> before = values(found.before());
+        Truth goal = null;
+        for (ProofModule.Conjunct conjunct : held) {
+            Truth truth = second.truth(conjunct.formula(), null, List.of(), before, null);
+            goal = conjunct.name().equals(found.goal()) ? truth : goal;
+            // If it is a part of the invariant that has no meaning, others may have none for the same reason.
+            if (!truth.isTrue() && (found.goal().isEmpty() || !isLeftOpen(truth))) {
+                return found.judged(Optional.of("by the second evaluator " + conjunct.name() + " is " + truth + " there"));
+            }
+        }
+        // Whether this is a step, TLA+ does not say: the state after it is one that would do, if there were a meaning.
+        Truth truth = !found.goal().isEmpty() ? goal : second.leads(induction.proof().next(), isNameless(found) ? null : found.action(),
+                values(found.arguments()), before, values(found.after()));
+        return !isLeftOpen(truth) ? found.judged(Optional.of("by the second evaluator it is " + truth))
+                : found.undefined(truth.open().toString(), false).judged(meaning(found, held, highest));
+    }
+
+    /** Returns whether it is the language that does not say whether something is true. */
+    private static boolean isLeftOpen(Truth truth) {
+        return truth.open() != null && truth.open().why() == Undetermined.Cause.UNSPECIFIED;
+    }
+
+    /** Returns what the engine says against a step or a goal that has no meaning; nothing if it fails there. */
+    private Optional<String> meaning(Candidate found, List<ProofModule.Conjunct> held, int highest) {
+        try (BoundedSpec spec = load(found, numbers(highest), List.of(found.goal().isEmpty() ? ProofModule.text(held) : found.goal()))) {
+            SpecStepper stepper = spec.stepper();
+            int[] before = state(stepper, found.before());
+            if (found.goal().isEmpty() && !stepper.holds(0, before)) {
+                return Optional.of("by the engine the invariant is false before the step");
+            }
+            try {
+                if (found.goal().isEmpty()) {
+                    stepper.event(new TraceEvent(1, "-", null, found.action(), found.arguments(), Map.of())).from(before, next -> { });
+                } else {
+                    stepper.holds(0, before);
+                }
+                return Optional.of("by the engine it is defined");
+            } catch (SpecException e) {
+                return Optional.empty();
+            }
+        } catch (SpecException e) {
+            return Optional.of("by the engine " + e.getMessage());
+        }
+    }
+
+    private dev.synod.evaluate.Evaluator second(Candidate found) {
+        dev.synod.evaluate.Evaluator second = new dev.synod.evaluate.Evaluator(specification, values(found.constants()));
+        induction.replaced().forEach((name, by) -> second.replace(specification.root(), name, by));
+        return second;
+    }
+
+    static Map<String, dev.synod.evaluate.Value> values(Map<String, Value> values) {
+        Map<String, dev.synod.evaluate.Value> all = new LinkedHashMap<>();
+        values.forEach((name, value) -> all.put(name, EvaluatedValues.of(value, null)));
+        return all;
+    }
+
+    /** Returns the specification with a counterexample's constants, asked for some predicates. */
+    private BoundedSpec load(Candidate found, int naturals, List<String> asked) {
+        return load(found, naturals, asked, SpecConfiguration.NONE);
+    }
+
+    /** Returns the same with the initial predicate and the next-state relation that a configuration names. */
+    BoundedSpec load(Candidate found, int naturals, List<String> asked, SpecConfiguration behaviour) {
+        Map<String, Value> constants = new LinkedHashMap<>(found.constants());
+        ProofModule.extended(specification, specification.root(), new LinkedHashSet<>()).stream()
+                .flatMap(m -> specification.modules().get(m).units(Unit.Declaration.class))
+                .filter(d -> d.declaration() == Operator.Declaration.CONSTANT && d.parameter().arity() == 0)
+                // Nobody has asked what it is, so it may be anything.
+                .forEach(d -> constants.putIfAbsent(d.parameter().name(), new Value.Model(d.parameter().name())));
+        // Of a step that has no meaning nothing is known, so that no variable need stay as it is.
+        List<String> variables = found.isWithoutMeaning() ? List.of()
+                : List.copyOf(found.after().isEmpty() ? found.before().keySet() : found.after().keySet());
+        TraceHeader header = TraceHeader.of(specification.root()).withConstants(constants).withShared(variables);
+        Map<String, String> replaced = new LinkedHashMap<>();
+        if (specification.find(specification.root(), "Nat").isPresent()) {
+            replaced.put("Nat", "0.." + naturals);
+        }
+        // Whatever the clients are called, one of them is enough.
+        ProofModule.extended(specification, specification.root(), new LinkedHashSet<>()).stream()
+                .flatMap(m -> specification.modules().get(m).units(Unit.OperatorDefinition.class))
+                .filter(d -> d.parameters().isEmpty() && ProofModule.name(d.body()).equals("STRING"))
+                .forEach(d -> replaced.put(d.name(), "{\"a\"}"));
+        induction.replaced().forEach((name, by) -> replaced.put(applied(name, name), applied(name, by)));
+        return new BoundedSpec(module, library, header, new SpecBounds(replaced, List.of(), Map.of(), null, List.of(), asked), behaviour,
+                null);
+    }
+
+    /** Returns whether a step belongs to no action, so that it may be any of the specification's. */
+    private boolean isNameless(Candidate found) {
+        return found.action().equals(induction.whole());
+    }
+
+    private Optional<String> disagreement(Candidate found, String invariant, int highest) {
+        try (BoundedSpec spec = load(found, numbers(highest), List.of(invariant, found.goal()))) {
+            SpecStepper stepper = spec.stepper();
+            if (found.before().isEmpty()) {
+                int[] first = state(stepper, found.after());
+                return stepper.holds(1, first) ? Optional.of("there " + found.goal() + " is true")
+                        : stepper.initial().stream().noneMatch(s -> Arrays.equals(s, first)) ? Optional.of("this is not an initial state")
+                        : Optional.empty();
+            }
+            int[] before = state(stepper, found.before());
+            if (!stepper.holds(0, before)) {
+                return Optional.of("the invariant is false before the step");
+            } else if (found.action().isEmpty()) {
+                return stepper.holds(1, before) ? Optional.of("there " + found.goal() + " is true") : Optional.empty();
+            }
+            List<int[]> after = new ArrayList<>();
+            if (isNameless(found)) {
+                int[] wanted = state(stepper, found.after());
+                stepper.successors(before, next -> {
+                    if (Arrays.equals(next, wanted)) {
+                        after.add(next);
+                    }
+                });
+            } else {
+                stepper.event(new TraceEvent(1, "-", null, found.action(), found.arguments(), found.after())).from(before, after::add);
+            }
+            return after.isEmpty() ? Optional.of("this is not a step")
+                    : after.stream().allMatch(s -> stepper.holds(1, s)) ? Optional.of(found.goal() + " is true after the step")
+                    : Optional.empty();
+        } catch (SpecException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
+    /** Returns a name with the parameters that another one's definition has. */
+    private String applied(String like, String name) {
+        List<String> parameters = specification.find(specification.root(), like).map(Specification.Meaning::unit)
+                .filter(Unit.OperatorDefinition.class::isInstance)
+                .map(u -> ((Unit.OperatorDefinition) u).parameters().stream().map(Parameter::name).toList()).orElse(List.of());
+        return parameters.isEmpty() ? name : name + "(" + String.join(", ", parameters) + ")";
+    }
+
+    private static int[] state(SpecStepper stepper, Map<String, Value> values) {
+        return stepper.variables().stream().mapToInt(v -> stepper.number(values.get(v))).toArray();
+    }
+
+    /** Returns a counterexample with what is known of whether the state before the step can be reached. */
+    Candidate reached(Candidate found) {
+        if (found.before().isEmpty()) {
+            return found.reached("It is an initial state: so " + found.goal() + " is no invariant");
+        }
+        int highest = (int) Stream.concat(found.before().values().stream(), found.after().values().stream())
+                .mapToLong(Judge::highest).reduce(1, Math::max);
+        try (BoundedSpec spec = load(found, highest, asked(found).stream().map(ProofModule.Conjunct::name).toList())) {
+            return found.reached(reached(spec.stepper(), found, highest));
+        } catch (SpecException e) {
+            return found.reached("It is unknown whether that state is reachable: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Visits states that are reached.
+     *
+     * @param most    how many, about
+     * @param further receives each, and says whether to go on
+     */
+    private static void visit(SpecStepper stepper, int highest, int most, Predicate<int[]> further) {
+        Set<IntBuffer> seen = new HashSet<>();
+        Deque<IntBuffer> open = new ArrayDeque<>();
+        Map<Integer, Long> numbers = new HashMap<>();
+        stepper.initial().stream().map(IntBuffer::wrap).filter(seen::add).forEach(open::add);
+        for (boolean more = true; more && !open.isEmpty();) {
+            // Half of them in the order in which they were found, half of them as deep as they come.
+            int[] state = (seen.size() % 2 == 0 ? open.removeFirst() : open.removeLast()).array();
+            more = further.test(state);
+            if (more && seen.size() < most) {
+                stepper.successors(state, next -> {
+                    if (isWithin(next, highest + 1, stepper, numbers) && seen.add(IntBuffer.wrap(next))) {
+                        open.add(IntBuffer.wrap(next));
+                    }
+                });
+            }
+        }
+    }
+
+    /**
+     * Returns a counterexample to the induction without one conjunct, from a state that is like a reachable one.
+     *
+     * @param missing      the conjunct
+     * @param held         the others
+     * @param milliseconds how long to look for it
+     */
+    Optional<Candidate> mixed(Candidate constants, ProofModule.Conjunct missing, List<ProofModule.Conjunct> held, int highest,
+            int milliseconds) {
+        List<ProofModule.Conjunct> properties = induction.proof().properties();
+        List<String> asked = Stream.of(held.stream(), properties.stream(), Stream.of(missing)).flatMap(all -> all)
+                .map(ProofModule.Conjunct::name).toList();
+        try (BoundedSpec spec = load(constants, 2 * highest + 2, asked)) {
+            List<int[]> reached = new ArrayList<>();
+            visit(spec.stepper(), highest, FEWER, reached::add);
+            Candidate[] confirmed = new Candidate[1];
+            Random random = new Random(1);
+            Variations variations = new Variations(induction.variables(), induction.domains(), induction::boxed, random);
+            Mixing mixing = new Mixing(spec.stepper(), reached, held, properties, missing, this::speaksOf, variations, random);
+            mixing.search(constants.constants(), found -> {
+                // The second evaluator is the quicker one here: the engine has taken the step already, and must load the specification again.
+                confirmed[0] = found.judged(objection(found, held).or(() -> refusal(found, held, highest + 1)));
+                return confirmed[0].confirmed().isEmpty();
+            }, milliseconds);
+            return Optional.ofNullable(confirmed[0]).filter(c -> c.confirmed().isEmpty());
+        } catch (SpecException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the variables of which a predicate speaks, and the definitions in it. */
+    private Set<String> speaksOf(ProofModule.Conjunct predicate) {
+        Set<String> found = new LinkedHashSet<>();
+        Deque<Formula> open = new ArrayDeque<>(List.of(predicate.formula()));
+        Set<String> seen = new HashSet<>();
+        while (!open.isEmpty()) {
+            open.remove().all().filter(Formula.Apply.class::isInstance).map(f -> ((Formula.Apply) f).operator()).forEach(o -> {
+                if (o instanceof Operator.Declared declared && declared.declaration() == Operator.Declaration.VARIABLE) {
+                    found.add(declared.name());
+                } else if (o instanceof Operator.Defined defined && seen.add(defined.name())) {
+                    specification.find(predicate.module(), defined.name()).ifPresent(m -> open.addAll(m.unit().parts()));
+                }
+            });
+        }
+        return found;
+    }
+
+    /** Returns up to which number a model goes in which something is evaluated: no quantifier over numbers is to miss one that matters. */
+    static int numbers(int highest) {
+        return 4 * highest + 8;
+    }
+
+    /** Returns the highest number in a value, as many numbers as a model must have to reach it; {@code NONE} if there is none. */
+    static long highest(Value value) {
+        Stream<Value> parts = value instanceof Value.SetOf set ? set.elements().stream() : value instanceof Value.Tup tuple
+                ? tuple.elements().stream() : value instanceof Value.Rec rec ? rec.fields().values().stream()
+                : value instanceof Value.Fun fun ? fun.entries().stream().flatMap(e -> Stream.of(e.key(), e.value())) : Stream.of();
+        return value instanceof Value.Int number ? number.value() : parts.mapToLong(Judge::highest).max().orElse(NONE);
+    }
+
+    /** Returns whether no number in a state is above another one; numbers that only grow would keep a search busy for ever. */
+    private static boolean isWithin(int[] state, int highest, SpecStepper stepper, Map<Integer, Long> known) {
+        return Arrays.stream(state).limit(stepper.variables().size())
+                .allMatch(v -> known.computeIfAbsent(v, n -> highest(stepper.value(n))) <= highest);
+    }
+
+    /** Returns what a search for a counterexample's state asks of each state: the properties first, since nothing can save a false one. */
+    private List<ProofModule.Conjunct> asked(Candidate found) {
+        return Stream.concat(induction.proof().properties().stream(), induction.proof().conjuncts().stream()
+                .filter(c -> c.name().equals(found.goal()))).toList();
+    }
+
+    /** Returns what is false in a state that is reached. The second evaluator has to agree, which knows numbers of any size. */
+    private Optional<ProofModule.Conjunct> isFalse(SpecStepper stepper, Candidate found, List<ProofModule.Conjunct> asked, IntBuffer state) {
+        List<ProofModule.Conjunct> wrong = asked.stream().filter(c -> !stepper.holds(asked.indexOf(c), state.array())).toList();
+        if (wrong.isEmpty()) {
+            return Optional.empty();
+        }
+        dev.synod.evaluate.Evaluator second = second(found);
+        Map<String, Value> there = stepper.values(state.array());
+        return wrong.stream().filter(c -> second.truth(c.formula(), null, List.of(), values(there), null).isFalse()).findFirst();
+    }
+
+    private static String way(SpecStepper stepper, Map<IntBuffer, IntBuffer> from, IntBuffer to) {
+        LinkedList<String> steps = new LinkedList<>();
+        for (IntBuffer at = to; !from.get(at).equals(at); at = from.get(at)) {
+            steps.addFirst(stepper.step(from.get(at).array(), at.array()).orElse("a step"));
+        }
+        return steps.isEmpty() ? ": it is an initial one" : ", by " + String.join(", ", steps);
+    }
+
+    private String reached(SpecStepper stepper, Candidate found, int highest) {
+        IntBuffer wanted = IntBuffer.wrap(state(stepper, found.before()));
+        Map<IntBuffer, IntBuffer> from = new HashMap<>();
+        Deque<IntBuffer> open = new ArrayDeque<>();
+        for (int[] first : stepper.initial()) {
+            if (from.putIfAbsent(IntBuffer.wrap(first), IntBuffer.wrap(first)) == null) {
+                open.add(IntBuffer.wrap(first));
+            }
+        }
+        Map<Integer, Long> known = new HashMap<>();
+        List<ProofModule.Conjunct> asked = asked(found);
+        String noInvariant = null;
+        // The search goes on where that state is found: something may be false before it.
+        while (!open.isEmpty() && from.size() < most) {
+            IntBuffer state = open.remove();
+            Optional<ProofModule.Conjunct> wrong = asked.isEmpty() ? Optional.empty() : isFalse(stepper, found, asked, state);
+            if (wrong.isPresent()) {
+                String there = wrong.get().name() + " is false in a reachable state" + way(stepper, from, state) + ". ";
+                if (induction.proof().properties().contains(wrong.get())) {
+                    return there + "So the algorithm or the property is wrong, and no invariant can prove it";
+                }
+                // Perhaps a property is false, too, further on, which is the graver fault.
+                noInvariant = there + "So it is not an invariant, whatever is added to it";
+                asked = induction.proof().properties();
+            }
+            stepper.successors(state.array(), next -> {
+                if (isWithin(next, highest, stepper, known) && from.putIfAbsent(IntBuffer.wrap(next), state) == null) {
+                    open.add(IntBuffer.wrap(next));
+                }
+            });
+        }
+        most = FEWER;
+        if (noInvariant != null) {
+            return noInvariant;
+        } else if (from.containsKey(wanted)) {
+            return "The state " + (found.action().isEmpty() ? "" : "before the step ") + "can be reached" + way(stepper, from, wanted)
+                    + ". So " + found.goal() + " is no invariant";
+        }
+        boolean numbers = found.before().values().stream().mapToLong(Judge::highest).anyMatch(n -> n > NONE);
+        String among = "with these constants" + (numbers ? " and numbers up to " + highest : "");
+        return !open.isEmpty() ? "It is unknown whether that state is reachable: it is not among the first " + from.size() + " " + among
+                : from.size() == 1 ? "It is unknown whether that state is reachable: " + among + " no step leads out of the initial state"
+                : "That state cannot be reached " + among + ": it is not among the " + from.size() + " states that can. Add a"
+                        + " conjunct to the invariant that excludes it";
+    }
+}

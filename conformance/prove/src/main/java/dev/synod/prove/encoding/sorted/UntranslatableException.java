@@ -1,0 +1,29 @@
+package dev.synod.prove.encoding.sorted;
+
+import dev.synod.spec.Origin;
+
+/** Something in a specification has no translation into logic; whatever depends on it is unknown, and nothing is guessed. */
+public final class UntranslatableException extends RuntimeException {
+    private final transient Origin place;
+
+    /**
+     * Says what and where.
+     *
+     * @param what  what has no translation, as the end of a sentence that begins with the place
+     * @param place where it stands
+     */
+    public UntranslatableException(String what, Origin place) {
+        super(what, null, false, false);
+        this.place = place;
+    }
+
+    /** Returns where it stands; never null. */
+    public Origin place() {
+        return place == null ? Origin.NONE : place;
+    }
+
+    /** Returns the same at a place, unless it already has one. */
+    UntranslatableException at(Origin origin) {
+        return place == null || place == Origin.NONE ? new UntranslatableException(getMessage(), origin) : this;
+    }
+}

@@ -1,0 +1,692 @@
+package dev.synod.prove.obligations.induction;
+
+import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.Context;
+import dev.synod.prove.encoding.sorted.Evaluator;
+import dev.synod.prove.encoding.sorted.Kind;
+import dev.synod.prove.encoding.sorted.Knowledge;
+import dev.synod.prove.encoding.sorted.Logic;
+import dev.synod.prove.encoding.sorted.Need;
+import dev.synod.prove.encoding.sorted.Scope;
+import dev.synod.prove.encoding.sorted.Universe;
+import dev.synod.prove.encoding.sorted.UntranslatableException;
+import dev.synod.prove.encoding.sorted.Val;
+import dev.synod.prove.encoding.sorted.Values;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula;
+import dev.synod.spec.Operator;
+import dev.synod.spec.Origin;
+import dev.synod.spec.Specification;
+import dev.synod.spec.Unit;
+import dev.synod.tlc.UnusableInputException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Makes the obligations of a proof by induction: the invariant holds at first, every step keeps it, and the properties
+ * follow from it.
+ *
+ * <p>Besides the invariant, an induction of its own shows that variables keep their kinds, and that some functions keep their
+ * domains: see {@link Knowledge} and {@code Translation.domains}. Both are read off the text of the initial predicate and the steps.
+ */
+public final class Induction {
+    private static final int MOST = 2000;
+
+    private final Specification specification;
+    private final ProofModule proof;
+    private final Map<String, String> replaced;
+    private final Map<String, Integer> sizes;
+    private final Knowledge known = new Knowledge();
+    private final Map<String, Specification.Meaning> meanings = new HashMap<>();
+    /** Functions whose domain a step can change. */
+    private final Set<String> changing = new HashSet<>();
+    /** Functions whose domain no step changes. */
+    private Set<String> domains = Set.of();
+
+    /**
+     * Reads what is to be proved.
+     *
+     * @param invariant the name of the invariant
+     * @param replaced names, each with that of the definition that takes its place
+     * @param without  conjuncts of the invariant that are left out
+     * @param sizes    constant sets, each with how many elements it has; others may have any number
+     */
+    public Induction(Specification specification, String invariant, Map<String, String> replaced, Set<String> without, Map<String, Integer> sizes) {
+        this(specification, ProofModule.of(Homonyms.refused(specification), invariant).without(without), replaced, sizes);
+    }
+
+    /** Prepares what a proof module, or a part of it, says is to be proved. */
+    public Induction(Specification specification, ProofModule proof, Map<String, String> replaced, Map<String, Integer> sizes) {
+        this.specification = specification;
+        this.proof = proof;
+        this.replaced = Map.copyOf(replaced);
+        this.sizes = new TreeMap<>(sizes);
+    }
+
+    /** Names, each with that of the definition that takes its place. */
+    public Map<String, String> replaced() {
+        return replaced;
+    }
+
+    /** Returns the specification that it is about. */
+    public Specification specification() {
+        return specification;
+    }
+
+    /** Returns what is to be proved. */
+    public ProofModule proof() {
+        return proof;
+    }
+
+    /** Returns the name of the next-state relation, which is that of each step that belongs to no action; {@code Next} if it has none. */
+    public String whole() {
+        String name = ProofModule.name(proof.next());
+        return specification.find(specification.root(), name).isPresent() ? name : "Next";
+    }
+
+    /**
+     * Returns the sorts of which constants are, or their elements; empty before a translation has found them out. Those come last of
+     * which each value has a state of its own, such as processes: one more of them makes a world much larger.
+     */
+    public List<String> sorts() {
+        Set<String> all = new LinkedHashSet<>();
+        known.constants().values().forEach(k -> things(k, all));
+        Set<String> stateful = new LinkedHashSet<>();
+        known.variables().values().stream().filter(Kind.Fun.class::isInstance).forEach(f -> things(((Kind.Fun) f).argument(), stateful));
+        stateful.retainAll(all);
+        all.removeAll(stateful);
+        all.addAll(stateful);
+        return List.copyOf(all);
+    }
+
+    /** Returns whether there are numbers in the state or among the constants. */
+    public boolean hasNumbers() {
+        return Stream.concat(known.variables().values().stream(), known.constants().values().stream())
+                .anyMatch(k -> k.toString().contains(Kind.Simple.INT.toString()));
+    }
+
+    private static void things(Kind kind, Set<String> found) {
+        if (kind instanceof Kind.Thing) {
+            found.add(kind.toString());
+        } else if (kind instanceof Kind.SetOf set) {
+            things(set.element(), found);
+        } else if (kind instanceof Kind.Fun fun) {
+            things(fun.argument(), found);
+            things(fun.result(), found);
+        }
+    }
+
+    /** A translation, which lasts as long as the solver's context. */
+    public final class Translation {
+        public final Logic logic;
+        public final Values values;
+        public final Evaluator evaluator;
+        public final List<Obligation.Known> assumptions = new ArrayList<>();
+        /** The names of all assumptions that say something. */
+        private final Set<String> assumed = new LinkedHashSet<>();
+        /** What could not be made use of, with the reason. */
+        public final List<String> unused = new ArrayList<>();
+        /** All that has to be proved. */
+        public List<Obligation> obligations;
+        public List<Steps.Step> first;
+        public List<Steps.Step> steps;
+        List<Steps.Step> impossible;
+
+        private Translation(Context z3, Universe universe) {
+            logic = new Logic(z3, universe);
+            values = new Values(logic, known);
+            evaluator = new Evaluator(specification, values, replaced, meanings);
+        }
+
+        private Scope scope(boolean next) {
+            return Scope.of(specification.root(), null, next);
+        }
+
+        private void translate(boolean steps) {
+            if (logic.universe != null) {
+                room();
+            }
+            assume();
+            if (steps) {
+                step();
+            }
+        }
+
+        private void step() {
+            Map<String, Kind> before = known.variables();
+            Steps initially = new Steps(evaluator, proof.variables(), ProofModule.name(proof.init()));
+            first = initially.of(proof.init(), scope(true));
+            impossible = new ArrayList<>(initially.impossible);
+            first.forEach(this::learn);
+            known.settle(before);
+            domains();
+            first.forEach(this::keepDomains);
+            Map<String, Val> state = new LinkedHashMap<>();
+            proof.variables().forEach(v -> state.put(v, values.symbol(known.variable(v), v, List.of())));
+            evaluator.state = state;
+            Steps later = new Steps(evaluator, proof.variables(), ProofModule.name(ProofModule.conjuncts(proof.next()).findFirst().orElseThrow()));
+            steps = later.of(proof.next(), scope(false));
+            impossible.addAll(later.impossible);
+            steps.forEach(this::learn);
+            known.settle(before);
+            steps.forEach(this::keepDomains);
+        }
+
+        /** Makes room in each world for values such as NONE, besides those that the sets of the specification have. */
+        private void room() {
+            Map<Kind, Integer> single = new LinkedHashMap<>();
+            known.constants().values().stream().filter(Kind.Thing.class::isInstance).forEach(k -> single.merge(k, 1, Integer::sum));
+            single.forEach((kind, constants) -> logic.universe.sized(kind.toString(),
+                    logic.universe.size(kind.toString()) + constants));
+            // The numbers of the world must have room in a sort that has numbers, too.
+            known.numbered().forEach(kind -> logic.universe.sized(kind.toString(),
+                    logic.universe.size(kind.toString()) + logic.universe.highest - logic.universe.lowest + 1));
+        }
+
+        private void learn(Steps.Step step) {
+            step.next().forEach((variable, value) -> known.variable(variable, values.kind(value)));
+        }
+
+        private void assume() {
+            Map<String, Map<Formula, String>> all = new LinkedHashMap<>();
+            for (String module : ProofModule.extended(specification, specification.root(), new LinkedHashSet<>())) {
+                if (!specification.standard().contains(module)) {
+                    Map<Formula, String> parts = all.computeIfAbsent(module, m -> new LinkedHashMap<>());
+                    specification.modules().get(module).units(Unit.Assumption.class)
+                            .forEach(a -> parts(a.formula(), a.named().orElse("ASSUME " + a.origin()), parts));
+                }
+            }
+            // What a constant is may be said later than something else of it.
+            all.forEach((module, parts) -> parts.keySet().forEach(f -> typed(f, module)));
+            all.forEach((module, parts) -> parts.forEach((f, name) -> assume(f, module, name)));
+            sizes.forEach(this::assume);
+        }
+
+        /**
+         * Assumes that a set has a number of elements: that many exist, no two of them are the same, and each element is one of
+         * them.
+         */
+        private void assume(String constant, int size) {
+            if (specification.find(specification.root(), constant).map(Specification.Meaning::unit).filter(u ->
+                    u instanceof Unit.Declaration d && d.declaration() == Operator.Declaration.CONSTANT).isEmpty()) {
+                throw new UnusableInputException(constant + "=" + size, "no constant of that name", "a constant set, and its size",
+                        "name a constant");
+            }
+            Val.Group set = evaluator.set(values.symbol(known.constant(constant), constant, List.of()), Origin.NONE);
+            List<Val> elements = new ArrayList<>();
+            List<BoolExpr> all = new ArrayList<>();
+            for (int i = 1; i <= size; i++) {
+                Val next = values.symbol(set.element(), constant + "!" + i, List.of());
+                all.add(values.has(set, next));
+                elements.forEach(e -> all.add(logic.not(values.equal(e, next))));
+                elements.add(next);
+            }
+            all.add(values.all(set, x -> logic.or(elements.stream().map(e -> values.equal(x, e)).toList())));
+            all.forEach(a -> assumptions.add(new Obligation.Known("", a)));
+        }
+
+        private void parts(Formula formula, String name, Map<Formula, String> found) {
+            if (formula instanceof Formula.Apply and && and.operator() == Builtin.AND) {
+                and.arguments().forEach(a -> parts(a, name, found));
+            } else {
+                found.put(formula, name);
+            }
+        }
+
+        /** Notes the kind of a constant c where an assumption is c \in S, and that of its elements where it is c \subseteq S. */
+        private void typed(Formula formula, String module) {
+            if (formula instanceof Formula.Apply in && (in.operator() == Builtin.IN || in.operator() == Builtin.SUBSET_OF)
+                    && in.arguments().get(0) instanceof Formula.Apply constant
+                    && constant.operator() instanceof Operator.Declared declared) {
+                Val set = evaluator.quietly(() -> evaluator.value(in.arguments().get(1), Scope.of(module, null, false)));
+                if (set instanceof Val.Group group && group.element() != Kind.Simple.NOTHING) {
+                    known.constant(declared.name(),
+                            in.operator() == Builtin.IN ? group.element() : new Kind.SetOf(group.element()));
+                }
+            }
+        }
+
+        private void assume(Formula formula, String module, String name) {
+            try {
+                Evaluator.With<BoolExpr> found = evaluator.needing(formulas(assumptions),
+                        () -> evaluator.truth(formula, Scope.of(module, null, false)));
+                List<Obligation.Known> before = List.copyOf(assumptions);
+                if (!found.result().isTrue()) {
+                    assumed.add(name);
+                }
+                // What says nothing of all values costs the solver nothing.
+                for (BoolExpr part : Logic.parts(found.result())) {
+                    assumptions.add(new Obligation.Known(logic.isGround(part) ? "" : name, part));
+                }
+                found.needs().forEach(n -> needs.add(new Asked(n, before)));
+            } catch (UntranslatableException e) {
+                unused.add(formula.origin() + " " + e.getMessage());
+            }
+        }
+
+        /** What an assumption or a part of the invariant needs, and what is known there. */
+        private record Asked(Need need, List<Obligation.Known> given) {}
+
+        private static List<BoolExpr> formulas(List<Obligation.Known> known) {
+            return known.stream().map(Obligation.Known::is).toList();
+        }
+
+        private final List<Asked> needs = new ArrayList<>();
+
+        /** Finds functions that have the same domain at first and after every step, and so always. */
+        private void domains() {
+            if (first.isEmpty()) {
+                return;
+            }
+            for (String variable : proof.variables()) {
+                domain(variable, first.get(0).next().get(variable));
+            }
+        }
+
+        private void domain(String name, Val value) {
+            if (value instanceof Val.Map map && !changing.contains(name)) {
+                boolean constant = key(map.domain(), map.argument()).stream().allMatch(k -> logic.free(k).isEmpty()
+                        && logic.names(k).stream().noneMatch(n -> n.contains("#") || n.startsWith("some!")));
+                if (constant && map.argument() != Kind.Simple.NOTHING) {
+                    values.domains.put(name, map.domain());
+                    logic.binding(maker -> {
+                        List<Val.Choice> any = map.domain().draw().choices(maker);
+                        if (any.size() == 1) {
+                            domain(name + "[]", map.at().apply(any.get(0).value()));
+                        }
+                        return null;
+                    });
+                } else {
+                    changing.add(name);
+                }
+            }
+        }
+
+        private List<BoolExpr> key(Val.Group domain, Kind argument) {
+            return logic.binding(maker -> {
+                List<BoolExpr> all = new ArrayList<>();
+                for (Kind kind : values.alternatives(argument)) {
+                    // The terms of the key are no free ones of it.
+                    int[] place = {0};
+                    all.add(values.has(domain, values.make(kind, s -> logic.z3.mkConst("key!" + place[0]++, s))));
+                }
+                return all;
+            });
+        }
+
+        private void keepDomains(Steps.Step step) {
+            step.next().forEach((variable, value) -> keepDomains(variable, known.variable(variable), value));
+        }
+
+        private void keepDomains(String name, Kind kind, Val value) {
+            Val.Group domain = values.domains.get(name);
+            if (domain == null) {
+                return;
+            }
+            Kind.Fun fun = (Kind.Fun) kind;
+            if (!(value instanceof Val.Map map) || map.domain() != domain
+                    && !key(map.domain(), fun.argument()).equals(key(domain, fun.argument()))) {
+                changing.add(name);
+                throw known.again("the domain of " + name);
+            }
+            logic.binding(maker -> {
+                for (Val.Choice any : domain.draw().choices(maker)) {
+                    keepDomains(name + "[]", fun.result(), map.at().apply(any.value()));
+                }
+                return null;
+            });
+        }
+
+        // Obligations
+
+        /** Returns all that is taken for granted of a state. */
+        public List<Obligation.Known> everything() {
+            List<Obligation.Known> all = new ArrayList<>(assumptions);
+            all.addAll(held);
+            return all;
+        }
+
+        /** Returns what is true in the initial states, for each way in which there can be some. */
+        public List<List<Obligation.Known>> beginnings() {
+            return first.stream().map(step -> Stream.concat(assumptions.stream(), step.when().stream().map(w -> new Obligation.Known("", w)))
+                    .toList()).toList();
+        }
+
+        /** Returns what a proof rests on, a sentence each. */
+        public List<String> rests(String solver) {
+            List<String> rests = new ArrayList<>(List.of("the solver, " + solver));
+            if (logic.isAnyAbout("size:")) {
+                rests.add("what is known of the sizes of finite sets");
+            }
+            rests.addAll(assumed);
+            sizes.forEach((constant, size) -> rests.add(constant + " has " + size + " elements: of any other number nothing is proved"));
+            known.constants().forEach((name, kind) -> {
+                if (!(kind instanceof Kind.Thing)) {
+                    rests.add(name + " is " + words(kind));
+                }
+            });
+            return rests;
+        }
+
+        private static String words(Kind kind) {
+            return kind == Kind.Simple.INT ? "a whole number" : kind == Kind.Simple.BOOL ? "a truth value"
+                    : kind == Kind.Simple.STR ? "a string" : kind instanceof Kind.SetOf set ? "a set"
+                            + (set.element() instanceof Kind.Thing ? "" : ", each of whose elements is " + words(set.element()))
+                    : kind instanceof Kind.Fun ? "a function" : kind instanceof Kind.Seq ? "a sequence"
+                    : kind instanceof Kind.Tuple ? "a tuple" : kind instanceof Kind.Thing ? "any value" : "a record";
+        }
+
+        private final List<Obligation.Known> held = new ArrayList<>();
+
+        /** What the invariant is known to need, once and for all. */
+        private final Set<BoolExpr> settled = new HashSet<>();
+
+        private List<Obligation.Task> tasks(List<Obligation.Known> given, List<Need> asked, BoolExpr goal) {
+            List<Obligation.Known> all = new ArrayList<>(assumptions);
+            all.addAll(given);
+            List<Obligation.Task> tasks = new ArrayList<>();
+            for (Need need : asked) {
+                if (!need.is().isTrue() && !settled.contains(need.is())) {
+                    // What is about constants alone follows from what is assumed of them, if at all.
+                    Logic.Opened opened = logic.opened(need.is());
+                    List<Obligation.Known> known = new ArrayList<>(dependsOnState(need.is()) ? all : assumptions);
+                    opened.given().forEach(g -> known.add(new Obligation.Known("", g)));
+                    tasks.add(new Obligation.Task(known, opened.goal(), need.at() + " " + need.what()));
+                    // What is needed later may rely on this, which is shown by itself.
+                    all.add(new Obligation.Known("", need.is()));
+                }
+            }
+            if (!goal.isTrue()) {
+                tasks.add(new Obligation.Task(all, goal, null));
+            }
+            return tasks;
+        }
+
+        private boolean isChoice(BoolExpr need) {
+            return need instanceof com.microsoft.z3.Quantifier some && some.isExistential()
+                    && logic.names(need).stream().noneMatch(n -> n.startsWith("one#")) && isOfState(need);
+        }
+
+        /** Returns whether a formula mentions the state or a set defined by it, or can hold only because its context is impossible. */
+        private boolean dependsOnState(BoolExpr formula) {
+            Set<String> names = logic.names(formula);
+            return formula.isFalse() || isOfState(formula) || names.stream().anyMatch(n -> n.startsWith("size:")) && logic.facts(names)
+                    .stream().anyMatch(fact -> fact.about().startsWith("some!") && names.contains(fact.about()) && isOfState(fact.is()));
+        }
+
+        private boolean isOfState(BoolExpr formula) {
+            return logic.names(formula).stream().anyMatch(n -> n.contains("#") || proof.variables().stream()
+                    .anyMatch(v -> n.startsWith(v) && (n.length() == v.length() || !Character.isLetterOrDigit(n.charAt(v.length())))));
+        }
+
+        /** Which of the ways to take a step is being looked at. */
+        private int way;
+
+        private Obligation obligation(String name, String step, String goal, Origin place, Supplier<List<Obligation.Task>> of) {
+            List<Set<String>> likely = new ArrayList<>();
+            for (Set<String> hint : proof.hints().getOrDefault(goal, List.of())) {
+                // A theorem without BY is no hint.
+                if (!hint.isEmpty()) {
+                    Set<String> all = new HashSet<>(hint);
+                    all.add(goal);
+                    likely.add(all);
+                }
+            }
+            likely.add(Set.of(goal));
+            try {
+                return new Obligation(name, step, way, goal, place, likely, types(), of.get(), null);
+            } catch (UntranslatableException e) {
+                return new Obligation(name, step, way, goal, place, likely, types(), List.of(), e.place() + " " + e.getMessage());
+            }
+        }
+
+        /** Returns the name of the conjunct that states the types: by custom the first one. */
+        private String types() {
+            return proof.conjuncts().isEmpty() ? "" : proof.conjuncts().get(0).name();
+        }
+
+        /** Returns the values of the constants that were used. */
+        public Map<String, Val> constants() {
+            Map<String, Val> all = new LinkedHashMap<>();
+            known.constants().keySet().forEach(c -> all.put(c, values.symbol(known.constant(c), c, List.of())));
+            return all;
+        }
+
+        /** Returns the name of a step's action. */
+        public String name(Steps.Step step) {
+            return step.name() == null ? whole() : step.name();
+        }
+
+        /** Returns whether a conjunct or a property is true after a step, or now if there is none; whatever it needs. */
+        public BoolExpr truth(ProofModule.Conjunct conjunct, Steps.Step step) {
+            evaluator.next = step == null ? Map.of() : step.next();
+            return evaluator.quietly(() -> evaluator.truth(conjunct.formula(), scope(step != null)));
+        }
+
+        /** Returns what a conjunct or a property needs to have a meaning. */
+        public List<Need> needs(ProofModule.Conjunct conjunct) {
+            evaluator.next = Map.of();
+            return evaluator.needing(List.of(), () -> evaluator.truth(conjunct.formula(), scope(false))).needs();
+        }
+
+        private List<Obligation> obligations() {
+            List<Obligation> all = new ArrayList<>();
+            List<Obligation.Known> invariant = held;
+            for (Asked asked : needs) {
+                all.add(obligation("an assumption can be evaluated", "", "", asked.need().at(),
+                        () -> tasks(asked.given(), List.of(asked.need()), logic.yes)));
+            }
+            Map<ProofModule.Conjunct, BoolExpr> now = new LinkedHashMap<>();
+            for (ProofModule.Conjunct conjunct : proof.conjuncts()) {
+                List<Obligation.Known> given = List.copyOf(invariant);
+                all.add(obligation(conjunct.name() + " can be evaluated", "", conjunct.name(), conjunct.formula().origin(), () -> {
+                    Evaluator.With<BoolExpr> found = evaluator.needing(formulas(given),
+                            () -> evaluator.truth(conjunct.formula(), scope(false)));
+                    now.put(conjunct, found.result());
+                    invariant.add(new Obligation.Known(conjunct.name(), found.result()));
+                    List<Obligation.Task> tasks = tasks(given, found.needs(), logic.yes);
+                    // Whoever asks again knows the whole invariant, or has shown the conjuncts before this one.
+                    found.needs().forEach(n -> settled.add(n.is()));
+                    return tasks;
+                }));
+            }
+            for (Steps.Step step : first) {
+                way = first.indexOf(step);
+                stepped(step, "Init", List.of(), List.of(), now, all);
+            }
+            List<Obligation.Known> lemmas = lemmas();
+            for (Steps.Step step : steps) {
+                way = steps.indexOf(step);
+                stepped(step, title(step), invariant, lemmas, now, all);
+            }
+            for (Steps.Step step : impossible) {
+                if (!step.needs().isEmpty()) {
+                    all.add(obligation("a condition can be evaluated", String.valueOf(step.name()), "", Origin.NONE,
+                            () -> tasks(invariant, step.needs(), logic.yes)));
+                }
+            }
+            // The properties are about one state: else what they say of the next one would be judged by the last of the steps alone.
+            evaluator.next = Map.of();
+            List<Obligation.Known> implied = new ArrayList<>(invariant);
+            for (ProofModule.Conjunct property : proof.properties()) {
+                all.add(obligation("the invariant implies " + property.name(), "", property.name(),
+                        property.formula().origin(), () -> {
+                            if (property.formula().origin().level() == Origin.Level.ACTION) {
+                                throw new UntranslatableException("is about steps, and only what is true of states is proved",
+                                        property.formula().origin());
+                            }
+                            List<Obligation.Task> tasks = new ArrayList<>();
+                            for (Goals.Part part : new Goals(evaluator).of(property.formula(), scope(false),
+                                    formulas(implied), null)) {
+                                tasks.addAll(tasks(with(implied, part), part.needs(), part.goal()));
+                            }
+                            // The next property may rely on this one, which is an obligation of its own.
+                            implied.add(new Obligation.Known(property.name(),
+                                    evaluator.quietly(() -> evaluator.truth(property.formula(), scope(false)))));
+                            return tasks;
+                        }));
+            }
+            for (Unit.Theorem other : proof.others()) {
+                all.add(obligation(other.named().orElse("the theorem at " + other.origin()), "", "", other.origin(), () -> {
+                    throw new UntranslatableException(specification.module().units().stream().anyMatch(u -> u == other)
+                            ? "is a theorem of another form than Spec => []P, and only such are proved here"
+                            : "is a theorem of an inner module, which is not checked", other.origin());
+                }));
+            }
+            return all;
+        }
+
+        private static List<Obligation.Known> with(List<Obligation.Known> given, Goals.Part part) {
+            List<Obligation.Known> all = new ArrayList<>(given);
+            part.given().forEach(g -> all.add(new Obligation.Known("", g)));
+            return all;
+        }
+
+        /**
+         * Returns the properties that a hint names. They are true before each step, since the invariant implies them, which is an
+         * obligation of its own and rests on one state alone.
+         */
+        private List<Obligation.Known> lemmas() {
+            Set<String> named = new HashSet<>();
+            proof.hints().values().forEach(hints -> hints.forEach(named::addAll));
+            List<Obligation.Known> lemmas = new ArrayList<>();
+            for (ProofModule.Conjunct property : proof.properties()) {
+                if (named.contains(property.name())) {
+                    try {
+                        lemmas.add(new Obligation.Known(property.name(),
+                                evaluator.quietly(() -> evaluator.truth(property.formula(), scope(false)))));
+                    } catch (UntranslatableException e) {
+                        // Its own obligation says so.
+                        continue;
+                    }
+                }
+            }
+            return lemmas;
+        }
+
+        /** Returns the name of a step's action, with the place of the branch if there are several ways to take it. */
+        private String title(Steps.Step step) {
+            return step.branch() == null || steps.stream().filter(s -> name(s).equals(name(step))).count() < 2 ? name(step)
+                    : name(step) + " (the branch at " + step.branch() + ")";
+        }
+
+        private void stepped(Steps.Step step, String title, List<Obligation.Known> invariant, List<Obligation.Known> lemmas,
+                Map<ProofModule.Conjunct, BoolExpr> now, List<Obligation> all) {
+            boolean initial = title.equals("Init") && first.contains(step);
+            String name = initial ? title : name(step);
+            List<Obligation.Known> given = new ArrayList<>(invariant);
+            step.when().forEach(w -> given.add(new Obligation.Known("", w)));
+            // That the step has a meaning is an obligation of its own. Of what that says, only that there is something to choose
+            // helps; the rest would keep the solver busy.
+            step.needs().stream().map(n -> logic.opened(n.is())).filter(o -> isChoice(o.goal()))
+                    .forEach(o -> given.add(new Obligation.Known("", logic.implies(logic.and(o.given()), o.goal()))));
+            if (!step.needs().isEmpty()) {
+                all.add(obligation(title + " can be evaluated", name, "", Origin.NONE,
+                        () -> tasks(invariant, step.needs(), logic.yes)));
+            }
+            evaluator.next = step.next();
+            List<Obligation.Known> later = new ArrayList<>(given);
+            for (ProofModule.Conjunct conjunct : proof.conjuncts()) {
+                all.add(obligation(title + (initial ? " gives " : " keeps ") + conjunct.name(), name, conjunct.name(),
+                        conjunct.formula().origin(), () -> {
+                            // All of them would keep the solver busy; so only those that a hint names.
+                            List<Obligation.Known> named = new ArrayList<>(given);
+                            Stream.concat(later.stream().filter(k -> k.name().endsWith("'")), lemmas.stream())
+                                    .filter(k -> proof.hints().getOrDefault(conjunct.name(), List.of()).stream()
+                                            .anyMatch(h -> h.contains(k.name()))).forEach(named::add);
+                            Evaluator.With<BoolExpr> found = evaluator.needing(formulas(later),
+                                    () -> evaluator.truth(conjunct.formula(), scope(true)));
+                            List<Obligation.Task> tasks = new ArrayList<>();
+                            if (found.result().equals(now.get(conjunct)) && !invariant.isEmpty()) {
+                                // The same formula is true, but it may have its meaning for another reason.
+                                tasks.addAll(tasks(later, found.needs(), logic.yes));
+                            } else {
+                                // What the conjuncts before it say of the next state is an obligation of its own.
+                                for (Goals.Part part : new Goals(evaluator).of(conjunct.formula(), scope(true),
+                                        formulas(later), invariant.isEmpty() ? null : scope(false))) {
+                                    tasks.addAll(tasks(with(later, part), part.needs(), logic.yes));
+                                    tasks.addAll(tasks(with(named, part), List.of(), part.goal()));
+                                }
+                            }
+                            later.add(new Obligation.Known(conjunct.name() + "'", found.result()));
+                            return tasks;
+                        }));
+            }
+        }
+    }
+
+    /** Returns what is known of the kinds of variables after a translation. */
+    public Map<String, Kind> variables() {
+        return known.variables();
+    }
+
+    /** Returns what a translation has taken for granted of the kinds of constants. */
+    public Map<String, Kind> constants() {
+        return known.constants();
+    }
+
+    /** Returns the functions of the state whose domain no step changes, after a translation; {@code f[]} stands for the values of f. */
+    public Set<String> domains() {
+        return domains;
+    }
+
+    /** Returns the kinds of values that are members of a sort, besides those of which nothing is known. */
+    public List<Kind> boxed(int sort) {
+        return known.boxed(sort);
+    }
+
+    /** Translates the specification, as often as it takes until all kinds are known. */
+    public Translation translate(Supplier<Context> contexts, Universe universe, boolean whole) {
+        return translate(contexts, universe, whole, List.of());
+    }
+
+    /** Translates the initial predicate and the steps only, but so that some other predicates have a translation, too. */
+    public Translation translate(Supplier<Context> contexts, Universe universe, List<ProofModule.Conjunct> others) {
+        List<ProofModule.Conjunct> all = new ArrayList<>(proof.conjuncts());
+        all.addAll(proof.properties());
+        all.addAll(others);
+        return translate(contexts, universe, false, all);
+    }
+
+    /** Translates what is assumed of the constants, and nothing else, for a finite world. */
+    public Translation assumptions(Context z3, Universe universe) {
+        for (int i = 0; i < MOST; i++) {
+            Translation translation = new Translation(z3, universe);
+            try {
+                translation.translate(false);
+                return translation;
+            } catch (Knowledge.Again e) {
+                continue;
+            }
+        }
+        throw new UntranslatableException("has values whose types cannot be inferred", Origin.NONE);
+    }
+
+    private Translation translate(Supplier<Context> contexts, Universe universe, boolean whole, List<ProofModule.Conjunct> others) {
+        for (int i = 0; i < MOST; i++) {
+            Context z3 = contexts.get();
+            Translation translation = new Translation(z3, universe);
+            try {
+                translation.translate(true);
+                translation.obligations = whole ? translation.obligations() : List.of();
+                others.forEach(c -> translation.truth(c, null));
+                domains = Set.copyOf(translation.values.domains.keySet());
+                return translation;
+            } catch (Knowledge.Again e) {
+                if (universe == null) {
+                    z3.close();
+                }
+            }
+        }
+        throw new UntranslatableException("has values whose types cannot be inferred", Origin.NONE);
+    }
+}

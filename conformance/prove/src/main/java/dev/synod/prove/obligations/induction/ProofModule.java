@@ -1,0 +1,268 @@
+package dev.synod.prove.obligations.induction;
+
+import dev.synod.prove.encoding.sorted.Priming;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula;
+import dev.synod.spec.ModulePrinter;
+import dev.synod.spec.Operator;
+import dev.synod.spec.Proof;
+import dev.synod.spec.Specification;
+import dev.synod.spec.Unit;
+import dev.synod.tlc.UnusableInputException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a proof module says is to be proved.
+ *
+ * <p>{@code X_proof.tla} extends X, defines {@code Invariant} as a conjunction, and has a theorem {@code Spec => []P} for each
+ * property.
+ *
+ * @param init       the initial predicate
+ * @param next       the next-state relation
+ * @param variables  the variables of the specification
+ * @param conjuncts  the parts of the invariant, in order
+ * @param properties what follows from it
+ * @param hints      for some goals what their proofs use: the facts behind BY of the theorem about a property, or of
+ *                   {@code Invariant => Conjunct'}; if there are several such theorems, each is a way of its own
+ * @param others     the theorems of the proof module that say something else, and are not proved
+ */
+public record ProofModule(Formula init, Formula next, List<String> variables, List<Conjunct> conjuncts, List<Conjunct> properties,
+        Map<String, List<Set<String>>> hints, List<Unit.Theorem> others) {
+    public static final String INVARIANT = "Invariant";
+
+    /**
+     * A predicate with a name.
+     *
+     * @param name    its name, or its text if it has none
+     * @param formula the predicate
+     * @param module  the module in which its names have their meaning
+     */
+    public record Conjunct(String name, Formula formula, String module) {}
+
+    /**
+     * Reads a proof module.
+     *
+     * @param name the name of the invariant
+     */
+    public static ProofModule of(Specification specification, String name) {
+        String root = specification.root();
+        Formula invariant = definition(specification, name).orElseThrow(() -> new UnusableInputException(root,
+                "no definition of " + name, "a proof module, which defines it as a conjunction",
+                "add " + name + " == /\\ TypeOK /\\ ..."));
+        List<Conjunct> properties = new ArrayList<>();
+        Map<String, List<Set<String>>> hints = new HashMap<>();
+        Map<Unit.Theorem, Formula> premises = new IdentityHashMap<>();
+        Formula behaviour = null;
+        List<Unit.Theorem> theorems = extended(specification, root, new LinkedHashSet<>()).stream()
+                .flatMap(m -> specification.modules().get(m).units(Unit.Theorem.class)).toList();
+        List<Unit.Theorem> others = new ArrayList<>();
+        Set<String> names = conjuncts(invariant).map(f -> f == invariant ? name : name(f)).collect(Collectors.toSet());
+        for (Unit.Theorem theorem : theorems) {
+            Formula.Apply claim = theorem.statement() instanceof Formula.Apply a && a.operator() == Builtin.IMPLIES ? a : null;
+            Formula implied = claim == null ? null : claim.arguments().get(1);
+            if (claim != null && conjuncts(implied).allMatch(f -> isApplied(f, Builtin.ALWAYS))) {
+                if (behaviour != null && !behaviour.equals(claim.arguments().get(0))) {
+                    throw new UnusableInputException(root, "theorems about two specifications", "theorems about one",
+                            "put them into two modules");
+                }
+                behaviour = claim.arguments().get(0);
+                for (Formula always : conjuncts(implied).toList()) {
+                    Formula property = ((Formula.Apply) always).arguments().get(0);
+                    properties.add(new Conjunct(name(property), property, root));
+                    hints.computeIfAbsent(name(property), n -> new ArrayList<>()).add(facts(theorem));
+                }
+            } else if (claim != null && isApplied(implied, Builtin.PRIME)
+                    && names.contains(name(((Formula.Apply) implied).arguments().get(0)))) {
+                hints.computeIfAbsent(name(((Formula.Apply) implied).arguments().get(0)), n -> new ArrayList<>()).add(facts(theorem));
+                premises.put(theorem, claim.arguments().get(0));
+            } else if (specification.module().units(Unit.Theorem.class).anyMatch(t -> t == theorem)) {
+                // What a module that this one extends says besides is its own affair.
+                others.add(theorem);
+            }
+        }
+        if (behaviour == null) {
+            throw new UnusableInputException(root, "no theorem of the form Spec => []P", "one for each property",
+                    "add THEOREM Spec => []P");
+        }
+        List<Formula> parts = parts(specification, behaviour);
+        Set<String> variables = variables(specification, root, new LinkedHashSet<>());
+        Formula init = null;
+        Formula next = null;
+        List<Formula> constraints = new ArrayList<>();
+        for (Formula part : parts) {
+            if (isApplied(part, Builtin.ALWAYS) && part.parts().get(0) instanceof Formula.Apply box && box.operator() == Builtin.BOX_ACTION) {
+                Set<String> still = still(specification, box.arguments().get(1), new LinkedHashSet<>());
+                if (!still.containsAll(variables)) {
+                    variables.removeAll(still);
+                    throw new UnusableInputException(root, "a next-state relation that leaves " + String.join(", ", variables)
+                            + " free to change in steps of its own", "[][Next]_vars with all variables in vars",
+                            "add them to vars");
+                }
+                next = and(next, box.arguments().get(0));
+            } else if (isApplied(part, Builtin.ALWAYS) && part.parts().get(0).origin().level() == dev.synod.spec.Origin.Level.STATE) {
+                constraints.add(part.parts().get(0));
+            } else if (part.origin().level().compareTo(dev.synod.spec.Origin.Level.STATE) <= 0) {
+                init = and(init, part);
+            }
+        }
+        if (init == null || next == null) {
+            throw new UnusableInputException(root, "a specification that is not Init /\\ [][Next]_vars", "one that is",
+                    "name such a one in the theorem");
+        }
+        Formula step = next;
+        List<Formula> boxes = parts.stream().filter(p -> isApplied(p, Builtin.ALWAYS)).map(p -> p.parts().get(0))
+                .filter(p -> isApplied(p, Builtin.BOX_ACTION) && p.parts().get(0).equals(step)).toList();
+        specification.module().units(Unit.Theorem.class).filter(t -> premises.containsKey(t) && !isHint(premises.get(t), name, step, boxes))
+                .forEach(others::add);
+        specification.module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems).forEach(others::add);
+        for (Formula constraint : constraints) {
+            init = and(init, constraint);
+            next = and(next, Priming.primed(constraint));
+        }
+        return new ProofModule(init, next, List.copyOf(variables(specification, root, new LinkedHashSet<>())),
+                conjuncts(invariant).map(f -> new Conjunct(f == invariant ? name : name(f), f, root)).toList(),
+                properties, hints, others);
+    }
+
+    /** Returns a module's theorems that a proof with any invariant leaves unproved. Hints for a given invariant are among them. */
+    public static List<Unit.Theorem> besidesInvariance(Specification specification) {
+        return Stream.concat(specification.module().units(Unit.Theorem.class).filter(theorem -> !(theorem.statement() instanceof Formula.Apply claim
+                && claim.operator() == Builtin.IMPLIES && conjuncts(claim.arguments().get(1)).allMatch(f -> isApplied(f, Builtin.ALWAYS)))),
+                specification.module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems)).toList();
+    }
+
+    /**
+     * Returns the same with a weaker invariant.
+     *
+     * @throws UnusableInputException if the invariant has no such conjunct
+     */
+    public ProofModule without(Set<String> names) {
+        for (String name : names) {
+            if (conjuncts.stream().noneMatch(c -> c.name().equals(name))) {
+                throw new UnusableInputException(name, "no conjunct of " + INVARIANT, "one of "
+                        + String.join(", ", conjuncts.stream().map(Conjunct::name).toList()), "name one of them");
+            }
+        }
+        return new ProofModule(init, next, variables, conjuncts.stream().filter(c -> !names.contains(c.name())).toList(),
+                properties, hints, others);
+    }
+
+    /** Returns the same with one property alone, which need not be one of these. */
+    public ProofModule about(Conjunct property) {
+        return new ProofModule(init, next, variables, conjuncts, List.of(property), hints, List.of());
+    }
+
+    /** Conjuncts as one formula in TLA+. */
+    public static String text(List<Conjunct> conjuncts) {
+        return conjuncts.isEmpty() ? "TRUE" : "(" + String.join(") /\\ (", conjuncts.stream().map(Conjunct::name).toList()) + ")";
+    }
+
+    private static Formula and(Formula first, Formula second) {
+        return first == null ? second : new Formula.Apply(Builtin.AND, List.of(first, second),
+                first.origin().level().compareTo(second.origin().level()) > 0 ? first.origin() : second.origin());
+    }
+
+    /**
+     * Returns whether the induction covers a theorem {@code premise => Conjunct'}: its premise is the invariant, either alone, which is the
+     * notation for a hint, or together with the next-state relation.
+     */
+    private static boolean isHint(Formula premise, String invariant, Formula next, List<Formula> boxes) {
+        List<Formula> parts = conjuncts(premise).toList();
+        return parts.stream().map(ProofModule::name).anyMatch(n -> n.equals(invariant) || n.equals(INVARIANT)) && (parts.size() == 1
+                || parts.stream().anyMatch(p -> p.equals(next) || boxes.contains(p)));
+    }
+
+    private static boolean isApplied(Formula formula, Builtin operator) {
+        return formula instanceof Formula.Apply apply && apply.operator() == operator;
+    }
+
+    private static Set<String> facts(Unit.Theorem theorem) {
+        Set<String> facts = new HashSet<>();
+        if (theorem.proof().isPresent() && theorem.proof().get() instanceof Proof.By by) {
+            by.evidence().parts().forEach(f -> facts.add(name(f)));
+        }
+        return facts;
+    }
+
+    /** Returns a formula's name, or its text if it has none. */
+    public static String name(Formula formula) {
+        return ModulePrinter.print(formula).strip();
+    }
+
+    /** What an instance defines is in terms of another module, so that it is left alone. */
+    private static Optional<Formula> definition(Specification specification, String name) {
+        return specification.find(specification.root(), name).filter(m -> m.instances().isEmpty()).map(Specification.Meaning::unit)
+                .filter(Unit.OperatorDefinition.class::isInstance).map(u -> ((Unit.OperatorDefinition) u).body());
+    }
+
+    /** Returns the conjuncts of a definition of the specification's own module. */
+    static List<Conjunct> conjuncts(Specification specification, String name) {
+        return definition(specification, name).stream().flatMap(ProofModule::conjuncts)
+                .map(f -> new Conjunct(name(f), f, specification.root())).toList();
+    }
+
+    /** Returns the conjuncts of a formula, however they are written one beside or below the other. */
+    static Stream<Formula> conjuncts(Formula formula) {
+        return formula instanceof Formula.Apply and && and.operator() == Builtin.AND
+                ? and.arguments().stream().flatMap(ProofModule::conjuncts) : Stream.of(formula);
+    }
+
+    /** Returns the conjuncts of a temporal formula, with the definitions of those that are names; Init and Next keep theirs. */
+    private static List<Formula> parts(Specification specification, Formula formula) {
+        if (formula instanceof Formula.Apply apply) {
+            if (apply.operator() == Builtin.AND) {
+                return apply.arguments().stream().flatMap(a -> parts(specification, a).stream()).toList();
+            } else if (apply.operator() instanceof Operator.Defined defined
+                    && apply.origin().level() == dev.synod.spec.Origin.Level.TEMPORAL) {
+                return definition(specification, defined.name()).map(d -> parts(specification, d)).orElse(List.of(formula));
+            }
+        }
+        return List.of(formula);
+    }
+
+    /** Returns the variables that a state function consists of. */
+    private static Set<String> still(Specification specification, Formula formula, Set<String> found) {
+        if (formula instanceof Formula.Apply apply) {
+            if (apply.operator() == Builtin.TUPLE) {
+                apply.arguments().forEach(a -> still(specification, a, found));
+            } else if (apply.operator() instanceof Operator.Declared declared
+                    && declared.declaration() == Operator.Declaration.VARIABLE) {
+                found.add(declared.name());
+            } else if (apply.operator() instanceof Operator.Defined defined && apply.arguments().isEmpty()) {
+                definition(specification, defined.name()).ifPresent(d -> still(specification, d, found));
+            }
+        }
+        return found;
+    }
+
+    /** Returns the variables that a module declares or takes over. */
+    public static Set<String> variables(Specification specification, String module, Set<String> found) {
+        dev.synod.spec.Module read = specification.modules().get(module);
+        if (read != null) {
+            read.extendedModules().forEach(m -> variables(specification, m, found));
+            read.units(Unit.Declaration.class).filter(d -> d.declaration() == Operator.Declaration.VARIABLE)
+                    .forEach(d -> found.add(d.parameter().name()));
+        }
+        return found;
+    }
+
+    /** Returns the modules that a module extends, itself last. */
+    public static Set<String> extended(Specification specification, String module, Set<String> found) {
+        dev.synod.spec.Module read = specification.modules().get(module);
+        if (read != null && !found.contains(module)) {
+            read.extendedModules().forEach(m -> extended(specification, m, found));
+            found.add(module);
+        }
+        return found;
+    }
+}
