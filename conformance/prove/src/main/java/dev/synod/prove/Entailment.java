@@ -1,5 +1,6 @@
 package dev.synod.prove;
 
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Specification;
 import dev.synod.trace.Value;
@@ -27,7 +28,7 @@ public final class Entailment {
      * @param each  how long to try each formula
      */
     public Entailment(Specification specification, Path cache, Duration each) {
-        sorted = new dev.synod.prove.entailment.Entailment(specification, cache, each);
+        sorted = new dev.synod.prove.entailment.Entailment(FlatModule.of(specification), cache, each);
     }
 
     /**

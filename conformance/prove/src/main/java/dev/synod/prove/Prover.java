@@ -1,12 +1,11 @@
 package dev.synod.prove;
 
 import dev.synod.prove.counterexamples.Examples;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.spec.Specification;
-import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.UnusableInputException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -129,8 +128,8 @@ public final class Prover {
     }
 
     private ProofResult prove(Path module, List<Path> library, boolean refuting, Consumer<ProofResult.Judged> each) {
-        Specification specification = SpecificationReader.read(module, library);
-        Induction induction = new Induction(specification, invariant, replaced, without, sizes);
+        FlatModule specification = FlatModule.read(module, library, replaced);
+        Induction induction = new Induction(specification, invariant, without, sizes);
         try (Proving proof = new Proving(specification, module, library, induction, cache, (int) limit.toMillis(), refuting)) {
             ProofResult result = proof.prove(whole, each);
             return refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
@@ -245,9 +244,9 @@ public final class Prover {
      * look for then, but perhaps a proof without it.
      */
     private Optional<Needed> forInfiniteSets(Path module, List<Path> library, Induction induction, ProofModule.Conjunct conjunct) {
-        Specification specification = induction.specification();
+        FlatModule specification = induction.specification();
         return new FiniteSets(specification).induction(conjunct).filter(finite -> {
-            Induction states = new Induction(specification, induction.proof().without(Set.of(conjunct.name())).about(finite), replaced, sizes);
+            Induction states = new Induction(specification, induction.proof().without(Set.of(conjunct.name())).about(finite), sizes);
             try (Proving proof = new Proving(specification, module, library, states, cache, (int) limit.toMillis(), false)) {
                 ProofResult result = proof.ofStates().prove(false, one -> { });
                 return result.verdict() == ProofVerdict.PROVED && result.obligations().stream().anyMatch(o -> o.goal().equals(finite.name()));
@@ -259,8 +258,8 @@ public final class Prover {
     }
 
     private <T> T refuting(Path module, List<Path> library, BiFunction<Refuting, Induction, T> use) {
-        Specification specification = SpecificationReader.read(module, library);
-        Induction induction = new Induction(specification, invariant, replaced, without, sizes);
+        FlatModule specification = FlatModule.read(module, library, replaced);
+        Induction induction = new Induction(specification, invariant, without, sizes);
         try (Refuting refuting = new Refuting(specification, module, library, induction, LONG * (int) limit.toMillis())) {
             return use.apply(refuting, induction);
         } catch (UntranslatableException e) {
@@ -284,7 +283,7 @@ public final class Prover {
      */
     public Suggestion suggest(Path module, List<Path> library) {
         try {
-            return new Suggesting(SpecificationReader.read(module, library), module, library, limit).suggest(invariant, without);
+            return new Suggesting(FlatModule.read(module, library, Map.of()), module, library, limit).suggest(invariant, without);
         } catch (UntranslatableException e) {
             throw untranslatable(module, e);
         }

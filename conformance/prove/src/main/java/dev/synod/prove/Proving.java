@@ -5,12 +5,12 @@ import com.microsoft.z3.Version;
 import dev.synod.files.OutputFile;
 import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.prove.counterexamples.Worlds;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.Obligation;
 import dev.synod.prove.solver.Digests;
 import dev.synod.prove.solver.ProofCache;
 import dev.synod.prove.solver.Solving;
-import dev.synod.spec.Specification;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ final class Proving implements AutoCloseable {
     /** How much longer to look for a counterexample in small worlds than for a proof. */
     private static final int WORLDS = 3;
 
-    private final Specification specification;
+    private final FlatModule specification;
     private final Induction induction;
     private final Induction.Translation translation;
     private final Worlds worlds;
@@ -62,7 +62,7 @@ final class Proving implements AutoCloseable {
      * @param refuting whether to look for counterexamples to what is not proved
      * @throws UntranslatableException if the initial predicate or the next-state relation has no translation
      */
-    Proving(Specification specification, Path module, List<Path> library, Induction induction, Path cache, int limit,
+    Proving(FlatModule specification, Path module, List<Path> library, Induction induction, Path cache, int limit,
             boolean refuting) {
         this.specification = specification;
         this.induction = induction;

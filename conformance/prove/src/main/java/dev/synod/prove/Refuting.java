@@ -1,12 +1,12 @@
 package dev.synod.prove;
 
 import com.microsoft.z3.Context;
-import dev.synod.prove.counterexamples.Weakened;
 import dev.synod.prove.counterexamples.Candidate;
+import dev.synod.prove.counterexamples.Weakened;
 import dev.synod.prove.counterexamples.Worlds;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.spec.Specification;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.Optional;
 final class Refuting implements AutoCloseable {
     static final String REFUTED = "There is a counterexample to induction";
 
-    private final Specification specification;
+    private final FlatModule specification;
     private final Induction induction;
     private final Worlds worlds;
     private final int milliseconds;
@@ -26,7 +26,7 @@ final class Refuting implements AutoCloseable {
      * @param milliseconds how long to look for each counterexample, about
      * @throws UntranslatableException if the specification has no translation
      */
-    Refuting(Specification specification, Path module, List<Path> library, Induction induction, int milliseconds) {
+    Refuting(FlatModule specification, Path module, List<Path> library, Induction induction, int milliseconds) {
         this.specification = specification;
         this.induction = induction;
         this.milliseconds = milliseconds;

@@ -6,12 +6,7 @@ import dev.synod.prove.encoding.sorted.Kind;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.SpotCheck;
 import dev.synod.prove.obligations.induction.Induction;
-import dev.synod.spec.resolved.Overrides;
-import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.sany.ResolvedReader;
-import dev.synod.tlc.SharedModules;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +24,10 @@ final class Retesting {
 
     /** Returns the result, with one more obligation that is unknown if a reachable state violates a proved property. */
     static ProofResult tested(ProofResult result, Induction induction, Path module, List<Path> library, Consumer<ProofResult.Judged> each) {
-        if (result.verdict() != ProofVerdict.PROVED || !induction.replaced().isEmpty()) {
+        if (result.verdict() != ProofVerdict.PROVED || !induction.specification().replaced().isEmpty()) {
             return result;
         }
-        ResolvedSpec spec;
-        try {
-            spec = resolved(module, library);
-        } catch (ResolutionException e) {
-            return result;
-        }
+        ResolvedSpec spec = induction.specification().resolved();
         return SpotCheck.violation(spec, SafetyClaim.of(spec), module, library, admissible(induction)).map(why -> {
             ProofResult.Judged doubt = new ProofResult.Judged("the properties hold in a small instance", "", "", ProofVerdict.UNKNOWN, why,
                     Optional.empty());
@@ -45,12 +35,6 @@ final class Retesting {
             return new ProofResult(result.module(), Stream.concat(result.obligations().stream(), Stream.of(doubt)).toList(), result.rests(),
                     result.notes());
         }).orElse(result);
-    }
-
-    /** Reads a module with its theorems. */
-    static ResolvedSpec resolved(Path module, List<Path> library) {
-        return ResolvedReader.read(module, SharedModules.library(module, library).stream().filter(Files::isDirectory).toList(),
-                Overrides.NONE, true);
     }
 
     /** Returns whether a value of a constant has the kind that the translation has taken for granted. */

@@ -10,6 +10,7 @@ import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.files.OutputFile;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.inference.Inference;
 import dev.synod.prove.inference.Lemma;
 import dev.synod.prove.instance.FiniteInstance;
@@ -19,12 +20,9 @@ import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.spec.Specification;
-import dev.synod.spec.Unit;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
@@ -65,16 +63,16 @@ final class Suggesting {
         }
     }
 
-    private final Specification specification;
+    private final FlatModule specification;
     private final Path module;
     private final List<Path> folders = new ArrayList<>();
     private final Duration limit;
     private List<String> given = List.of();
     private List<String> properties = List.of();
-    private List<Unit.Theorem> others = List.of();
+    private List<ProofModule.Theorem> others = List.of();
     private Optional<Counterexample> open = Optional.empty();
 
-    Suggesting(Specification specification, Path module, List<Path> library, Duration limit) {
+    Suggesting(FlatModule specification, Path module, List<Path> library, Duration limit) {
         this.specification = specification;
         this.module = module.toAbsolutePath().normalize();
         this.limit = limit;
@@ -89,7 +87,7 @@ final class Suggesting {
      * @param without   conjuncts that it is taken not to have
      */
     Suggestion suggest(String invariant, Set<String> without) {
-        if (!invariant.equals(ProofModule.INVARIANT) || specification.find(specification.root(), invariant).isPresent()) {
+        if (!invariant.equals(ProofModule.INVARIANT) || specification.isVisible(invariant)) {
             ProofModule proof = ProofModule.of(specification, invariant);
             given = names(proof.without(without).conjuncts());
             others = proof.others();
@@ -116,7 +114,7 @@ final class Suggesting {
         alone.translate(Context::new, null, true).logic.z3.close();
         properties = names(alone.proof().properties());
         write(file, Stream.concat(given.stream(), properties.stream()).toList());
-        ResolvedSpec spec = Retesting.resolved(file, folders);
+        ResolvedSpec spec = FlatModule.read(file, folders, Map.of()).resolved();
         List<Expr> formulas = new ArrayList<>(Exprs.conjuncts(spec.definition(NAME).orElseThrow().body()));
         List<Lemma> stated = IntStream.range(0, formulas.size()).<Lemma>mapToObj(i -> {
             Expr formula = formulas.get(i);
@@ -153,7 +151,7 @@ final class Suggesting {
         return new Suggestion(all.stream().filter(text -> !given.contains(text)).toList(),
                 (int) Math.min(Integer.MAX_VALUE, inference.tried()),
                 inference.survivors(), all, proved ? Optional.empty() : open, proved,
-                others.stream().map(theorem -> theorem.named().orElse("the theorem at " + theorem.origin())).toList());
+                others.stream().map(ProofModule.Theorem::name).toList());
     }
 
     private List<String> conjuncts(Inference inference) {
@@ -207,7 +205,7 @@ final class Suggesting {
 
     private Induction induction(Path file, List<String> conjuncts) {
         write(file, conjuncts);
-        return new Induction(SpecificationReader.read(file, folders), NAME, Map.of(), Set.of(), Map.of());
+        return new Induction(FlatModule.read(file, folders, Map.of()), NAME, Set.of(), Map.of());
     }
 
     /** Returns the name of a conjunct in the temporary module. One that is a name keeps it, since hints refer to that. */

@@ -2,10 +2,9 @@ package dev.synod.prove;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.spec.Specification;
-import dev.synod.spec.sany.SpecificationReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,7 +144,7 @@ class AdversaryTest {
     @TempDir
     private static Path folder;
     private static Path file;
-    private static Specification specification;
+    private static FlatModule specification;
 
     static List<String> untrue() {
         return FALSE;
@@ -165,7 +164,7 @@ class AdversaryTest {
             text.append(name(claim)).append(" == ").append(claim).append("\nTHEOREM Spec => []").append(name(claim)).append('\n');
         }
         file = Files.writeString(folder.resolve("Claims.tla"), text.append("====\n"));
-        specification = SpecificationReader.read(file, List.of());
+        specification = FlatModule.read(file, List.of(), Map.of());
     }
 
     private static String name(String claim) {
@@ -175,7 +174,7 @@ class AdversaryTest {
     private static ProofResult prove(String claim) {
         ProofModule all = ProofModule.of(specification, ProofModule.INVARIANT);
         ProofModule.Conjunct property = all.properties().stream().filter(p -> p.name().equals(name(claim))).findFirst().orElseThrow();
-        Induction induction = new Induction(specification, all.about(property), Map.of(), Map.of());
+        Induction induction = new Induction(specification, all.about(property), Map.of());
         try (Proving proof = new Proving(specification, file, List.of(), induction, null, MILLISECONDS, false)) {
             return proof.prove(true, each -> { });
         }

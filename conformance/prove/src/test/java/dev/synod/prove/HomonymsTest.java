@@ -3,14 +3,22 @@ package dev.synod.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.ProofChecker;
-import dev.synod.tlc.UnusableInputException;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.spec.Formula;
+import dev.synod.spec.Specification;
+import dev.synod.spec.Unit;
+import dev.synod.spec.sany.SpecificationReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,12 +91,74 @@ class HomonymsTest {
     void aProofByInductionIsAboutTheSpecificationThatItNames() throws IOException {
         Path extending = module(BEHAVIOURS.formatted("LOCAL", "LOCAL"), OTHERS + "THEOREM Spec => []Invariant");
         Files.writeString(extending, Files.readString(extending).replace("EXTENDS Integers", "EXTENDS Other"));
-        assertThatThrownBy(() -> new Prover().prove(extending, List.of(), each -> { })).isInstanceOf(UnusableInputException.class)
-                .hasMessageContaining("Init, which means one thing in Other and another here");
+        assertThat(prove(extending).verdict()).isNotEqualTo(ProofVerdict.PROVED);
+        Files.writeString(extending, Files.readString(extending).replace("Invariant == x = 5", "Invariant == x = 0"));
+        assertThat(prove(extending).verdict()).isEqualTo(ProofVerdict.PROVED);
 
         Path instance = module(BEHAVIOURS.formatted("", ""), "VARIABLE x; I == INSTANCE Other; " + OTHERS + "THEOREM I!Spec => []Invariant");
-        assertThatThrownBy(() -> new Prover().prove(instance, List.of(), each -> { })).isInstanceOf(UnusableInputException.class)
-                .hasMessageContaining("is not Init /\\ [][Next]_vars");
+        assertThat(prove(instance).verdict()).isNotEqualTo(ProofVerdict.PROVED);
+        Files.writeString(instance, Files.readString(instance).replace("Invariant == x = 5", "Invariant == x = 0"));
+        assertThat(prove(instance).verdict()).isEqualTo(ProofVerdict.PROVED);
+    }
+
+    /** Proves without the test on a small instance, which would hide a false proof. */
+    private static ProofResult prove(Path module) {
+        FlatModule flat = FlatModule.read(module, List.of(), Map.of());
+        try (Proving proof = new Proving(flat, module, List.of(), new Induction(flat, "Invariant", Set.of(), Map.of()), null, 1000, false)) {
+            return proof.prove(true, each -> { });
+        }
+    }
+
+    /** The expression has the first value. It would have the second if a name were captured. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "CONSTANT c; Op(k) == k + c | k == 1; I == INSTANCE Other WITH c <- k | I!Op(5) | 6 | 10",
+        "CONSTANT c; Op == LET k == 5 IN k + c | k == 1; I == INSTANCE Other WITH c <- k | I!Op | 6 | 10",
+        "CONSTANT c; Op(k) == k + c | I(k) == INSTANCE Other WITH c <- k | I(1)!Op(5) | 6 | 10",
+        "CONSTANT c; Op(c_) == c_ + c | I(c) == INSTANCE Other | I(1)!Op(5) | 6 | 10",
+        "CONSTANT c; Op(c_) == c_ + c | Of(n) == LET I == INSTANCE Other WITH c <- n IN I!Op(5) | Of(1) | 6 | 10",
+        "LOCAL k == 1; Op == k + 5 | k == 5; I == INSTANCE Other | I!Op | 6 | 10",
+        "k == 1; Op == k + 5 | k == 5; Op == 10; Of == LET I == INSTANCE Other IN I!Op | Of | 6 | 10",
+        "CONSTANT c; Op == c | I == INSTANCE Other WITH c <- 1; J == INSTANCE Other WITH c <- 5 | I!Op + J!Op | 6 | 2",
+    })
+    void inductionCapturesNoName(String other, String own, String expression, int right, int captured) throws IOException {
+        String units = own + "; VARIABLE x; Invariant == x = %d; THEOREM x = " + expression + " /\\ [][UNCHANGED x]_x => []Invariant";
+        assertThat(prove(module(other, units.formatted(right))).verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(prove(module(other, units.formatted(captured))).verdict()).isNotEqualTo(ProofVerdict.PROVED);
+    }
+
+    /** The substitution puts the outer EXCEPT's old value, 1, into an inner EXCEPT, whose own is 7. */
+    @Test
+    void anOldValueIsNotCaptured() throws IOException {
+        Path file = module("CONSTANT F(_); Op == [<<1>> EXCEPT ![1] = F(@)][1]",
+                "I == INSTANCE Other WITH F <- LAMBDA v : [<<7>> EXCEPT ![1] = v][1]; VARIABLE x; Invariant == x = 7; "
+                        + "THEOREM x = I!Op /\\ [][UNCHANGED x]_x => []Invariant");
+
+        assertThatThrownBy(() -> prove(file)).hasMessageContaining("(@), which has no translation");
+    }
+
+    @Test
+    void aCounterexampleHasTheUsersNames() throws IOException {
+        Path file = module("CONSTANT c; VARIABLE y; Add(k) == y' = y + k + c; Spec == y = 0 /\\ [][\\E k \\in {1} : Add(k)]_y",
+                "VARIABLE x; I == INSTANCE Other WITH c <- 1, y <- x; k == 2; Invariant == x < k; Spec == I!Spec; THEOREM Spec => []Invariant");
+
+        assertThat(new Prover().prove(file, List.of(), each -> { }).obligations()).flatMap(ProofResult.Judged::story)
+                .contains("false: I!Add keeps Invariant", "  the step I!Add(k = 1) leads to");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void theReleasedEntailmentResolvesASyntaxTree() throws IOException {
+        Specification syntax = SpecificationReader.read(module("CONSTANT c; LOCAL k == 1; Op == k + c",
+                "CONSTANT n; k == 5; I == INSTANCE Other WITH c <- n; Given == n = 1; Right == I!Op = 2; Wrong == I!Op = 6"), List.of());
+        Function<String, Formula> body = name -> ((Unit.OperatorDefinition) syntax.find("Own", name).orElseThrow().unit()).body();
+        Function<String, Claim> claim = goal -> new Claim(List.of(), List.of(new Claim.Fact("", body.apply("Given"))), body.apply(goal),
+                Set.of("I!Op", "I!k"));
+        Entailment entailment = new Entailment(syntax, null, Duration.ofSeconds(2));
+
+        assertThat(entailment.prove(claim.apply("Right")).proved()).isTrue();
+        assertThat(entailment.prove(claim.apply("Wrong")).proved()).isFalse();
+        assertThat(entailment.refute(claim.apply("Wrong")).orElseThrow().constants()).containsKey("n");
     }
 
     @Test

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.counterexamples.Variations;
 import dev.synod.prove.counterexamples.Weakened;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Kind;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.spec.Specification;
-import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.trace.Value;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,8 +99,8 @@ class NeededTest {
                 THEOREM Spec => []Below
                 ====
                 """.formatted(invariant));
-        Specification specification = SpecificationReader.read(module, List.of());
-        Induction induction = new Induction(specification, "Invariant", Map.of(), Set.of(), Map.of());
+        FlatModule specification = FlatModule.read(module, List.of(), Map.of());
+        Induction induction = new Induction(specification, "Invariant", Set.of(), Map.of());
         try (Refuting refuting = new Refuting(specification, module, List.of(), induction, 1000)) {
             assertThat(refuting.mixWithout(induction.proof().conjuncts().get(0), 200).isPresent()).isEqualTo(found);
         }
@@ -121,7 +120,7 @@ class NeededTest {
                 THEOREM Spec => []Kinds
                 ====
                 """);
-        Specification specification = SpecificationReader.read(module, List.of());
+        FlatModule specification = FlatModule.read(module, List.of(), Map.of());
         ProofModule proof = ProofModule.of(specification, "Invariant");
 
         assertThat(new Weakened(specification).of(proof.conjuncts().get(0)))

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.prove.counterexamples.Judge;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.spec.Specification;
-import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.trace.Value;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,8 +48,8 @@ class SecondJudgeTest {
                 THEOREM Spec => []Small
                 ====
                 """);
-        Specification specification = SpecificationReader.read(module, List.of());
-        Induction induction = new Induction(specification, "Invariant", Map.of(), Set.of(), Map.of());
+        FlatModule specification = FlatModule.read(module, List.of(), Map.of());
+        Induction induction = new Induction(specification, "Invariant", Set.of(), Map.of());
         Judge judge = new Judge(specification, module, List.of(), induction);
         List<ProofModule.Conjunct> held = induction.proof().conjuncts();
         assertThat(judge.objection(found(4, "Up", 2, 6, "Small"), held)).isEmpty();
@@ -78,8 +77,8 @@ class SecondJudgeTest {
                 THEOREM Spec => []Invariant
                 ====
                 """);
-        Specification specification = SpecificationReader.read(module, List.of());
-        Induction induction = new Induction(specification, "Invariant", Map.of(), Set.of(), Map.of());
+        FlatModule specification = FlatModule.read(module, List.of(), Map.of());
+        Induction induction = new Induction(specification, "Invariant", Set.of(), Map.of());
         Candidate found = new Candidate(Map.of(), Map.of("x", Value.of(0L)), action, Map.of(), Map.of("x", Value.of(5L)), "",
                 "nobody has asked", Optional.empty(), "");
 

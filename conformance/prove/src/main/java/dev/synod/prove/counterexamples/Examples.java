@@ -1,5 +1,6 @@
 package dev.synod.prove.counterexamples;
 
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.replay.BoundedSpec;
@@ -10,9 +11,8 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
-import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
-import dev.synod.spec.sany.SpecificationReader;
+import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.result.TlaValue;
@@ -47,15 +47,15 @@ public final class Examples {
     private static final int FEW = 3;
 
     private final Path module;
-    private final Specification specification;
+    private final FlatModule specification;
     private final Induction induction;
     private final Judge judge;
     private final Candidate constants;
 
     private Examples(Path module, List<Path> library) {
         this.module = module;
-        specification = SpecificationReader.read(module, library);
-        induction = new Induction(specification, ProofModule.INVARIANT, Map.of(), Set.of(), Map.of());
+        specification = FlatModule.read(module, library, Map.of());
+        induction = new Induction(specification, ProofModule.INVARIANT, Set.of(), Map.of());
         judge = new Judge(specification, module, library, induction);
         constants = new Candidate(constants(), Map.of(), "", Map.of(), Map.of(), "", "", Optional.empty(), "");
     }
@@ -75,7 +75,7 @@ public final class Examples {
     private Map<String, Candidate> confirmed() {
         Map<String, Candidate> confirmed = new LinkedHashMap<>();
         List<String> wrong = new ArrayList<>(unused());
-        specification.module().units(Unit.OperatorDefinition.class).map(Unit.OperatorDefinition::name)
+        specification.syntax().module().units(Unit.OperatorDefinition.class).map(Unit.OperatorDefinition::name)
                 .filter(name -> name.startsWith(WITHOUT)).forEach(name -> {
                     try {
                         String conjunct = name.substring(WITHOUT.length());
@@ -95,9 +95,9 @@ public final class Examples {
     /** Returns an error for each definition that is no example, and that none makes use of: most often its name is misspelt. */
     private List<String> unused() {
         Set<String> used = new HashSet<>(configuration().substitutions().values());
-        specification.module().units().stream().flatMap(u -> u.parts().stream()).flatMap(Formula::all).filter(Formula.Apply.class::isInstance)
+        specification.syntax().module().units().stream().flatMap(u -> u.parts().stream()).flatMap(Formula::all).filter(Formula.Apply.class::isInstance)
                 .map(f -> ((Formula.Apply) f).operator()).filter(Operator.Defined.class::isInstance).forEach(o -> used.add(o.symbol()));
-        return specification.module().units(Unit.OperatorDefinition.class).map(Unit.OperatorDefinition::name)
+        return specification.syntax().module().units(Unit.OperatorDefinition.class).map(Unit.OperatorDefinition::name)
                 .filter(name -> !name.startsWith(WITHOUT) && !used.contains(name))
                 .map(name -> name + ": it is no example, since its name does not begin with " + WITHOUT + ", and none makes use of it").toList();
     }
@@ -109,9 +109,7 @@ public final class Examples {
 
     private Map<String, Value> constants() {
         Configuration read = configuration();
-        Set<String> declared = ProofModule.extended(specification, specification.root(), new LinkedHashSet<>()).stream()
-                .flatMap(m -> specification.modules().get(m).units(Unit.Declaration.class))
-                .filter(d -> d.declaration() == Operator.Declaration.CONSTANT).map(d -> d.parameter().name())
+        Set<String> declared = specification.resolved().constants().stream().map(Symbol::name)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         Map<String, Value> values = new LinkedHashMap<>(SpecConfiguration.of(read).constants());
         Map<String, String> definitions = new LinkedHashMap<>(read.substitutions());
@@ -124,7 +122,7 @@ public final class Examples {
                     "CONSTANTS, and nothing else: " + String.join(", ", declared), "give each constant a value, or a definition of "
                     + specification.root());
         }
-        dev.synod.evaluate.Evaluator evaluator = new dev.synod.evaluate.Evaluator(specification, Judge.values(values));
+        dev.synod.evaluate.Evaluator evaluator = new dev.synod.evaluate.Evaluator(specification.syntax(), Judge.values(values));
         definitions.forEach((name, by) -> evaluator.replace(specification.root(), name, by));
         definitions.forEach((name, by) -> {
             try {
@@ -230,11 +228,10 @@ public final class Examples {
         while (!open.isEmpty()) {
             open.remove().all().filter(f -> f.origin().level() == Origin.Level.ACTION && f instanceof Formula.Apply a
                     && a.operator() instanceof Operator.Defined).map(f -> ((Formula.Apply) f).operator().symbol()).forEach(name ->
-                            specification.find(specification.root(), name).map(Specification.Meaning::unit)
-                                    .filter(u -> u instanceof Unit.OperatorDefinition && !actions.containsKey(name)).ifPresent(u -> {
-                                        actions.put(name, (Unit.OperatorDefinition) u);
-                                        open.addAll(u.parts());
-                                    }));
+                            specification.definition(name).filter(d -> !actions.containsKey(name)).ifPresent(d -> {
+                                actions.put(name, d);
+                                open.add(d.body());
+                            }));
         }
         List<Map<String, Value>> after = new ArrayList<>(List.of(Map.of()));
         state.forEach((variable, value) -> after.add(Map.of(variable, value)));

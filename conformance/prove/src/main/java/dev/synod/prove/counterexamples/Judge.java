@@ -2,6 +2,7 @@ package dev.synod.prove.counterexamples;
 
 import dev.synod.evaluate.Truth;
 import dev.synod.evaluate.Undetermined;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.replay.BoundedSpec;
@@ -10,11 +11,11 @@ import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Parameter;
-import dev.synod.spec.Specification;
-import dev.synod.spec.Unit;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
@@ -47,14 +48,14 @@ public final class Judge {
     private static final int FEWER = 3_000;
     private static final long NONE = Long.MIN_VALUE;
 
-    private final Specification specification;
+    private final FlatModule specification;
     private final Path module;
     private final List<Path> library;
     private final Induction induction;
     /** How many states the next search explores: what is wrong with the specification itself the first one finds, most often. */
     private int most = MOST;
 
-    public Judge(Specification specification, Path module, List<Path> library, Induction induction) {
+    public Judge(FlatModule specification, Path module, List<Path> library, Induction induction) {
         this.specification = specification;
         this.module = module;
         this.library = List.copyOf(library);
@@ -147,8 +148,8 @@ public final class Judge {
     }
 
     private dev.synod.evaluate.Evaluator second(Candidate found) {
-        dev.synod.evaluate.Evaluator second = new dev.synod.evaluate.Evaluator(specification, values(found.constants()));
-        induction.replaced().forEach((name, by) -> second.replace(specification.root(), name, by));
+        dev.synod.evaluate.Evaluator second = new dev.synod.evaluate.Evaluator(specification.syntax(), values(found.constants()));
+        specification.replaced().forEach((name, by) -> second.replace(specification.root(), name, by));
         return second;
     }
 
@@ -166,25 +167,24 @@ public final class Judge {
     /** Returns the same with the initial predicate and the next-state relation that a configuration names. */
     BoundedSpec load(Candidate found, int naturals, List<String> asked, SpecConfiguration behaviour) {
         Map<String, Value> constants = new LinkedHashMap<>(found.constants());
-        ProofModule.extended(specification, specification.root(), new LinkedHashSet<>()).stream()
-                .flatMap(m -> specification.modules().get(m).units(Unit.Declaration.class))
-                .filter(d -> d.declaration() == Operator.Declaration.CONSTANT && d.parameter().arity() == 0)
-                // Nobody has asked what it is, so it may be anything.
-                .forEach(d -> constants.putIfAbsent(d.parameter().name(), new Value.Model(d.parameter().name())));
+        // Nobody has asked what the others are, so they may be anything.
+        specification.resolved().constants().stream().filter(c -> c.arity() == 0)
+                .forEach(c -> constants.putIfAbsent(c.name(), new Value.Model(c.name())));
         // Of a step that has no meaning nothing is known, so that no variable need stay as it is.
         List<String> variables = found.isWithoutMeaning() ? List.of()
                 : List.copyOf(found.after().isEmpty() ? found.before().keySet() : found.after().keySet());
         TraceHeader header = TraceHeader.of(specification.root()).withConstants(constants).withShared(variables);
         Map<String, String> replaced = new LinkedHashMap<>();
-        if (specification.find(specification.root(), "Nat").isPresent()) {
+        if (specification.isVisible("Nat")) {
             replaced.put("Nat", "0.." + naturals);
         }
         // Whatever the clients are called, one of them is enough.
-        ProofModule.extended(specification, specification.root(), new LinkedHashSet<>()).stream()
-                .flatMap(m -> specification.modules().get(m).units(Unit.OperatorDefinition.class))
-                .filter(d -> d.parameters().isEmpty() && ProofModule.name(d.body()).equals("STRING"))
-                .forEach(d -> replaced.put(d.name(), "{\"a\"}"));
-        induction.replaced().forEach((name, by) -> replaced.put(applied(name, name), applied(name, by)));
+        specification.resolved().names().forEach((name, symbol) -> {
+            if (symbol instanceof Definition d && d.arity() == 0 && d.body().is(Builtin.STRING) && !name.contains("!")) {
+                replaced.put(name, "{\"a\"}");
+            }
+        });
+        specification.replaced().forEach((name, by) -> replaced.put(applied(name, name), applied(name, by)));
         return new BoundedSpec(module, library, header, new SpecBounds(replaced, List.of(), Map.of(), null, List.of(), asked), behaviour,
                 null);
     }
@@ -230,9 +230,7 @@ public final class Judge {
 
     /** Returns a name with the parameters that another one's definition has. */
     private String applied(String like, String name) {
-        List<String> parameters = specification.find(specification.root(), like).map(Specification.Meaning::unit)
-                .filter(Unit.OperatorDefinition.class::isInstance)
-                .map(u -> ((Unit.OperatorDefinition) u).parameters().stream().map(Parameter::name).toList()).orElse(List.of());
+        List<String> parameters = specification.definition(like).stream().flatMap(d -> d.parameters().stream()).map(Parameter::name).toList();
         return parameters.isEmpty() ? name : name + "(" + String.join(", ", parameters) + ")";
     }
 
@@ -319,7 +317,7 @@ public final class Judge {
                 if (o instanceof Operator.Declared declared && declared.declaration() == Operator.Declaration.VARIABLE) {
                     found.add(declared.name());
                 } else if (o instanceof Operator.Defined defined && seen.add(defined.name())) {
-                    specification.find(predicate.module(), defined.name()).ifPresent(m -> open.addAll(m.unit().parts()));
+                    specification.definition(defined.name()).ifPresent(d -> open.add(d.body()));
                 }
             });
         }

@@ -1,11 +1,10 @@
 package dev.synod.prove.counterexamples;
 
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
-import dev.synod.spec.Specification;
-import dev.synod.spec.Unit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +17,9 @@ import java.util.function.UnaryOperator;
  * parts of it but one are true, then what is wrong is wrong because of that one.
  */
 public final class Weakened {
-    private final Specification specification;
+    private final FlatModule specification;
 
-    public Weakened(Specification specification) {
+    public Weakened(FlatModule specification) {
         this.specification = specification;
     }
 
@@ -42,8 +41,8 @@ public final class Weakened {
         List<List<ProofModule.Conjunct>> all = new ArrayList<>();
         for (Part missing : parts) {
             List<ProofModule.Conjunct> left = new ArrayList<>();
-            parts.stream().filter(p -> p != missing).map(Part::is).forEach(f -> left.add(named(f, conjunct)));
-            missing.rest().ifPresent(f -> left.add(named(f, conjunct)));
+            parts.stream().filter(p -> p != missing).map(Part::is).forEach(f -> left.add(named(f)));
+            missing.rest().ifPresent(f -> left.add(named(f)));
             if (!left.isEmpty()) {
                 all.add(left);
             }
@@ -51,8 +50,8 @@ public final class Weakened {
         return all;
     }
 
-    private static ProofModule.Conjunct named(Formula formula, ProofModule.Conjunct of) {
-        return new ProofModule.Conjunct(ProofModule.name(formula), formula, of.module());
+    private static ProofModule.Conjunct named(Formula formula) {
+        return new ProofModule.Conjunct(ProofModule.name(formula), formula);
     }
 
     private List<Part> parts(Formula formula) {
@@ -71,9 +70,8 @@ public final class Weakened {
                     new Formula.Apply(Builtin.DOMAIN, List.of(in.arguments().get(0)), in.origin()), set.arguments().get(0)), in.origin()))));
         } else if (formula instanceof Formula.Apply name && name.operator() instanceof Operator.Defined defined
                 && name.arguments().isEmpty()) {
-            return specification.find(specification.root(), defined.name()).filter(m -> m.instances().isEmpty())
-                    .map(Specification.Meaning::unit).filter(Unit.OperatorDefinition.class::isInstance)
-                    .map(u -> parts(((Unit.OperatorDefinition) u).body())).filter(p -> p.size() > 1 || p.get(0).rest().isPresent())
+            return specification.definition(defined.name()).filter(specification::isVisible)
+                    .map(d -> parts(d.body())).filter(p -> p.size() > 1 || p.get(0).rest().isPresent())
                     .orElse(List.of(new Part(formula, Optional.empty())));
         }
         return List.of(new Part(formula, Optional.empty()));

@@ -1,12 +1,10 @@
 package dev.synod.prove.counterexamples;
 
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Universe;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.Obligation;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.spec.Formula;
-import dev.synod.spec.Specification;
-import dev.synod.spec.Unit;
 import dev.synod.trace.Value;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -44,14 +42,14 @@ public final class Worlds implements AutoCloseable {
     /** With how many values of the constants {@link Mixing} looks. */
     private static final int MIXED = 2;
 
-    private final Specification specification;
+    private final FlatModule specification;
     private final Induction induction;
     private final Judge judge;
     private final List<int[]> sizes = new ArrayList<>();
     private final List<World> worlds = new ArrayList<>();
 
     /** Prepares to look for what is wrong with an induction, which has been translated once, so that all kinds are known. */
-    public Worlds(Specification specification, Path module, List<Path> library, Induction induction) {
+    public Worlds(FlatModule specification, Path module, List<Path> library, Induction induction) {
         this.specification = specification;
         this.induction = induction;
         judge = new Judge(specification, module, library, induction);
@@ -86,7 +84,7 @@ public final class Worlds implements AutoCloseable {
 
     private Universe universe(int number) {
         int[] size = sizes.get(number);
-        Universe universe = new Universe(1, -1, size[size.length - 1], texts());
+        Universe universe = new Universe(1, -1, size[size.length - 1], specification.texts());
         for (int i = 0; i < size.length - 1; i++) {
             universe.sized(induction.sorts().get(i), size[i]);
         }
@@ -248,16 +246,6 @@ public final class Worlds implements AutoCloseable {
         Set<String> all = new TreeSet<>();
         worlds.stream().filter(Objects::nonNull).forEach(w -> all.addAll(w.unspoken));
         return all;
-    }
-
-    /** Returns all strings of the specification, and one that is none of them. */
-    private List<String> texts() {
-        Set<String> texts = new TreeSet<>();
-        specification.modules().values().stream().filter(m -> !specification.standard().contains(m.name()))
-                .flatMap(m -> m.units().stream()).map(Unit::parts).flatMap(List::stream).flatMap(Formula::all)
-                .filter(Formula.Text.class::isInstance).forEach(t -> texts.add(((Formula.Text) t).value()));
-        texts.add("another");
-        return List.copyOf(texts);
     }
 
     @Override

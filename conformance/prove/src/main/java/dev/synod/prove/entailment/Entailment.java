@@ -9,6 +9,7 @@ import dev.synod.evaluate.Truth;
 import dev.synod.files.OutputFile;
 import dev.synod.prove.Claim;
 import dev.synod.prove.counterexamples.Reading;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Kind;
 import dev.synod.prove.encoding.sorted.Knowledge;
 import dev.synod.prove.encoding.sorted.Logic;
@@ -20,9 +21,7 @@ import dev.synod.prove.encoding.sorted.Val;
 import dev.synod.prove.encoding.sorted.Values;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.obligations.induction.Goals;
-import dev.synod.prove.obligations.induction.Homonyms;
 import dev.synod.prove.obligations.induction.Obligation;
-import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.obligations.induction.Steps;
 import dev.synod.prove.solver.Digests;
 import dev.synod.prove.solver.ProofCache;
@@ -33,9 +32,9 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
-import dev.synod.spec.Specification;
 import dev.synod.spec.Substitution;
 import dev.synod.spec.Unit;
+import dev.synod.spec.resolved.Symbol;
 import dev.synod.trace.Value;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,6 +53,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a formula follows from others, whatever the values of the constants and variables are, in the state and in the
@@ -64,31 +65,29 @@ import java.util.TreeSet;
  *
  * <p>Safe for use by several threads.
  */
+@NullMarked
 public final class Entailment {
     private static final int MOST = 2000;
     private static final int MOMENT = 400;
     private static final int DEEPEST = 30;
     private static final int[][] SIZES = {{1, -1, 1}, {2, -1, 1}, {2, -1, 2}, {3, -1, 2}};
 
-    private final Specification specification;
-    private final Homonyms homonyms;
+    private final FlatModule specification;
     private final List<String> variables;
     private final int milliseconds;
-    private final Path cache;
+    private final @Nullable Path cache;
 
     /**
      * Asks about formulas of a module.
      *
      * @param cache a folder in which is noted what was proved; null for none
      * @param each  how long to try each formula
-     * @throws dev.synod.tlc.UnusableInputException if a name of the module means something else in one that it extends
      */
-    public Entailment(Specification specification, Path cache, Duration each) {
+    public Entailment(FlatModule specification, @Nullable Path cache, Duration each) {
         this.specification = specification;
-        homonyms = new Homonyms(specification);
         this.cache = cache;
         milliseconds = (int) each.toMillis();
-        variables = List.copyOf(ProofModule.variables(specification, specification.root(), new LinkedHashSet<>()));
+        variables = specification.variables();
     }
 
     /**
@@ -120,17 +119,12 @@ public final class Entailment {
 
     /** Returns a claim's goal with its outermost operator replaced by its definition, and with a prime moved inward to its parts. */
     public Formula exposed(Claim claim) {
-        return new Opening(specification, homonyms).exposed(claim, claim.goal());
+        return new Opening(specification).exposed(claim, claim.goal());
     }
 
     /** Tries to prove a claim. */
     public Answer prove(Claim claim) {
-        for (Claim.Name name : claim.names()) {
-            if (homonyms.isElsewhere(name.called())) {
-                return new Answer(false, name.called() + " means something else in a module that this one extends. Rename it");
-            }
-        }
-        for (Claim part : new Opening(specification, homonyms).of(claim)) {
+        for (Claim part : new Opening(specification).of(claim)) {
             Answer answer = proved(part);
             if (!answer.proved()) {
                 return answer;
@@ -141,14 +135,13 @@ public final class Entailment {
 
     private Answer proved(Claim claim) {
         Knowledge known = new Knowledge(true);
-        Map<String, Specification.Meaning> meanings = new HashMap<>();
         Set<Formula> meant = new HashSet<>();
         for (int i = 0; i < MOST; i++) {
             Deadline.checkNow();
             try (Context z3 = Z3Library.open()) {
-                return new Translation(z3, null, known, meanings, meant, claim).proved();
+                return new Translation(z3, null, known, meant, claim).proved();
             } catch (Knowledge.Again e) {
-                continue;
+                // More is known of the kinds now, so the translation starts again.
             } catch (UntranslatableException e) {
                 return new Answer(false, e.place() + " " + e.getMessage());
             }
@@ -162,40 +155,30 @@ public final class Entailment {
      * @return the smallest that was found and that an evaluator confirms which knows nothing of the solver
      */
     public Optional<Structure> refute(Claim claim) {
-        return new Opening(specification, homonyms).of(claim).stream().map(this::refuted).flatMap(Optional::stream).findFirst();
+        return new Opening(specification).of(claim).stream().map(this::refuted).flatMap(Optional::stream).findFirst();
     }
 
     private Optional<Structure> refuted(Claim claim) {
         long[] left = {milliseconds};
         for (int[] size : SIZES) {
             Knowledge known = new Knowledge(true);
-            Map<String, Specification.Meaning> meanings = new HashMap<>();
             for (int i = 0; i < MOST && left[0] > 0; i++) {
                 Deadline.checkNow();
                 try (Context z3 = Z3Library.open()) {
-                    Optional<Structure> found = new Translation(z3, new Universe(size[0], size[1], size[2], texts()), known, meanings,
+                    Optional<Structure> found = new Translation(z3, new Universe(size[0], size[1], size[2], specification.texts()), known,
                             Set.of(), claim).refuted(left);
                     if (found.isPresent() && isConfirmed(claim, found.get())) {
                         return found.map(f -> new Structure(f.constants(), f.before(), f.after(), f.step(), wrong(claim, f)));
                     }
                     break;
                 } catch (Knowledge.Again e) {
-                    continue;
+                    // As above.
                 } catch (UntranslatableException e) {
                     return Optional.empty();
                 }
             }
         }
         return Optional.empty();
-    }
-
-    private List<String> texts() {
-        Set<String> texts = new TreeSet<>();
-        specification.modules().values().stream().filter(m -> !specification.standard().contains(m.name()))
-                .flatMap(m -> m.units().stream()).flatMap(u -> u.parts().stream()).flatMap(Formula::all)
-                .filter(Formula.Text.class::isInstance).forEach(t -> texts.add(((Formula.Text) t).value()));
-        texts.add("another");
-        return List.copyOf(texts);
     }
 
     // The evaluator's opinion
@@ -206,7 +189,7 @@ public final class Entailment {
         private final Map<String, Formula> names = new HashMap<>();
         private final List<Unit> definitions = new ArrayList<>();
         private final Map<String, dev.synod.evaluate.Value> before;
-        private final Map<String, dev.synod.evaluate.Value> after;
+        private final @Nullable Map<String, dev.synod.evaluate.Value> after;
 
         Opinion(Claim claim, Structure structure) {
             for (Claim.Name name : claim.names()) {
@@ -216,7 +199,7 @@ public final class Entailment {
                     definitions.add(local.definition());
                 }
             }
-            evaluator = new Evaluator(specification, values(structure.constants()));
+            evaluator = new Evaluator(specification.syntax(), values(structure.constants()));
             before = values(structure.before());
             after = structure.after().isEmpty() ? null : values(structure.after());
         }
@@ -288,7 +271,7 @@ public final class Entailment {
         private final dev.synod.prove.encoding.sorted.Evaluator evaluator;
         private final Map<String, Val> constants = new LinkedHashMap<>();
         /** The names by which {@link Knowledge} has the values whose kinds a fact may state. */
-        private final Map<Scope.Meaning, String> own = new IdentityHashMap<>();
+        private final IdentityHashMap<Scope.Meaning, String> own = new IdentityHashMap<>();
         private final Scope scope;
         private final Digests digests = new Digests();
         /** Facts such as {@code u \in f[a]} of which was shown that they have a meaning, so that they tell what u is. */
@@ -296,23 +279,24 @@ public final class Entailment {
         /** Such facts of which that is not known. */
         private final Set<Formula.Apply> open = new LinkedHashSet<>();
 
-        Translation(Context z3, Universe universe, Knowledge known, Map<String, Specification.Meaning> meanings, Set<Formula> meant,
-                Claim claim) {
+        Translation(Context z3, @Nullable Universe universe, Knowledge known, Set<Formula> meant, Claim claim) {
             this.claim = claim;
             this.meant = meant;
             this.known = known;
             logic = new Logic(z3, universe);
             values = new Values(logic, known);
-            evaluator = new dev.synod.prove.encoding.sorted.Evaluator(specification, values, Map.of(), meanings);
+            evaluator = new dev.synod.prove.encoding.sorted.Evaluator(specification, values);
             // In a small world definitions are what they are: it is to show something that can be.
-            evaluator.hides = universe != null ? name -> false : name -> !claim.definitions().contains(name);
+            evaluator.hides = definition -> universe == null
+                    && claim.definitions().stream().noneMatch(name -> definition.equals(specification.resolved().names().get(name)))
+                    && !(claim.definitions().contains(definition.name()) && !specification.isVisible(specification.name(definition)));
             Map<String, Val> state = new LinkedHashMap<>();
             Map<String, Val> next = new LinkedHashMap<>();
             variables.forEach(v -> state.put(v, values.symbol(known.constant(v), v, List.of())));
             variables.forEach(v -> next.put(v, values.symbol(known.constant(v + "'"), v + "'", List.of())));
             evaluator.state = state;
             evaluator.unsaid = next;
-            scope = names(Scope.of(specification.root(), null, false), universe != null);
+            scope = names(Scope.of(false), universe != null);
             boolean learned = false;
             for (Claim.Fact fact : claim.facts()) {
                 learned |= typed(fact.formula(), scope, 0);
@@ -423,12 +407,12 @@ public final class Entailment {
         }
 
         /** Returns the name by which the kind of a constant's or variable's value is known; null if a formula is something else. */
-        private String name(Formula formula, Scope at) {
+        private @Nullable String name(Formula formula, Scope at) {
             if (!(formula instanceof Formula.Apply apply)) {
                 return null;
             } else if (apply.operator() == Builtin.PRIME) {
                 return name(apply.arguments().get(0), at.primed());
-            } else if (apply.operator() instanceof Builtin || !apply.arguments().isEmpty() || at.within != null) {
+            } else if (apply.operator() instanceof Builtin || !apply.arguments().isEmpty()) {
                 return null;
             }
             String symbol = apply.operator().symbol();
@@ -436,10 +420,8 @@ public final class Entailment {
             if (meaning != null) {
                 return own.get(meaning);
             }
-            return specification.find(at.module, symbol).map(Specification.Meaning::unit)
-                    .filter(Unit.Declaration.class::isInstance).map(Unit.Declaration.class::cast)
-                    .filter(d -> d.parameter().arity() == 0)
-                    .map(d -> d.declaration() == Operator.Declaration.VARIABLE && at.next ? symbol + "'" : symbol).orElse(null);
+            return specification.resolved().names().get(symbol) instanceof Symbol.Declared declared && declared.arity() == 0
+                    ? symbol + (declared.isVariable() && at.next ? "'" : "") : null;
         }
 
         // Proving
@@ -505,7 +487,7 @@ public final class Entailment {
             try (Solving.Question question = new Solving.Question(logic, task)) {
                 boolean proved = question.ask(List.of(Set.of()), limit) == Solving.Answer.PROVED;
                 if (proved && note != null) {
-                    Files.createDirectories(cache);
+                    Files.createDirectories(note.getParent());
                     OutputFile.writeString(note, "");
                 }
                 return proved;
@@ -515,7 +497,8 @@ public final class Entailment {
         }
 
         private List<Steps.Step> ways(Steps steps) {
-            return steps.together(claim.facts().stream().map(Claim.Fact::formula).filter(f -> isOfStep(f) && moves(f, scope, 0)).toList(), scope);
+            return steps.together(claim.facts().stream().map(Claim.Fact::formula)
+                    .filter(f -> isOfStep(f) && moves(f, scope, 0)).toList(), scope);
         }
 
         /** Returns whether a formula says what a variable is after the step; only then its cases are looked at one by one. */
@@ -541,7 +524,8 @@ public final class Entailment {
                     default -> false;
                 };
             }
-            return isOfStep(formula) && unfolded((Formula.Apply) formula, at).filter(c -> moves(c.body(), c.scope(), depth + 1)).isPresent();
+            return isOfStep(formula)
+                    && unfolded((Formula.Apply) formula, at).filter(c -> moves(c.body(), c.scope(), depth + 1)).isPresent();
         }
 
         /** Returns whether a state function is one of variables that are named, and not hidden in a definition. */
@@ -551,7 +535,8 @@ public final class Entailment {
         }
 
         private Optional<dev.synod.prove.encoding.sorted.Evaluator.Called> unfolded(Formula.Apply apply, Scope at) {
-            return evaluator.unfold(apply.operator(), apply.arguments().stream().map(a -> evaluator.operand(a, at)).toList(), at, apply.origin());
+            return evaluator.unfold(apply.operator(), apply.arguments().stream().map(a -> evaluator.operand(a, at)).toList(), at,
+                    apply.origin());
         }
 
         /** Returns what is known where a step goes one of its ways. */
@@ -661,8 +646,8 @@ public final class Entailment {
         /** Returns the first operator among the facts that only says which actions there are, and is none itself. */
         private String whole() {
             return claim.facts().stream().flatMap(f -> f.formula().all()).filter(Formula.Apply.class::isInstance)
-                    .map(f -> ((Formula.Apply) f).operator().symbol()).filter(n -> specification.find(specification.root(), n)
-                            .map(Specification.Meaning::unit).filter(u -> u instanceof Unit.OperatorDefinition d && isChoice(d.body())).isPresent())
+                    .map(f -> ((Formula.Apply) f).operator().symbol())
+                    .filter(n -> specification.definition(n).filter(d -> isChoice(d.body())).isPresent())
                     .findFirst().orElse("");
         }
 
@@ -674,9 +659,7 @@ public final class Entailment {
         private Structure structure(Reading reading, Steps.Step way, Set<String> names) {
             Map<String, Val> all = new LinkedHashMap<>();
             known.constants().forEach((name, kind) -> {
-                boolean declared = specification.find(specification.root(), name).map(Specification.Meaning::unit)
-                        .filter(u -> u instanceof Unit.Declaration d && d.declaration() == Operator.Declaration.CONSTANT).isPresent();
-                if (declared) {
+                if (specification.isConstant(name)) {
                     all.put(name, values.symbol(kind, name, List.of()));
                 }
             });

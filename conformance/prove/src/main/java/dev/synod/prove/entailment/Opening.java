@@ -5,8 +5,8 @@ import dev.synod.prove.Claim.Any;
 import dev.synod.prove.Claim.Fact;
 import dev.synod.prove.Claim.Local;
 import dev.synod.prove.Claim.Name;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Priming;
-import dev.synod.prove.obligations.induction.Homonyms;
 import dev.synod.spec.Binding;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
@@ -14,11 +14,11 @@ import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Parameter;
-import dev.synod.spec.Specification;
 import dev.synod.spec.Statement;
 import dev.synod.spec.Substitution;
 import dev.synod.spec.Unit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,13 +31,11 @@ import java.util.Set;
  * Facts state the kinds of values, and a step of the specification is followed only where it is a fact.
  */
 final class Opening {
-    private final Specification specification;
-    private final Homonyms homonyms;
+    private final FlatModule specification;
     private final List<Claim> opened = new ArrayList<>();
 
-    Opening(Specification specification, Homonyms homonyms) {
+    Opening(FlatModule specification) {
         this.specification = specification;
-        this.homonyms = homonyms;
     }
 
     /** Returns claims that are true together if and only if this one is. */
@@ -92,7 +90,7 @@ final class Opening {
         for (Binding binding : bind.bindings()) {
             for (String name : binding.names()) {
                 String own = name;
-                while (taken.contains(own) || homonyms.isTaken(own)) {
+                while (taken.contains(own) || specification.isVisible(own)) {
                     own += "_";
                 }
                 taken.add(own);
@@ -145,19 +143,10 @@ final class Opening {
                 return applied(own, apply);
             }
         }
-        Optional<Specification.Meaning> meaning = specification.find(specification.root(), apply.operator().symbol());
-        if (names(claim).contains(apply.operator().symbol()) || meaning.isEmpty() || !meaning.get().instances().isEmpty()
-                || !(meaning.get().unit() instanceof Unit.OperatorDefinition definition)) {
-            return Optional.empty();
-        }
-        Set<String> parameters = new HashSet<>(definition.parameters().stream().map(Parameter::name).toList());
-        for (String symbol : Substitution.names(definition.body())) {
-            if (!parameters.contains(symbol) && (names(claim).contains(symbol) || !specification.find(specification.root(), symbol)
-                    .equals(specification.find(meaning.get().module(), symbol)))) {
-                return Optional.empty();
-            }
-        }
-        return applied(definition, apply);
+        Set<String> own = names(claim);
+        return specification.definition(apply.operator().symbol()).filter(specification::isVisible)
+                .filter(d -> !own.contains(apply.operator().symbol()) && Collections.disjoint(own, Substitution.names(d.body())))
+                .flatMap(d -> applied(d, apply));
     }
 
     private static Optional<Formula> applied(Unit.OperatorDefinition definition, Formula.Apply apply) {

@@ -1,6 +1,7 @@
 package dev.synod.prove.language;
 
 import dev.synod.prove.Claim;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.entailment.Entailment;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
@@ -14,7 +15,6 @@ import dev.synod.spec.Specification;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.tlc.UnusableInputException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Sorted {
     private final ResolvedSpec spec;
-    private final @Nullable Entailment entailment;
+    private final Entailment entailment;
 
     /** A counterexample that the reference evaluator has confirmed, and a test of whether a fact is false in it. */
     record Refutation(Entailment.Structure structure, Predicate<Fact> isExcludedBy) {
@@ -36,16 +36,7 @@ final class Sorted {
 
     Sorted(ResolvedSpec spec, Specification syntax, Duration limit) {
         this.spec = spec;
-        entailment = entailment(syntax, limit);
-    }
-
-    private static @Nullable Entailment entailment(Specification syntax, Duration limit) {
-        try {
-            return new Entailment(syntax, null, limit);
-        } catch (UnusableInputException e) {
-            // It resolves names by their spelling, and refuses modules in which one has two meanings.
-            return null;
-        }
+        entailment = new Entailment(new FlatModule(spec, syntax), null, limit);
     }
 
     /** Returns the text of all modules. */
@@ -56,14 +47,14 @@ final class Sorted {
     /** Returns whether a leaf follows from those of its facts that this encoding can express. */
     boolean proves(Leaf leaf) {
         Claim claim = claim(leaf, new Formulas(spec, leaf.position(), leaf::isUsable, true), false);
-        return entailment != null && claim != null && entailment.prove(claim).proved();
+        return claim != null && entailment.prove(claim).proved();
     }
 
     /** Returns values for which all facts of a leaf are true and its goal is false. */
     Optional<Refutation> refute(Leaf leaf) {
         Formulas formulas = new Formulas(spec, leaf.position(), name -> true, true);
         Claim claim = claim(leaf, formulas, true);
-        if (entailment == null || claim == null) {
+        if (claim == null) {
             return Optional.empty();
         }
         return entailment.refute(claim).map(structure -> new Refutation(structure, fact -> {

@@ -23,19 +23,18 @@ import org.junit.jupiter.params.provider.FieldSource;
 @NullMarked
 @Tag("deep")
 class SeededUnsoundnessTest {
+    private static final String LOWERED = "lowered.computeIfAbsent(definition,";
     static final List<Bug> BUGS = List.of(
-            new Bug("constant definitions are cached by their bodies", Mode.AUTOMATIC, "encoding/sorted/Evaluator",
-                    " && scope.within == null && found.scope().within == null", ""),
+            new Bug("constant definitions are cached by their bodies", Mode.AUTOMATIC, "encoding/sorted/FlatModule",
+                    LOWERED, sharing("d.level() == dev.synod.spec.resolved.Level.CONSTANT")),
             new Bug("instances share their definitions", Mode.UNSORTED, "obligations/Translator", "Name known = names.get(symbol);",
                     "Name known = symbol instanceof Definition d ? names.entrySet().stream().filter(e -> e.getKey() instanceof Definition o"
                             + " && o.arity() == d.arity() && o.position().equals(d.position())).map(Map.Entry::getValue).findAny()"
                             + ".orElse(null) : names.get(symbol);"),
-            new Bug("a function of an instance ignores WITH", Mode.SORTED, "encoding/sorted/Evaluator",
-                    "function(function, inside(meaning, operands, scope))",
-                    "function(function, Scope.of(meaning.module(), null, scope.next))"),
+            new Bug("a function of an instance ignores WITH", Mode.SORTED, "encoding/sorted/FlatModule",
+                    LOWERED, sharing("d.body() instanceof Expr.Bind b && b.binder() == Formula.Binder.FUNCTION")),
             new Bug("a later definition captures a recursive function", Mode.SORTED, "encoding/sorted/Evaluator",
-                    "result.with(function.name(), new Scope.Itself())", "result",
-                    "if (operator instanceof Operator.Bound) {", "if (false) {"),
+                    "result.with(function.name(), new Scope.Itself())", "result"),
             new Bug("a nested ASSUME holds in all states", Mode.UNSORTED, "obligations/Walk",
                     "assumed(step, translated(given), given.position())",
                     "new Fact(label(step), translated(given), given instanceof Expr.Sequent ? Fact.Extent.EVERYWHERE : Fact.Extent.HERE,"
@@ -58,6 +57,12 @@ class SeededUnsoundnessTest {
                     "result != null && result.isProved() ?", "result != null ?"),
             new Bug("< is encoded as =<", Mode.UNSORTED, "encoding/Encoder", "t.is(Op.LE) ? \"<=\" : \"<\"", "\"<=\""));
     private static final int MOST = 10_000;
+
+    /** Returns code that takes some definitions of an instance for the first that is written at the same place. */
+    private static String sharing(String which) {
+        return "lowered.computeIfAbsent(lowered.keySet().stream().filter(d -> d.position().equals(definition.position())"
+                + " && d.arity() == definition.arity() && " + which + ").findAny().orElse(definition),";
+    }
 
     /**
      * A change to a source file, and what it affects.

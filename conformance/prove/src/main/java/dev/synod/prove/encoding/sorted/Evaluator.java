@@ -11,8 +11,12 @@ import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Parameter;
-import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr.Bind;
+import dev.synod.spec.resolved.Expr.Call;
+import dev.synod.spec.resolved.Expr.Op;
+import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,7 +33,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Says what formulas of TLA+ mean in the solver's terms, in a state and in the next one.
@@ -48,12 +51,10 @@ public final class Evaluator implements StandardModules.Operands {
 
     private static final Set<Operator> SET_USES = Set.of(Builtin.IN, Builtin.SUBSET_OF, Builtin.SUBSETS, Builtin.FUNCTIONS);
 
-    public final Specification specification;
+    public final FlatModule specification;
     public final Values values;
     public final Logic logic;
     public final Knowledge known;
-    /** Names, each with that of the definition that takes its place. */
-    public final Map<String, String> replaced;
     /** The variables in the state, and as far as they are known already in the next one. */
     public Map<String, Val> state = Map.of();
     public Map<String, Val> next = Map.of();
@@ -65,12 +66,11 @@ public final class Evaluator implements StandardModules.Operands {
     public Map<String, Val> unsaid = Map.of();
     /** The variables for which that was asked, so that an equation is no longer all that is known of them. */
     public final Set<String> asked = new HashSet<>();
-    /** Definitions that may not be unfolded, by their names, as in {@code I!Op}. */
-    public Predicate<String> hides = name -> false;
+    /** Definitions that may not be unfolded. */
+    public Predicate<Definition> hides = definition -> false;
 
     private final StandardModules standard;
     private final Map<String, Val> constants = new HashMap<>();
-    private final Map<String, Specification.Meaning> meanings;
     /** Definitions that are the same in every state, such as that of all majorities. */
     private final Map<Formula, Scope.Later> always = new IdentityHashMap<>();
     /** How often each definition is being unfolded within itself: by its arguments, or without end. */
@@ -81,19 +81,12 @@ public final class Evaluator implements StandardModules.Operands {
     private int depth;
     private int looksAhead;
 
-    /**
-     * Makes an evaluator.
-     *
-     * @param meanings what names mean, as far as that was found out before
-     */
-    public Evaluator(Specification specification, Values values, Map<String, String> replaced,
-            Map<String, Specification.Meaning> meanings) {
-        this.meanings = meanings;
+    /** Makes an evaluator. */
+    public Evaluator(FlatModule specification, Values values) {
         this.specification = specification;
         this.values = values;
         this.logic = values.logic;
         this.known = values.known;
-        this.replaced = replaced;
         standard = new StandardModules(values, this);
     }
 
@@ -228,13 +221,18 @@ public final class Evaluator implements StandardModules.Operands {
     }
 
     private boolean isConstantSet(Formula name) {
-        return name instanceof Formula.Apply constant && constant.operator() instanceof Operator.Declared declared
-                && declared.declaration() == Operator.Declaration.CONSTANT
-                && specification.modules().values().stream().flatMap(m -> m.units().stream()).flatMap(u -> u.parts().stream())
-                        .flatMap(Formula::all).anyMatch(f -> f instanceof Formula.Bind bind
-                                ? bind.bindings().stream().anyMatch(b -> b.set().filter(name::equals).isPresent())
-                                : f instanceof Formula.Apply use && SET_USES.contains(use.operator())
-                                        && use.arguments().get(use.operator() == Builtin.FUNCTIONS ? 0 : use.arguments().size() - 1).equals(name));
+        if (!(name instanceof Formula.Apply constant) || !specification.isConstant(constant.operator().symbol())) {
+            return false;
+        }
+        List<dev.synod.spec.resolved.Expr> sets = new ArrayList<>();
+        specification.visit(expr -> {
+            if (expr instanceof Bind bind) {
+                sets.addAll(bind.parts().subList(0, bind.parts().size() - 1));
+            } else if (expr instanceof Op use && SET_USES.contains(use.operator())) {
+                sets.add(use.operand(use.operator() == Builtin.FUNCTIONS ? 0 : use.operands().size() - 1));
+            }
+        });
+        return sets.stream().anyMatch(set -> set instanceof Call call && call.symbol() == specification.symbol(constant.operator().symbol()));
     }
 
     private Val.Group set(Formula formula, Scope scope) {
@@ -948,44 +946,24 @@ public final class Evaluator implements StandardModules.Operands {
         } else if (bound != null) {
             return Optional.empty();
         }
-        Specification.Meaning meaning = meaning(operator, scope, at);
-        if (StandardModules.isStandard(meaning.module(), specification) && !standard.isDefined(meaning)
-                || isHidden(meaning, operator, scope)) {
+        if (!(symbol(operator, at) instanceof Definition definition) || isHidden(definition)
+                || specification.isStandard(definition) && !standard.isDefined(definition)
+                || definition.kind() != Definition.Kind.OPERATOR && definition.kind() != Definition.Kind.RECURSIVE) {
             return Optional.empty();
-        } else if (meaning.unit() instanceof Unit.Declaration) {
-            return declared(meaning, scope).flatMap(d -> unfold(d.operator(), operands, d.scope(), at));
         }
-        return meaning.unit() instanceof Unit.OperatorDefinition definition
-                ? Optional.of(defined(meaning, definition, operands, scope, operator.symbol())) : Optional.empty();
+        Unit.OperatorDefinition written = specification.lowered(definition);
+        return Optional.of(new Called(written.body(), with(Scope.of(scope.next), written.parameters(), operands), operator.symbol()));
     }
 
-    private boolean isHidden(Specification.Meaning meaning, Operator operator, Scope scope) {
-        return meaning.unit() instanceof Unit.Definition && !StandardModules.isStandard(meaning.module(), specification)
-                && hides.test(name(operator, scope));
-    }
-
-    /** Returns the name by which the specification's own module calls an operator. */
-    private static String name(Operator operator, Scope scope) {
-        String name = operator.symbol();
-        for (Scope.Within within = scope.within; within != null; within = within.scope().within) {
-            name = within.instance().name().map(n -> n + "!").orElse("") + name;
-        }
-        return name;
+    private boolean isHidden(Definition definition) {
+        return definition.kind() != Definition.Kind.THEOREM && definition.kind() != Definition.Kind.ASSUMPTION
+                && !specification.isStandard(definition) && hides.test(definition);
     }
 
     /** Returns the value of an operator whose definition may not be used: some value, the same for the same arguments. */
-    private Val hidden(Specification.Meaning meaning, Operator operator, List<Scope.Meaning> operands, Scope scope, Origin at) {
-        if (scope.within != null) {
-            throw new UntranslatableException("uses " + name(operator, scope) + ", whose definition is hidden", at);
-        }
-        Origin.Level level = meaning.unit().origin().level();
-        // In an instance the place of a constant may be taken by something that changes.
-        boolean constant = level == Origin.Level.CONSTANT && meaning.instances().isEmpty();
-        // Two modules may each have a LOCAL instance of the same name.
-        String instance = meaning.instances().stream().map(p -> p.module() + ":" + p.instance().origin() + " ").collect(Collectors.joining());
-        return unknown("hidden " + instance + meaning.module() + "!" + operator.symbol(),
-                constant || level.compareTo(Origin.Level.STATE) > 0 || level == Origin.Level.UNKNOWN ? level : Origin.Level.STATE,
-                new Hidden(operands, Priming.isPossible(specification, meaning)), scope, at);
+    private Val hidden(Definition definition, List<Scope.Meaning> operands, Scope scope, Origin at) {
+        return unknown("hidden " + specification.name(definition), Origin.Level.valueOf(definition.level().name()),
+                new Hidden(operands, Priming.isPossible(definition)), scope, at);
     }
 
     private record Hidden(List<Scope.Meaning> operands, boolean looksAhead) {}
@@ -1016,7 +994,7 @@ public final class Evaluator implements StandardModules.Operands {
         return operand instanceof Scope.Bound || operand instanceof Scope.Unknown unknown
                 && unknown.level() == Origin.Level.CONSTANT
                 || operand instanceof Scope.Later later && later.formula.origin().level() == Origin.Level.CONSTANT
-                        && later.scope.within == null && later.formula.all().allMatch(f -> isConstant(f, later.scope));
+                        && later.formula.all().allMatch(f -> isConstant(f, later.scope));
     }
 
     private static boolean isConstant(Formula part, Scope scope) {
@@ -1025,63 +1003,14 @@ public final class Evaluator implements StandardModules.Operands {
         return part instanceof Formula.At ? scope.before == null : bound == null || isConstant(bound);
     }
 
-    private static Called defined(Specification.Meaning meaning, Unit.OperatorDefinition definition,
-            List<Scope.Meaning> operands, Scope scope, String name) {
-        return new Called(definition.body(), with(inside(meaning, operands, scope), definition.parameters(), own(meaning, operands)), name);
-    }
-
-    /** Returns the operands of a definition, without those of the instances that lead to it. */
-    private static List<Scope.Meaning> own(Specification.Meaning meaning, List<Scope.Meaning> operands) {
-        return operands.subList(meaning.instances().stream().mapToInt(p -> p.instance().parameters().size()).sum(), operands.size());
-    }
-
-    /** Returns the scope of a definition, with the substitutions of all instances that lead to it. */
-    private static Scope inside(Specification.Meaning meaning, List<Scope.Meaning> operands, Scope scope) {
-        int used = 0;
-        Scope.Within within = scope.within;
-        for (Specification.Passage passage : meaning.instances()) {
-            Scope place = Scope.of(passage.module(), within, scope.next);
-            List<Parameter> parameters = passage.instance().parameters();
-            place = with(place, parameters, operands.subList(used, used + parameters.size()));
-            used += parameters.size();
-            within = new Scope.Within(passage.instance(), place);
+    /** Returns the symbol of an operator that is not bound around the formula. */
+    private Symbol symbol(Operator operator, Origin at) {
+        // A later definition of the module may have the name of a parameter.
+        Symbol symbol = operator instanceof Operator.Bound ? null : specification.symbol(operator.symbol());
+        if (symbol == null) {
+            throw new UntranslatableException("uses " + operator.symbol() + ", which has no translation here", at);
         }
-        return Scope.of(meaning.module(), within, scope.next);
-    }
-
-    private Specification.Meaning meaning(Operator operator, Scope scope, Origin at) {
-        String name = operator.symbol();
-        if (operator instanceof Operator.Bound) {
-            // A later definition of the module may have the same name.
-            throw new UntranslatableException("uses the parameter " + name + " outside of its definition", at);
-        }
-        String module = scope.module;
-        if (scope.within == null && replaced.containsKey(name)) {
-            name = replaced.get(name);
-            module = specification.root();
-        }
-        String wanted = name;
-        String place = module;
-        return meanings.computeIfAbsent(module + "!!" + name, n -> specification.find(place, wanted)
-                .orElseThrow(() -> new UntranslatableException("uses " + wanted + ", which is undefined here", at)));
-    }
-
-    /** Returns what a constant or variable stands for within an instance; empty if it is one of the specification itself. */
-    private Optional<Scope.Named> declared(Specification.Meaning meaning, Scope scope) {
-        if (scope.within == null) {
-            return Optional.empty();
-        }
-        String name = meaning.unit().named().orElseThrow();
-        Scope outer = scope.next ? scope.within.scope().primed() : scope.within.scope();
-        for (Unit.Substitution substitution : scope.within.instance().substitutions()) {
-            if (substitution.name().equals(name)) {
-                // A name of its own, so that it is found in the scope as any other.
-                String own = "<-" + name;
-                return Optional.of(new Scope.Named(new Operator.Bound(own),
-                        outer.with(own, operand(substitution.value(), outer))));
-            }
-        }
-        return Optional.of(new Scope.Named(new Operator.Defined(name), outer));
+        return symbol;
     }
 
     private static Scope with(Scope scope, List<Parameter> parameters, List<Scope.Meaning> operands) {
@@ -1114,8 +1043,7 @@ public final class Evaluator implements StandardModules.Operands {
                 if (depth > DEEPEST) {
                     throw new UntranslatableException("is defined by itself", at);
                 }
-                return operands.isEmpty() && bound == null && scope.within == null && found.scope().within == null
-                        && found.body().origin().level() == Origin.Level.CONSTANT
+                return operands.isEmpty() && bound == null && found.body().origin().level() == Origin.Level.CONSTANT
                                 ? force(always.computeIfAbsent(found.body(), b -> new Scope.Later(b, found.scope())))
                                 : value(found.body(), found.scope());
             } finally {
@@ -1123,39 +1051,26 @@ public final class Evaluator implements StandardModules.Operands {
                 recursing -= depth == RECURSIVE_DEPTH ? 1 : 0;
             }
         }
-        Specification.Meaning meaning = meaning(operator, scope, at);
-        if (isHidden(meaning, operator, scope)) {
-            return hidden(meaning, operator, operands, scope, at);
-        } else if (StandardModules.isStandard(meaning.module(), specification)) {
-            List<Scope.Meaning> own = own(meaning, operands);
-            if (meaning.unit().named().orElseThrow().equals("SelectSeq")) {
-                return selected(standard.row(force(own.get(0), scope.next), at), own.get(1), scope, at);
+        Symbol symbol = symbol(operator, at);
+        if (!(symbol instanceof Definition definition)) {
+            return declared((Symbol.Declared) symbol, scope, at);
+        } else if (isHidden(definition)) {
+            return hidden(definition, operands, scope, at);
+        } else if (specification.isStandard(definition)) {
+            if (definition.source().name().equals("SelectSeq")) {
+                return selected(standard.row(force(operands.get(0), scope.next), at), operands.get(1), scope, at);
             }
-            return standard.value(meaning.unit().named().orElseThrow(), meaning.module(),
-                    own.stream().map(o -> force(o, scope.next)).toList(), at);
-        } else if (meaning.unit() instanceof Unit.FunctionDefinition function) {
-            return function(function, inside(meaning, operands, scope));
-        } else if (meaning.unit() instanceof Unit.Declaration declaration) {
-            Optional<Scope.Named> elsewhere = declared(meaning, scope);
-            return elsewhere.isPresent() ? call(elsewhere.get().operator(), operands, elsewhere.get().scope(), at)
-                    : declared(declaration, scope, at);
+            return standard.value(definition.source().name(), definition.source().module(),
+                    operands.stream().map(o -> force(o, scope.next)).toList(), at);
         }
-        throw new UntranslatableException("uses " + operator.symbol() + ", which is no expression", at);
+        throw new UntranslatableException(definition.kind() == Definition.Kind.RECURSIVE_FUNCTION ? "is defined by itself"
+                : "uses " + operator.symbol() + ", which is no expression", at);
     }
 
     /** Returns the variable of the specification that a name stands for if it cannot be unfolded; null if it is something else. */
     public String variable(Operator operator, Scope scope, Origin at) {
-        Scope.Meaning bound = scope.find(operator.symbol());
-        if (bound != null) {
-            return null;
-        }
-        Specification.Meaning meaning = meaning(operator, scope, at);
-        if (!(meaning.unit() instanceof Unit.Declaration declaration)) {
-            return null;
-        }
-        Optional<Scope.Named> elsewhere = declared(meaning, scope);
-        return elsewhere.isPresent() ? variable(elsewhere.get().operator(), elsewhere.get().scope(), at)
-                : declaration.declaration() == Operator.Declaration.VARIABLE ? declaration.parameter().name() : null;
+        return scope.find(operator.symbol()) == null && symbol(operator, at) instanceof Symbol.Declared declared && declared.isVariable()
+                ? declared.name() : null;
     }
 
     /** Returns the elements of a sequence that pass a test, in their order. */
@@ -1173,9 +1088,9 @@ public final class Evaluator implements StandardModules.Operands {
         return quietly(() -> values.selected(row, passes));
     }
 
-    private Val declared(Unit.Declaration declaration, Scope scope, Origin at) {
-        String name = declaration.parameter().name();
-        if (declaration.declaration() == Operator.Declaration.VARIABLE) {
+    private Val declared(Symbol.Declared declaration, Scope scope, Origin at) {
+        String name = declaration.name();
+        if (declaration.isVariable()) {
             Map<String, Val> of = scope.next ? next : state;
             looksAhead += scope.next ? 1 : 0;
             if (scope.next && !of.containsKey(name) && unsaid.containsKey(name)) {
@@ -1186,7 +1101,7 @@ public final class Evaluator implements StandardModules.Operands {
                         + " before anything says what it is", at);
             }
             return of.get(name);
-        } else if (declaration.parameter().arity() > 0) {
+        } else if (declaration.arity() > 0) {
             throw new UntranslatableException("uses the constant operator " + name + ", of which nothing is known", at);
         }
         Val constant = constants.get(name);
@@ -1195,17 +1110,6 @@ public final class Evaluator implements StandardModules.Operands {
             constants.put(name, constant);
         }
         return constant;
-    }
-
-    private Val function(Unit.FunctionDefinition function, Scope scope) {
-        if (unfolding.putIfAbsent(function.body(), 1) != null) {
-            throw new UntranslatableException("is defined by itself", function.origin());
-        }
-        try {
-            return value(new Formula.Bind(Binder.FUNCTION, function.bindings(), function.body(), function.origin()), scope);
-        } finally {
-            unfolding.remove(function.body());
-        }
     }
 
     /** Returns the scope within a LET, or behind the definitions of a step. */
@@ -1221,8 +1125,7 @@ public final class Evaluator implements StandardModules.Operands {
                         new Formula.Bind(Binder.FUNCTION, function.bindings(), function.body(), function.origin()),
                         result.with(function.name(), new Scope.Itself())));
             } else {
-                throw new UntranslatableException("defines something by recursion, or by an instance within a formula",
-                        unit.origin());
+                throw new UntranslatableException("defines an operator by recursion within a formula", unit.origin());
             }
         }
         return result;

@@ -4,10 +4,9 @@ import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Parameter;
-import dev.synod.spec.Unit;
 import java.util.List;
 
-/** What the names in a formula mean that are bound around it, and in which module and state it is evaluated. */
+/** What the names in a formula mean that are bound around it, and in which state it is evaluated. */
 public final class Scope {
 
     /** What a name can stand for. */
@@ -44,16 +43,6 @@ public final class Scope {
         }
     }
 
-    /**
-     * An instance, in which constants and variables of its module are something else.
-     *
-     * @param instance the instance
-     * @param scope    where it stands
-     */
-    record Within(Unit.Instance instance, Scope scope) {}
-
-    public final String module;
-    public final Within within;
     /** Whether the formula is about the next state. */
     public final boolean next;
     /** What {@code @} stands for, or null. */
@@ -63,9 +52,7 @@ public final class Scope {
     private final String name;
     private final Meaning meaning;
 
-    private Scope(String module, Within within, boolean next, Evaluated before, Scope outer, String name, Meaning meaning) {
-        this.module = module;
-        this.within = within;
+    private Scope(boolean next, Evaluated before, Scope outer, String name, Meaning meaning) {
         this.next = next;
         this.before = before;
         this.outer = outer;
@@ -73,24 +60,24 @@ public final class Scope {
         this.meaning = meaning;
     }
 
-    /** Returns that of a module's definitions. */
-    public static Scope of(String module, Within within, boolean next) {
-        return new Scope(module, within, next, null, null, null, null);
+    /** Returns that of the module's definitions. */
+    public static Scope of(boolean next) {
+        return new Scope(next, null, null, null, null);
     }
 
     /** Returns this scope with one more name. */
     public Scope with(String newName, Meaning newMeaning) {
-        return new Scope(module, within, next, before, this, newName, newMeaning);
+        return new Scope(next, before, this, newName, newMeaning);
     }
 
     /** Returns this scope in the next state. */
     public Scope primed() {
-        return new Scope(module, within, true, before, outer, name, meaning);
+        return new Scope(true, before, outer, name, meaning);
     }
 
     /** Returns this scope with a value for {@code @}. */
     Scope before(Val value) {
-        return new Scope(module, within, next, new Evaluated(value, next), outer, name, meaning);
+        return new Scope(next, new Evaluated(value, next), outer, name, meaning);
     }
 
     /** Returns the meaning of a name that is bound or defined around the formula; null if it is none of those. */

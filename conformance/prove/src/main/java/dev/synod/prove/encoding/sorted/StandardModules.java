@@ -4,7 +4,7 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.IntSort;
 import dev.synod.spec.Origin;
-import dev.synod.spec.Specification;
+import dev.synod.spec.resolved.Definition;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -47,13 +47,9 @@ final class StandardModules {
         logic = values.logic;
     }
 
-    static boolean isStandard(String module, Specification specification) {
-        return specification.standard().contains(module);
-    }
-
     /** Returns whether what the module says of an operator is what it means. */
-    boolean isDefined(Specification.Meaning meaning) {
-        return DEFINED.contains(meaning.module() + "!" + meaning.unit().named().orElse(""));
+    boolean isDefined(Definition definition) {
+        return DEFINED.contains(definition.source().module() + "!" + definition.source().name());
     }
 
     /** Returns the value of an operator. */

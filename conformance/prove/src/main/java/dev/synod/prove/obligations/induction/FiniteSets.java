@@ -1,12 +1,11 @@
 package dev.synod.prove.obligations.induction;
 
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.spec.Binding;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
-import dev.synod.spec.Specification;
-import dev.synod.spec.Unit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,15 +21,15 @@ import java.util.stream.Collectors;
  * {@code Op(V)} is, for all parts V of S[p] and all x in S[p].
  */
 public final class FiniteSets {
-    private final Specification specification;
+    private final FlatModule specification;
 
-    public FiniteSets(Specification specification) {
+    public FiniteSets(FlatModule specification) {
         this.specification = specification;
     }
 
     /** Returns what must be true; empty if the conjunct does not consist of operators of one set each. */
     public Optional<ProofModule.Conjunct> induction(ProofModule.Conjunct conjunct) {
-        return of(conjunct.formula()).map(f -> new ProofModule.Conjunct(conjunct.name() + " for finite sets", f, conjunct.module()));
+        return of(conjunct.formula()).map(f -> new ProofModule.Conjunct(conjunct.name() + " for finite sets", f));
     }
 
     private Optional<Formula> of(Formula formula) {
@@ -44,8 +43,7 @@ public final class FiniteSets {
         } else if (formula instanceof Formula.Bind all && all.binder() == Formula.Binder.FOR_ALL) {
             return of(all.body()).map(f -> new Formula.Bind(all.binder(), all.bindings(), f, all.origin()));
         } else if (formula instanceof Formula.Apply apply && apply.operator() instanceof Operator.Defined defined) {
-            return specification.find(specification.root(), defined.name()).filter(m -> m.instances().isEmpty())
-                    .map(Specification.Meaning::unit).filter(Unit.OperatorDefinition.class::isInstance).map(Unit.OperatorDefinition.class::cast)
+            return specification.definition(defined.name())
                     .flatMap(d -> apply.arguments().isEmpty() ? of(d.body()) : apply.arguments().size() == 1 ? Optional.of(steps(apply))
                             : Optional.empty());
         }

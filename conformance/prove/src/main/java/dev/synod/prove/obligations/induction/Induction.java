@@ -3,6 +3,7 @@ package dev.synod.prove.obligations.induction;
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import dev.synod.prove.encoding.sorted.Evaluator;
+import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Kind;
 import dev.synod.prove.encoding.sorted.Knowledge;
 import dev.synod.prove.encoding.sorted.Logic;
@@ -16,11 +17,8 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
-import dev.synod.spec.Specification;
-import dev.synod.spec.Unit;
 import dev.synod.tlc.UnusableInputException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,12 +39,10 @@ import java.util.stream.Stream;
 public final class Induction {
     private static final int MOST = 2000;
 
-    private final Specification specification;
+    private final FlatModule specification;
     private final ProofModule proof;
-    private final Map<String, String> replaced;
     private final Map<String, Integer> sizes;
     private final Knowledge known = new Knowledge();
-    private final Map<String, Specification.Meaning> meanings = new HashMap<>();
     /** Functions whose domain a step can change. */
     private final Set<String> changing = new HashSet<>();
     /** Functions whose domain no step changes. */
@@ -56,29 +52,22 @@ public final class Induction {
      * Reads what is to be proved.
      *
      * @param invariant the name of the invariant
-     * @param replaced names, each with that of the definition that takes its place
      * @param without  conjuncts of the invariant that are left out
      * @param sizes    constant sets, each with how many elements it has; others may have any number
      */
-    public Induction(Specification specification, String invariant, Map<String, String> replaced, Set<String> without, Map<String, Integer> sizes) {
-        this(specification, ProofModule.of(Homonyms.refused(specification), invariant).without(without), replaced, sizes);
+    public Induction(FlatModule specification, String invariant, Set<String> without, Map<String, Integer> sizes) {
+        this(specification, ProofModule.of(specification, invariant).without(without), sizes);
     }
 
     /** Prepares what a proof module, or a part of it, says is to be proved. */
-    public Induction(Specification specification, ProofModule proof, Map<String, String> replaced, Map<String, Integer> sizes) {
+    public Induction(FlatModule specification, ProofModule proof, Map<String, Integer> sizes) {
         this.specification = specification;
         this.proof = proof;
-        this.replaced = Map.copyOf(replaced);
         this.sizes = new TreeMap<>(sizes);
     }
 
-    /** Names, each with that of the definition that takes its place. */
-    public Map<String, String> replaced() {
-        return replaced;
-    }
-
     /** Returns the specification that it is about. */
-    public Specification specification() {
+    public FlatModule specification() {
         return specification;
     }
 
@@ -90,7 +79,7 @@ public final class Induction {
     /** Returns the name of the next-state relation, which is that of each step that belongs to no action; {@code Next} if it has none. */
     public String whole() {
         String name = ProofModule.name(proof.next());
-        return specification.find(specification.root(), name).isPresent() ? name : "Next";
+        return specification.isVisible(name) ? name : "Next";
     }
 
     /**
@@ -144,11 +133,11 @@ public final class Induction {
         private Translation(Context z3, Universe universe) {
             logic = new Logic(z3, universe);
             values = new Values(logic, known);
-            evaluator = new Evaluator(specification, values, replaced, meanings);
+            evaluator = new Evaluator(specification, values);
         }
 
         private Scope scope(boolean next) {
-            return Scope.of(specification.root(), null, next);
+            return Scope.of(next);
         }
 
         private void translate(boolean steps) {
@@ -197,17 +186,11 @@ public final class Induction {
         }
 
         private void assume() {
-            Map<String, Map<Formula, String>> all = new LinkedHashMap<>();
-            for (String module : ProofModule.extended(specification, specification.root(), new LinkedHashSet<>())) {
-                if (!specification.standard().contains(module)) {
-                    Map<Formula, String> parts = all.computeIfAbsent(module, m -> new LinkedHashMap<>());
-                    specification.modules().get(module).units(Unit.Assumption.class)
-                            .forEach(a -> parts(a.formula(), a.named().orElse("ASSUME " + a.origin()), parts));
-                }
-            }
+            Map<Formula, String> all = new LinkedHashMap<>();
+            specification.assumptions().forEach(a -> parts(a.formula(), a.named().orElse("ASSUME " + a.origin()), all));
             // What a constant is may be said later than something else of it.
-            all.forEach((module, parts) -> parts.keySet().forEach(f -> typed(f, module)));
-            all.forEach((module, parts) -> parts.forEach((f, name) -> assume(f, module, name)));
+            all.keySet().forEach(this::typed);
+            all.forEach((f, name) -> assume(f, name));
             sizes.forEach(this::assume);
         }
 
@@ -216,8 +199,7 @@ public final class Induction {
          * them.
          */
         private void assume(String constant, int size) {
-            if (specification.find(specification.root(), constant).map(Specification.Meaning::unit).filter(u ->
-                    u instanceof Unit.Declaration d && d.declaration() == Operator.Declaration.CONSTANT).isEmpty()) {
+            if (!specification.isConstant(constant)) {
                 throw new UnusableInputException(constant + "=" + size, "no constant of that name", "a constant set, and its size",
                         "name a constant");
             }
@@ -243,11 +225,11 @@ public final class Induction {
         }
 
         /** Notes the kind of a constant c where an assumption is c \in S, and that of its elements where it is c \subseteq S. */
-        private void typed(Formula formula, String module) {
+        private void typed(Formula formula) {
             if (formula instanceof Formula.Apply in && (in.operator() == Builtin.IN || in.operator() == Builtin.SUBSET_OF)
                     && in.arguments().get(0) instanceof Formula.Apply constant
                     && constant.operator() instanceof Operator.Declared declared) {
-                Val set = evaluator.quietly(() -> evaluator.value(in.arguments().get(1), Scope.of(module, null, false)));
+                Val set = evaluator.quietly(() -> evaluator.value(in.arguments().get(1), scope(false)));
                 if (set instanceof Val.Group group && group.element() != Kind.Simple.NOTHING) {
                     known.constant(declared.name(),
                             in.operator() == Builtin.IN ? group.element() : new Kind.SetOf(group.element()));
@@ -255,10 +237,10 @@ public final class Induction {
             }
         }
 
-        private void assume(Formula formula, String module, String name) {
+        private void assume(Formula formula, String name) {
             try {
                 Evaluator.With<BoolExpr> found = evaluator.needing(formulas(assumptions),
-                        () -> evaluator.truth(formula, Scope.of(module, null, false)));
+                        () -> evaluator.truth(formula, scope(false)));
                 List<Obligation.Known> before = List.copyOf(assumptions);
                 if (!found.result().isTrue()) {
                     assumed.add(name);
@@ -535,9 +517,9 @@ public final class Induction {
                             return tasks;
                         }));
             }
-            for (Unit.Theorem other : proof.others()) {
-                all.add(obligation(other.named().orElse("the theorem at " + other.origin()), "", "", other.origin(), () -> {
-                    throw new UntranslatableException(specification.module().units().stream().anyMatch(u -> u == other)
+            for (ProofModule.Theorem other : proof.others()) {
+                all.add(obligation(other.name(), "", "", other.origin(), () -> {
+                    throw new UntranslatableException(other.statement() != null
                             ? "is a theorem of another form than Spec => []P, and only such are proved here"
                             : "is a theorem of an inner module, which is not checked", other.origin());
                 }));

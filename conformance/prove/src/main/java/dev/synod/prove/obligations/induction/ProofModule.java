@@ -1,13 +1,15 @@
 package dev.synod.prove.obligations.induction;
 
+import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.encoding.sorted.Lowering;
 import dev.synod.prove.encoding.sorted.Priming;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.ModulePrinter;
 import dev.synod.spec.Operator;
-import dev.synod.spec.Proof;
-import dev.synod.spec.Specification;
+import dev.synod.spec.Origin;
 import dev.synod.spec.Unit;
+import dev.synod.spec.resolved.Step;
 import dev.synod.tlc.UnusableInputException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +39,7 @@ import java.util.stream.Stream;
  * @param others     the theorems of the proof module that say something else, and are not proved
  */
 public record ProofModule(Formula init, Formula next, List<String> variables, List<Conjunct> conjuncts, List<Conjunct> properties,
-        Map<String, List<Set<String>>> hints, List<Unit.Theorem> others) {
+        Map<String, List<Set<String>>> hints, List<Theorem> others) {
     public static final String INVARIANT = "Invariant";
 
     /**
@@ -45,29 +47,37 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
      *
      * @param name    its name, or its text if it has none
      * @param formula the predicate
-     * @param module  the module in which its names have their meaning
      */
-    public record Conjunct(String name, Formula formula, String module) {}
+    public record Conjunct(String name, Formula formula) {}
+
+    /**
+     * A theorem.
+     *
+     * @param name      its name, or where it stands if it has none
+     * @param statement what it says; null for a theorem of an inner module, which is not read
+     * @param facts     the names of the facts behind BY
+     * @param own       whether it stands in the proof module, and not in one that this extends
+     */
+    public record Theorem(String name, Origin origin, Formula statement, Set<String> facts, boolean own) {}
 
     /**
      * Reads a proof module.
      *
      * @param name the name of the invariant
      */
-    public static ProofModule of(Specification specification, String name) {
+    public static ProofModule of(FlatModule specification, String name) {
         String root = specification.root();
-        Formula invariant = definition(specification, name).orElseThrow(() -> new UnusableInputException(root,
-                "no definition of " + name, "a proof module, which defines it as a conjunction",
-                "add " + name + " == /\\ TypeOK /\\ ..."));
+        Formula invariant = definition(specification, name).filter(d -> specification.isVisible(name))
+                .orElseThrow(() -> new UnusableInputException(root, "no definition of " + name,
+                        "a proof module, which defines it as a conjunction", "add " + name + " == /\\ TypeOK /\\ ..."));
         List<Conjunct> properties = new ArrayList<>();
         Map<String, List<Set<String>>> hints = new HashMap<>();
-        Map<Unit.Theorem, Formula> premises = new IdentityHashMap<>();
+        Map<Theorem, Formula> premises = new IdentityHashMap<>();
         Formula behaviour = null;
-        List<Unit.Theorem> theorems = extended(specification, root, new LinkedHashSet<>()).stream()
-                .flatMap(m -> specification.modules().get(m).units(Unit.Theorem.class)).toList();
-        List<Unit.Theorem> others = new ArrayList<>();
+        List<Theorem> theorems = theorems(specification);
+        List<Theorem> others = new ArrayList<>();
         Set<String> names = conjuncts(invariant).map(f -> f == invariant ? name : name(f)).collect(Collectors.toSet());
-        for (Unit.Theorem theorem : theorems) {
+        for (Theorem theorem : theorems) {
             Formula.Apply claim = theorem.statement() instanceof Formula.Apply a && a.operator() == Builtin.IMPLIES ? a : null;
             Formula implied = claim == null ? null : claim.arguments().get(1);
             if (claim != null && conjuncts(implied).allMatch(f -> isApplied(f, Builtin.ALWAYS))) {
@@ -78,14 +88,14 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
                 behaviour = claim.arguments().get(0);
                 for (Formula always : conjuncts(implied).toList()) {
                     Formula property = ((Formula.Apply) always).arguments().get(0);
-                    properties.add(new Conjunct(name(property), property, root));
-                    hints.computeIfAbsent(name(property), n -> new ArrayList<>()).add(facts(theorem));
+                    properties.add(new Conjunct(name(property), property));
+                    hints.computeIfAbsent(name(property), n -> new ArrayList<>()).add(theorem.facts());
                 }
             } else if (claim != null && isApplied(implied, Builtin.PRIME)
                     && names.contains(name(((Formula.Apply) implied).arguments().get(0)))) {
-                hints.computeIfAbsent(name(((Formula.Apply) implied).arguments().get(0)), n -> new ArrayList<>()).add(facts(theorem));
+                hints.computeIfAbsent(name(((Formula.Apply) implied).arguments().get(0)), n -> new ArrayList<>()).add(theorem.facts());
                 premises.put(theorem, claim.arguments().get(0));
-            } else if (specification.module().units(Unit.Theorem.class).anyMatch(t -> t == theorem)) {
+            } else if (theorem.own()) {
                 // What a module that this one extends says besides is its own affair.
                 others.add(theorem);
             }
@@ -95,7 +105,7 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
                     "add THEOREM Spec => []P");
         }
         List<Formula> parts = parts(specification, behaviour);
-        Set<String> variables = variables(specification, root, new LinkedHashSet<>());
+        Set<String> variables = new LinkedHashSet<>(specification.variables());
         Formula init = null;
         Formula next = null;
         List<Formula> constraints = new ArrayList<>();
@@ -109,9 +119,9 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
                             "add them to vars");
                 }
                 next = and(next, box.arguments().get(0));
-            } else if (isApplied(part, Builtin.ALWAYS) && part.parts().get(0).origin().level() == dev.synod.spec.Origin.Level.STATE) {
+            } else if (isApplied(part, Builtin.ALWAYS) && part.parts().get(0).origin().level() == Origin.Level.STATE) {
                 constraints.add(part.parts().get(0));
-            } else if (part.origin().level().compareTo(dev.synod.spec.Origin.Level.STATE) <= 0) {
+            } else if (part.origin().level().compareTo(Origin.Level.STATE) <= 0) {
                 init = and(init, part);
             }
         }
@@ -122,23 +132,39 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
         Formula step = next;
         List<Formula> boxes = parts.stream().filter(p -> isApplied(p, Builtin.ALWAYS)).map(p -> p.parts().get(0))
                 .filter(p -> isApplied(p, Builtin.BOX_ACTION) && p.parts().get(0).equals(step)).toList();
-        specification.module().units(Unit.Theorem.class).filter(t -> premises.containsKey(t) && !isHint(premises.get(t), name, step, boxes))
+        theorems.stream().filter(t -> t.own() && premises.containsKey(t) && !isHint(premises.get(t), name, step, boxes))
                 .forEach(others::add);
-        specification.module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems).forEach(others::add);
         for (Formula constraint : constraints) {
             init = and(init, constraint);
             next = and(next, Priming.primed(constraint));
         }
-        return new ProofModule(init, next, List.copyOf(variables(specification, root, new LinkedHashSet<>())),
-                conjuncts(invariant).map(f -> new Conjunct(f == invariant ? name : name(f), f, root)).toList(),
+        return new ProofModule(init, next, specification.variables(),
+                conjuncts(invariant).map(f -> new Conjunct(f == invariant ? name : name(f), f)).toList(),
                 properties, hints, others);
     }
 
     /** Returns a module's theorems that a proof with any invariant leaves unproved. Hints for a given invariant are among them. */
-    public static List<Unit.Theorem> besidesInvariance(Specification specification) {
-        return Stream.concat(specification.module().units(Unit.Theorem.class).filter(theorem -> !(theorem.statement() instanceof Formula.Apply claim
-                && claim.operator() == Builtin.IMPLIES && conjuncts(claim.arguments().get(1)).allMatch(f -> isApplied(f, Builtin.ALWAYS)))),
-                specification.module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems)).toList();
+    public static List<Theorem> besidesInvariance(FlatModule specification) {
+        return theorems(specification).stream().filter(theorem -> theorem.own() && !(theorem.statement() instanceof Formula.Apply claim
+                && claim.operator() == Builtin.IMPLIES && conjuncts(claim.arguments().get(1)).allMatch(f -> isApplied(f, Builtin.ALWAYS)))).toList();
+    }
+
+    private static List<Theorem> theorems(FlatModule specification) {
+        List<Theorem> all = new ArrayList<>();
+        for (Step step : specification.resolved().statements()) {
+            if (step.claim() instanceof Step.Assert claim) {
+                Origin at = Lowering.origin(step.position(), claim.statement().level());
+                Set<String> facts = new HashSet<>();
+                if (step.proof() instanceof Step.By by) {
+                    by.evidence().facts().forEach(fact -> facts.add(name(specification.formula(fact))));
+                }
+                all.add(new Theorem(step.name() == null ? "the theorem at " + at : step.name().name(), at,
+                        specification.formula(claim.statement()), facts, at.module().equals(specification.root())));
+            }
+        }
+        specification.syntax().module().units(Unit.Nested.class).flatMap(Unit.Nested::theorems)
+                .forEach(t -> all.add(new Theorem(t.named().orElse("the theorem at " + t.origin()), t.origin(), null, Set.of(), true)));
+        return all;
     }
 
     /**
@@ -186,29 +212,13 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
         return formula instanceof Formula.Apply apply && apply.operator() == operator;
     }
 
-    private static Set<String> facts(Unit.Theorem theorem) {
-        Set<String> facts = new HashSet<>();
-        if (theorem.proof().isPresent() && theorem.proof().get() instanceof Proof.By by) {
-            by.evidence().parts().forEach(f -> facts.add(name(f)));
-        }
-        return facts;
-    }
-
     /** Returns a formula's name, or its text if it has none. */
     public static String name(Formula formula) {
         return ModulePrinter.print(formula).strip();
     }
 
-    /** What an instance defines is in terms of another module, so that it is left alone. */
-    private static Optional<Formula> definition(Specification specification, String name) {
-        return specification.find(specification.root(), name).filter(m -> m.instances().isEmpty()).map(Specification.Meaning::unit)
-                .filter(Unit.OperatorDefinition.class::isInstance).map(u -> ((Unit.OperatorDefinition) u).body());
-    }
-
-    /** Returns the conjuncts of a definition of the specification's own module. */
-    static List<Conjunct> conjuncts(Specification specification, String name) {
-        return definition(specification, name).stream().flatMap(ProofModule::conjuncts)
-                .map(f -> new Conjunct(name(f), f, specification.root())).toList();
+    private static Optional<Formula> definition(FlatModule specification, String name) {
+        return specification.definition(name).map(Unit.OperatorDefinition::body);
     }
 
     /** Returns the conjuncts of a formula, however they are written one beside or below the other. */
@@ -218,12 +228,12 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
     }
 
     /** Returns the conjuncts of a temporal formula, with the definitions of those that are names; Init and Next keep theirs. */
-    private static List<Formula> parts(Specification specification, Formula formula) {
+    private static List<Formula> parts(FlatModule specification, Formula formula) {
         if (formula instanceof Formula.Apply apply) {
             if (apply.operator() == Builtin.AND) {
                 return apply.arguments().stream().flatMap(a -> parts(specification, a).stream()).toList();
             } else if (apply.operator() instanceof Operator.Defined defined
-                    && apply.origin().level() == dev.synod.spec.Origin.Level.TEMPORAL) {
+                    && apply.origin().level() == Origin.Level.TEMPORAL) {
                 return definition(specification, defined.name()).map(d -> parts(specification, d)).orElse(List.of(formula));
             }
         }
@@ -231,7 +241,7 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
     }
 
     /** Returns the variables that a state function consists of. */
-    private static Set<String> still(Specification specification, Formula formula, Set<String> found) {
+    private static Set<String> still(FlatModule specification, Formula formula, Set<String> found) {
         if (formula instanceof Formula.Apply apply) {
             if (apply.operator() == Builtin.TUPLE) {
                 apply.arguments().forEach(a -> still(specification, a, found));
@@ -241,27 +251,6 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
             } else if (apply.operator() instanceof Operator.Defined defined && apply.arguments().isEmpty()) {
                 definition(specification, defined.name()).ifPresent(d -> still(specification, d, found));
             }
-        }
-        return found;
-    }
-
-    /** Returns the variables that a module declares or takes over. */
-    public static Set<String> variables(Specification specification, String module, Set<String> found) {
-        dev.synod.spec.Module read = specification.modules().get(module);
-        if (read != null) {
-            read.extendedModules().forEach(m -> variables(specification, m, found));
-            read.units(Unit.Declaration.class).filter(d -> d.declaration() == Operator.Declaration.VARIABLE)
-                    .forEach(d -> found.add(d.parameter().name()));
-        }
-        return found;
-    }
-
-    /** Returns the modules that a module extends, itself last. */
-    public static Set<String> extended(Specification specification, String module, Set<String> found) {
-        dev.synod.spec.Module read = specification.modules().get(module);
-        if (read != null && !found.contains(module)) {
-            read.extendedModules().forEach(m -> extended(specification, m, found));
-            found.add(module);
         }
         return found;
     }

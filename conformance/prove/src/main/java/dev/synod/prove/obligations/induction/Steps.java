@@ -14,7 +14,6 @@ import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Parameter;
-import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -101,7 +100,7 @@ public final class Steps {
             apply.arguments().forEach(a -> operands.add(evaluator.operand(a, scope)));
             Optional<Evaluator.Called> called = evaluator.unfold(apply.operator(), operands, scope, apply.origin());
             if (called.isPresent()) {
-                take(called.get().body(), called.get().scope(), named(step, apply, called.get()), then);
+                take(called.get().body(), called.get().scope(), named(step, apply, scope, called.get()), then);
                 return;
             }
         } else if (formula instanceof Formula.Bind bind && bind.binder() == Binder.EXISTS && speaksOfNext(bind.body(), scope)) {
@@ -345,13 +344,13 @@ public final class Steps {
         return step.name() == null ? step : new Step(step.name(), step.arguments(), step.when(), step.next(), step.needs(), branch.origin());
     }
 
-    private Step named(Step step, Formula.Apply apply, Evaluator.Called called) {
+    private Step named(Step step, Formula.Apply apply, Scope scope, Evaluator.Called called) {
         String name = apply.operator().symbol();
         if (step.name() != null || name.equals(whole)) {
             return step;
         }
         Map<String, Val> arguments = new LinkedHashMap<>();
-        for (Parameter parameter : parameters(apply.operator(), called.scope())) {
+        for (Parameter parameter : parameters(apply.operator(), scope)) {
             Scope.Meaning meaning = called.scope().find(parameter.name());
             if (parameter.arity() == 0) {
                 // An argument may speak of what has its next value already.
@@ -362,9 +361,7 @@ public final class Steps {
     }
 
     private List<Parameter> parameters(Operator operator, Scope scope) {
-        String name = evaluator.replaced.getOrDefault(operator.symbol(), operator.symbol());
-        return evaluator.specification.find(name.equals(operator.symbol()) ? scope.module : evaluator.specification.root(), name)
-                .map(Specification.Meaning::unit).filter(Unit.OperatorDefinition.class::isInstance)
-                .map(u -> ((Unit.OperatorDefinition) u).parameters()).orElse(List.of());
+        return scope.find(operator.symbol()) != null ? List.of()
+                : evaluator.specification.definition(operator.symbol()).map(Unit.OperatorDefinition::parameters).orElse(List.of());
     }
 }
