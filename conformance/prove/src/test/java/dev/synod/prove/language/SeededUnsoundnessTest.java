@@ -31,7 +31,7 @@ class SeededUnsoundnessTest {
                     "Name known = symbol instanceof Definition d ? names.entrySet().stream().filter(e -> e.getKey() instanceof Definition o"
                             + " && o.arity() == d.arity() && o.position().equals(d.position())).map(Map.Entry::getValue).findAny()"
                             + ".orElse(null) : names.get(symbol);"),
-            new Bug("a function of an instance ignores WITH", Mode.SORTED, "encoding/sorted/FlatModule",
+            new Bug("a function of an instance ignores its WITH", Mode.SORTED, "encoding/sorted/FlatModule",
                     LOWERED, sharing("d.body() instanceof Expr.Bind b && b.binder() == Formula.Binder.FUNCTION")),
             new Bug("a later definition captures a recursive function", Mode.SORTED, "encoding/sorted/Evaluator",
                     "result.with(function.name(), new Scope.Itself())", "result"),
@@ -60,8 +60,9 @@ class SeededUnsoundnessTest {
 
     /** Returns code that takes some definitions of an instance for the first that is written at the same place. */
     private static String sharing(String which) {
-        return "lowered.computeIfAbsent(lowered.keySet().stream().filter(d -> d.position().equals(definition.position())"
-                + " && d.arity() == definition.arity() && " + which + ").findAny().orElse(definition),";
+        return "lowered.computeIfAbsent(spec.names().values().stream().filter(s -> s.position().equals(definition.position())"
+                + " && s.arity() == definition.arity()).map(Definition.class::cast).filter(d -> " + which
+                + ").findFirst().orElse(definition),";
     }
 
     /**

@@ -184,8 +184,7 @@ public final class FlatModule {
 
     /** Returns a definition, each time the same object. */
     synchronized Unit.OperatorDefinition lowered(Definition definition) {
-        return lowered.computeIfAbsent(definition,
-                key -> new Lowering(spec, this::operator, definition.body()).definition(name(definition), definition));
+        return lowered.computeIfAbsent(definition, key -> new Lowering(spec, this::operator, key.body()).definition(name(key), key));
     }
 
     /** Returns the definition of an operator that is neither recursive nor of a standard module. */
