@@ -13,6 +13,9 @@
   <description>Proves invariants of TLA+ specifications for any number of processes.</description>
   <properties>
     <tests.forks>2</tests.forks>
+    <cvc5.version>1.3.2-1</cvc5.version>
+    <!-- The classifier of cvc5's native library. Others are linux-aarch_64, osx-x86_64, osx-aarch_64 and windows-x86_64. -->
+    <cvc5.platform>linux-x86_64</cvc5.platform>
   </properties>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId></dependency>
@@ -23,4 +26,17 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- The second solver of SecondSolverTest. -->
+      <id>deep</id>
+      <dependencies>
+        <dependency><groupId>io.github.cvc5</groupId><artifactId>cvc5</artifactId><version>${cvc5.version}</version><scope>test</scope></dependency>
+        <dependency>
+          <groupId>io.github.cvc5</groupId><artifactId>cvc5</artifactId><version>${cvc5.version}</version>
+          <classifier>${cvc5.platform}</classifier><scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

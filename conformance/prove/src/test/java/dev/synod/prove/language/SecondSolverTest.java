@@ -4,49 +4,45 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.prove.ProofVerdict;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** cvc5 accepts the exported obligations of the bundled proofs in steps, and finds a model of none. It must be on the PATH. */
+/** cvc5 accepts the exported obligations of the bundled proofs in steps, and finds a model of none. */
 @Tag("deep")
 class SecondSolverTest {
     @TempDir
     private Path folder;
 
-    private static String answer(Path script) throws IOException, InterruptedException {
-        Process solver = new ProcessBuilder("cvc5", "--tlimit-per=1000", script.toString()).redirectErrorStream(true).start();
-        String answer = new String(solver.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        solver.waitFor();
-        return answer;
+    private static List<String> answers(Path scripts) throws IOException, InterruptedException {
+        Process solver = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+                System.getProperty("java.class.path"), "src/test/resources/Cvc5.java", scripts.toString())
+                .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        String output = new String(solver.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(solver.waitFor()).as(output).isZero();
+        return output.lines().toList();
     }
 
     @Test
     void agreesAsFarAsItDecides() throws IOException, InterruptedException {
-        assumeTrue(Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "cvc5"))), "cvc5 is not installed");
+        assumeTrue(getClass().getResource("/io/github/cvc5/Solver.class") != null, "cvc5 is a dependency of the profile deep");
         for (Path module : WrittenProofsTest.inSteps()) {
             assertThat(new ProofChecker().remembering(Path.of("target", "proofs")).exporting(folder)
                     .check(module, List.of(Path.of("..", "..", "specs", "lib")), leaf -> { }).verdict()).isEqualTo(ProofVerdict.PROVED);
         }
-        Map<String, Integer> counts = new TreeMap<>();
-        try (Stream<Path> scripts = Files.list(folder)) {
-            for (Path script : scripts.sorted().toList()) {
-                String answer = answer(script);
-                assertThat(answer).as(script.getFileName().toString()).isIn("unsat", "unknown");
-                counts.merge(answer, 1, Integer::sum);
-            }
-        }
-        System.out.println("cvc5: " + counts);
-        assertThat(counts.get("unsat")).isGreaterThan(counts.getOrDefault("unknown", 0));
+        Files.writeString(folder.resolve("false.smt2"), "(set-logic ALL) (declare-const x Int) (assert (not (> x 0))) (check-sat)");
+        List<String> answers = new ArrayList<>(answers(folder));
+
+        assertThat(answers.remove("sat false.smt2")).as("the seeded false obligation is refuted").isTrue();
+        assertThat(answers).allMatch(answer -> answer.startsWith("unsat ") || answer.startsWith("unknown "));
+        long proved = answers.stream().filter(answer -> answer.startsWith("unsat ")).count();
+        System.out.println("cvc5 proves " + proved + " of " + answers.size() + " obligations");
+        assertThat(proved).isGreaterThan(answers.size() / 2);
     }
 }
