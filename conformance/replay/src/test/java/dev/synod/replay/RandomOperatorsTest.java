@@ -72,6 +72,23 @@ class RandomOperatorsTest {
         all.assertAll();
     }
 
+    @Test
+    void anAssumptionAboutTlcIsPassedOver() {
+        String module = """
+                ---- MODULE Settings ----
+                EXTENDS Integers, TLC
+                CONSTANT N
+                VARIABLE x
+                ASSUME TLCGet("config").mode = "bfs" /\\ TLCSet(1, 0) /\\ N > 0
+                Init == x = 0
+                Next == x' = N
+                ====
+                """;
+        TestTrace.of(folder, module).constants("{'N':1}").shared("x").event("n", "Next", null, "{'x':1}").isOk();
+        assertThat(TestTrace.of(folder, module).constants("{'N':0}").shared("x").event("n", "Next", null, "{'x':0}").isMalformed())
+                .contains("is false");
+    }
+
     private TestTrace steps(int... values) {
         TestTrace trace = TestTrace.of(folder, """
                 ---- MODULE Stride ----
