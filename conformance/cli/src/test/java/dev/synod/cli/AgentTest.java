@@ -153,6 +153,14 @@ class AgentTest {
     }
 
     @Test
+    @Tag("sweep")
+    void aStepInAClassOfTheJdkIsReportedInsteadOfBeingLeftOut() throws Exception {
+        Files.writeString(folder.resolve("steps.txt"), STEPS + "\nstep Add java.util.ArrayList.add\n");
+        assertThat(run(3)).contains("the steps of java.util.ArrayList cannot be logged");
+        assertThat(replay(3)).contains("no footer");
+    }
+
+    @Test
     void nestedStepsConditionsProjectionsAndNullAreLogged() throws Exception {
         Files.writeString(folder.resolve("Untouched.java"), """
                 import java.util.*;

@@ -108,7 +108,9 @@ public final class TracingAgent {
         System.setProperty("net.bytebuddy.safe", "true");
         AgentBuilder builder = new AgentBuilder.Default().disableClassFormatChanges()
                 .with(AgentBuilder.RedefinitionStrategy.RETRANSFORMATION)
-                .with(new Failures(types));
+                .with(new Failures(types))
+                // The default test parses every class that the program loads, to see whether it is synthetic.
+                .ignore(ElementMatchers.not(ElementMatchers.namedOneOf(types.toArray(String[]::new))));
         for (String type : types) {
             builder = builder.type(ElementMatchers.named(type)).transform((changed, described, loader, module, domain) -> {
                 loaded.add(type);

@@ -33,6 +33,8 @@ final class ValuePath {
     private final List<String> parts;
     private final Projection projection;
     private final List<ValuePath> operands;
+    /** The number of the argument at which the path begins; 0 for any other path. */
+    private final int argument;
 
     /** @throws IllegalArgumentException if the text does not begin with something that there is */
     ValuePath(String text) {
@@ -47,6 +49,7 @@ final class ValuePath {
                     + "1, with fields or methods behind it (this.name), a text in quotes, a number (#0), true, false, null, or a static "
                     + "method (com.example.Views::term(this))");
         }
+        argument = !parts.isEmpty() && Character.isDigit(text.charAt(0)) ? Integer.parseInt(parts.get(0)) : 0;
     }
 
     boolean needsResult() {
@@ -72,11 +75,10 @@ final class ValuePath {
                 case 'n' -> null;
                 default -> Boolean.valueOf(text);
             };
-        } else if (self == null && parts.get(0).equals("this")) {
+        } else if (self == null && text.charAt(0) == 't') {
             throw new IllegalStateException("a static method has no this (" + text + ")");
         }
-        Object at = parts.get(0).equals("this") ? self : parts.get(0).equals("result") ? result
-                : argument(arguments, Integer.parseInt(parts.get(0)));
+        Object at = argument > 0 ? argument(arguments, argument) : text.charAt(0) == 't' ? self : result;
         for (int i = 1; i < parts.size() && at != null; i++) {
             at = part(at, parts.get(i));
         }
@@ -91,7 +93,12 @@ final class ValuePath {
     }
 
     private Object part(Object owner, String name) {
-        AccessibleObject member = MEMBERS.get(owner.getClass()).computeIfAbsent(name, n -> member(owner.getClass(), n));
+        Map<String, AccessibleObject> members = MEMBERS.get(owner.getClass());
+        // Unlike get, computeIfAbsent may take a lock that all traced threads share.
+        AccessibleObject member = members.get(name);
+        if (member == null) {
+            member = members.computeIfAbsent(name, n -> member(owner.getClass(), n));
+        }
         if (member == null) {
             throw new IllegalStateException(owner.getClass().getName() + " has no field or method " + name + " (" + text + ")");
         }

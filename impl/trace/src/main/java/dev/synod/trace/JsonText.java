@@ -27,7 +27,7 @@ final class JsonText {
     /** So many characters of a text are written at a time. */
     private static final int PIECE = 1 << 12;
 
-    private byte[] bytes = new byte[1 << 10];
+    private byte[] bytes = new byte[1 << 7];
     private int length;
     /** Whether the next value or field is preceded by a comma. */
     private boolean comma;

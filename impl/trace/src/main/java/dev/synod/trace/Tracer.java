@@ -67,7 +67,7 @@ public final class Tracer implements Closeable {
     /** What messages call a step that has no action. */
     private static final String STUTTER = "(stuttering step)";
 
-    private record Pending(long n, String node, String clock, String action, String args, String state, EventDetails details) {
+    private record Pending(long n, String node, Stamp stamp, String action, String args, String state, EventDetails details) {
     }
 
     private final Durability durability;
@@ -409,8 +409,10 @@ public final class Tracer implements Closeable {
         Stamp stamp = new Stamp(clock);
         long n = ++logged;
         if (failure == null) {
-            waiting.add(new Pending(n, node, stamp.json(), action, args, state, details));
-            notifyAll();
+            waiting.add(new Pending(n, node, stamp, action, args, state, details));
+            if (waiting.size() == 1) {
+                notifyAll();
+            }
         }
         if (durability != Durability.SOON) {
             await(() -> written < n);
@@ -438,7 +440,7 @@ public final class Tracer implements Closeable {
         try {
             for (Queue<Pending> batch = next(); !batch.isEmpty(); batch = next()) {
                 for (Pending event : batch) {
-                    writer.writeJson(event.n, event.node, event.clock, event.action, event.args, event.state, event.details);
+                    writer.writeJson(event.n, event.node, event.stamp.json(), event.action, event.args, event.state, event.details);
                 }
                 writer.flush();
                 if (durability == Durability.DISK) {
