@@ -54,7 +54,8 @@ class JGroupsRaftTest {
         for (String fsync : List.of("-Dfsync=true", "-Dfsync=false")) {
             for (int round = 0; round < 6; round++) {
                 boolean traced = round % 2 == 1;
-                String output = run(Files.createTempDirectory(directory, "run"), traced, fsync, "throughput", 20_000);
+                String output = run(Files.createTempDirectory(directory, "run"), traced, fsync, "throughput",
+                        Integer.getInteger("synod.commands", 20_000));
                 assertThat(output).contains("commands per second");
                 System.out.println(fsync + ", traced " + traced + ", " + output.substring(output.indexOf("commands per")).strip());
             }

@@ -36,7 +36,7 @@ class MicroRaftTest {
     @ValueSource(ints = {3, 5})
     void manyRunsConform(int size) {
         try (SimulationTest<Object> test = unchanged(size, VARIANTS)) {
-            System.out.println(size + " nodes, " + test.check(1, 5_000));
+            System.out.println(size + " nodes, " + test.check(1, Integer.getInteger("synod.runs", 5_000)));
         }
     }
 

@@ -28,14 +28,14 @@ record RandomFaults(FaultDraws draws, double requestRate, int lateness, Chance c
     /** Returns the crashes, partitions and requests up to a time. */
     List<Event> ofNodes(List<String> nodes, long end) {
         List<Event> events = new ArrayList<>();
-        int[] stops = draws.stops(nodes.size(), (int) end, chance);
+        // A continued run keeps the stops of its prefix, and more would exceed the plan.
+        int[] stops = start == 0 && end > 0 ? draws.stops(nodes.size(), (int) Math.min(end, Integer.MAX_VALUE - 1), chance) : null;
         for (int i = 0; i < nodes.size(); i++) {
             List<String> node = List.of(nodes.get(i));
             repeat(events, end, () -> draws.untilCrash(chance), time -> new Event(Kind.CRASH, node, time, draws.downtime(chance)));
             repeat(events, end, () -> requestRate > 0 ? chance.waiting(nodes.size() / requestRate) : FaultDraws.NEVER,
                     time -> new Event(Kind.REQUEST, node, time, 0));
-            // A variation of a run keeps the stops of its prefix, and more would exceed the plan.
-            if (stops[i] != FaultDraws.NEVER && start == 0) {
+            if (stops != null && stops[i] != FaultDraws.NEVER) {
                 events.add(new Event(Kind.CRASH, node, stops[i], end));
             }
         }

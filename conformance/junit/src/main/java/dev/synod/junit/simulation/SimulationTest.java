@@ -144,7 +144,10 @@ public final class SimulationTest<M> implements AutoCloseable {
         return this;
     }
 
-    /** Makes every second run a variation of one that took a rare branch of the specification: the same prefix, then new faults. */
+    /**
+     * Spends up to half of the runs on continuing a run that has just taken a rare branch of the specification, with new faults and for
+     * another {@link #duration}.
+     */
     public SimulationTest<M> steered() {
         steered = true;
         return this;
@@ -199,16 +202,15 @@ public final class SimulationTest<M> implements AutoCloseable {
         if (runs < 1) {
             throw new IllegalArgumentException("Expected at least one run; found " + runs + ".");
         }
-        Steering steering = new Steering();
+        Steering steering = new Steering(schedule -> judge(simulate(schedule, RandomFaults.none())).replay().coverage());
         Coverage coverage = null;
         long steps = 0;
         for (int i = 0; i < runs; i++) {
             Chance chance = new Chance(seed + i);
-            Schedule parent = steered && i % 2 == 1 ? steering.parent(chance.split("parent")) : null;
-            long fork = parent == null ? 0 : chance.split("fork").between(1, (int) duration);
-            Run run = simulate(parent == null ? new Schedule(seed + i, duration, List.of())
-                    : new Schedule(parent.seed(), duration, parent.events().stream().filter(event -> event.time() < fork).toList()),
-                    new RandomFaults(faults, requestRate, lateness, chance.split("faults"), fork));
+            Schedule prefix = steered && i % 2 == 1 ? steering.prefix().orElse(null) : null;
+            Run run = simulate(prefix == null ? new Schedule(seed + i, duration, List.of())
+                    : new Schedule(prefix.seed(), prefix.end() + duration, prefix.events()),
+                    new RandomFaults(faults, requestRate, lateness, chance.split("faults"), prefix == null ? 0 : prefix.end() + 1));
             Judged judged = judge(run);
             steps += judged.replay().events();
             Optional<Finding> finding = difference(run).or(() -> Optional.ofNullable(judged.finding()));
@@ -216,7 +218,7 @@ public final class SimulationTest<M> implements AutoCloseable {
                 return new Result(seed, i + 1, steps, coverage, finding);
             }
             Coverage taken = Objects.requireNonNull(judged.replay().coverage());
-            steering.add(run.schedule(), taken);
+            steering.add(run.schedule(), taken, prefix == null);
             coverage = coverage == null ? taken : coverage.plus(taken);
         }
         return new Result(seed, runs, steps, coverage, Optional.empty());

@@ -185,6 +185,42 @@ class SimulationTestTest {
         assertThat(test.network(NetworkKind.CAUSAL).search(1, 5).finding()).isEmpty();
     }
 
+    /** Each duplicate takes the server one stage further, and a run has 0.1 of them on average. The fourth is a bug. */
+    @Test
+    void steeringFindsABugBehindSeveralRareBranches() {
+        SimulationTest<Integer> test = stages();
+
+        assertThat(test.search(1, 150).finding()).isEmpty();
+        assertThat(test.steered().search(1, 150).finding().orElseThrow().thrown()).hasMessage("the fourth duplicate");
+    }
+
+    static SimulationTest<Integer> stages() {
+        Function<Host<Integer>, SimulatedNode<Integer>> staged = host -> new Desk(host) {
+            @Override
+            public void start() {
+                host.step("Tick").log();
+            }
+
+            @Override
+            public void request(int number) {
+                host.send(host.name().equals("client") ? "server" : "client", number);
+            }
+
+            @Override
+            public void receive(String from, Integer number) {
+                if (host.name().equals("server") && !held.add(number)) {
+                    if (++issued == 4) {
+                        throw new IllegalStateException("the fourth duplicate");
+                    }
+                    host.step("Stage" + issued).log();
+                }
+            }
+        };
+        return SimulationTest.of(Replayer.ofModule(Path.of("src/test/resources/model/Stages.tla")), Tracer.of("Stages"),
+                List.of("client", "server"), staged).faults(FaultPlan.parse("duplication=0.01")).duration(Duration.ofSeconds(1))
+                .requestsEvery(Duration.ofMillis(50));
+    }
+
     @Test
     void malformedSchedulesAreExplained() {
         assertThatThrownBy(() -> Schedule.parse("crash(a)@1")).hasMessageContaining("starts with seed=");
