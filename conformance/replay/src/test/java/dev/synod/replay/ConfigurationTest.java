@@ -114,7 +114,9 @@ class ConfigurationTest {
         String config = "\uFEFFSPECIFICATION Spec\r\nCONSTANTS N = 3 front = front Door = {front}\r\nPROPERTIES\r\n";
         assertThat(result("Doors.tla", config, "{\"v\":3}\n").verdict()).isInstanceOf(Verdict.Ok.class);
         assertThat(result("Doors.tla", config + "CONSTANT unused = unused", "{\"v\":3}\n").verdict()).isInstanceOf(Verdict.Ok.class);
-        assertThat(result("Doors.tla", config + "CONSTANT unused = 1", "{\"v\":3}\n").exitCode()).isEqualTo(2);
+        ReplayResult unused = result("Doors.tla", config + "CONSTANT unused = 1", "{\"v\":3}\n");
+        assertThat(unused.verdict()).isInstanceOf(Verdict.Ok.class);
+        assertThat(unused.warnings()).anyMatch(note -> note.contains("gives a value for unused, which Doors neither declares nor defines"));
     }
 
     @Test
@@ -164,7 +166,7 @@ class ConfigurationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "CONSTANT N = 3 M = 4 | M, which is not a constant | constants are N",
+        "CONSTANT N = 3 n = 4 | n, which is not a constant | if N is meant",
         "CONSTANT N = 3 Limmit <- Two | Limmit | Limit, Two",
         "CONSTANT N = 3 Limit <- Tow | Tow | Limit, Two",
         "CONSTANT N = 3 Limit <- Twice | which has 1 parameters | Limit, which has 0",

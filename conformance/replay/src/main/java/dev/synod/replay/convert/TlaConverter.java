@@ -178,8 +178,9 @@ public final class TlaConverter {
             given.add(header.nullConstant());
         }
         given.addAll(configuration.substitutions().keySet());
-        // A configuration may give a definition another value, too.
-        given.removeIf(c -> configuration.gives(c) && !actions.constants().contains(c) && actions.defines(c));
+        // A configuration may give a definition another value, too, or one to a name that the module lacks.
+        given.removeIf(c -> configuration.gives(c) && !actions.constants().contains(c)
+                && (actions.defines(c) || configuration.constants().containsKey(c)));
         if (!given.equals(actions.constants())) {
             throw new SpecException(trace.name() + ": the header gives the constants " + String.join(", ", given)
                     + ", and " + spec + " has " + String.join(", ", actions.constants()) + ". Correct the header");
@@ -319,8 +320,10 @@ public final class TlaConverter {
             config.append("  ").append(header.nullConstant()).append(" = ").append(header.nullConstant()).append('\n');
         }
         constants.forEach((constant, value) -> {
-            module.append(CONSTANT).append(constant).append(" == ").append(text.of(value)).append('\n');
-            config.append("  ").append(constant).append(" <- ").append(CONSTANT).append(constant).append('\n');
+            if (actions.constants().contains(constant) || actions.defines(constant)) {
+                module.append(CONSTANT).append(constant).append(" == ").append(text.of(value)).append('\n');
+                config.append("  ").append(constant).append(" <- ").append(CONSTANT).append(constant).append('\n');
+            }
         });
         module.append('\n');
     }

@@ -4,16 +4,18 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** Finds names that are likely to mean the same, since one of them is misspelt. */
-final class SimilarNames {
+@API(status = API.Status.INTERNAL)
+public final class SimilarNames {
     /** So many letters of a name allow for one that is wrong. */
     private static final int LETTERS_FOR_A_MISTAKE = 4;
 
     private SimilarNames() {}
 
     /** Returns the name that is most like another one, if any is like it. */
-    static Optional<String> nearest(String name, Collection<String> known) {
+    public static Optional<String> nearest(String name, Collection<String> known) {
         return known.stream().filter(other -> areSimilar(name, other))
                 .min(Comparator.comparingInt(other -> distance(letters(name), letters(other))));
     }

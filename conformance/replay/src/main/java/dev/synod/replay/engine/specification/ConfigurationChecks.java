@@ -6,6 +6,7 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol.Declared;
 import dev.synod.trace.TraceHeader;
+import dev.synod.trace.reader.SimilarNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -59,12 +60,24 @@ record ConfigurationChecks(Path module, ResolvedSpec root, TraceHeader header, S
         }
         for (String given : header.constants().keySet()) {
             boolean configured = configuration.constants().containsKey(given);
-            if (!declared.contains(given) && !configuration.declaresModelValue(given)
-                    && !(configured && root.definition(given).isPresent())) {
+            String meant = configured && isUnused(given) ? SimilarNames.nearest(given, root.names().keySet()).orElse(null) : null;
+            if (!declared.contains(given) && !configured || meant != null) {
                 throw new SpecException((configured ? configuration.file() : "the header") + " gives a value for " + given
-                        + ", which is not a constant of " + module + ". Its constants are " + listed);
+                        + ", which is not a constant of " + module + ". Its constants are " + listed
+                        + (meant == null ? "" : ". Correct it if " + meant + " is meant, or remove it"));
             }
         }
+    }
+
+    private boolean isUnused(String name) {
+        return !root.names().containsKey(name) && !configuration.declaresModelValue(name);
+    }
+
+    /** Returns a note on the values for names that the module lacks, and that look like no misspelling. TLC ignores them too. */
+    List<String> unused() {
+        List<String> names = configuration.constants().keySet().stream().filter(this::isUnused).toList();
+        return names.isEmpty() ? List.of() : List.of(configuration.file() + " gives a value for " + String.join(", ", names) + ", which "
+                + root.name() + " neither declares nor defines; that has no effect");
     }
 
     /** Returns the number of parameters of a constant or definition; 0 for any other name. */

@@ -366,7 +366,7 @@ public final class SpecLoader {
         return places;
     }
 
-    List<String> passedOver() {
-        return passedOver;
+    List<String> notes() {
+        return Stream.concat(checks.unused().stream(), passedOver.stream()).toList();
     }
 }
