@@ -10,10 +10,14 @@ import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
@@ -61,6 +65,19 @@ public final class Evaluator {
         } catch (EvalException e) {
             throw e.at(formula.position());
         }
+    }
+
+    /** Returns the truth of an assumption, without the conjuncts about TLC's settings and registers, which only TLC can evaluate. */
+    public boolean grants(Expr assumption) {
+        for (Expr conjunct : Exprs.conjuncts(assumption)) {
+            Set<Definition> used = new HashSet<>();
+            Exprs.reach(conjunct, used, part -> { });
+            if (used.stream().noneMatch(definition -> definition.is("TLC", "TLCGet") || definition.is("TLC", "TLCSet"))
+                    && !holds(conjunct, engine.top(), engine.unknown(), engine.unknown())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns whether a value is in a set, without building the set where that can be avoided. One of another kind is not. */

@@ -7,13 +7,10 @@ import dev.synod.engine.TemporalFormula.When;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Step;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -117,14 +114,6 @@ public final class ModelSearch {
         }
     }
 
-    /** Returns whether an assumption is about the settings of TLC, which only TLC can check. */
-    private static boolean asksTlc(Expr assumption) {
-        boolean[] asks = {false};
-        Exprs.reach(assumption, new HashSet<>(),
-                part -> asks[0] |= part instanceof Expr.Call call && call.symbol() instanceof Definition used && used.is("TLC", "TLCGet"));
-        return asks[0];
-    }
-
     private final class Worker {
         private final Evaluator evaluator = new Evaluator(engine);
         private final List<List<State>> found = new ArrayList<>();
@@ -165,8 +154,7 @@ public final class ModelSearch {
 
         void begin() {
             for (Step statement : engine.spec().statements()) {
-                if (statement.claim() instanceof Step.Assume assumed && !asksTlc(assumed.statement())
-                        && !holds(assumed.statement(), engine.unknown(), engine.unknown())) {
+                if (statement.claim() instanceof Step.Assume assumed && !evaluator.grants(assumed.statement())) {
                     fail(Verdict.ASSUMPTION, "the assumption at " + statement.position(), null);
                     return;
                 }

@@ -31,7 +31,6 @@ import dev.synod.spec.resolved.Symbol.Declared;
 import dev.synod.trace.TraceHeader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -278,9 +277,7 @@ public final class SpecLoader {
         for (Step statement : engine.spec().statements()) {
             String why;
             try {
-                why = !(statement.claim() instanceof Step.Assume assumed) || Exprs.conjuncts(assumed.statement()).stream()
-                        .allMatch(conjunct -> isAboutTlc(conjunct)
-                                || evaluator.holds(conjunct, engine.top(), engine.unknown(), engine.unknown())) ? null : "is false";
+                why = !(statement.claim() instanceof Step.Assume assumed) || evaluator.grants(assumed.statement()) ? null : "is false";
             } catch (EvalException | LimitException e) {
                 why = "has no value: " + Evaluation.message(e);
             }
@@ -295,13 +292,6 @@ public final class SpecLoader {
                         + " be a state predicate");
             }
         }
-    }
-
-    /** Returns whether an assumption reads TLC's settings or sets its registers, which says nothing about a behaviour. */
-    private static boolean isAboutTlc(Expr assumption) {
-        Set<Definition> used = new HashSet<>();
-        Exprs.reach(assumption, used, part -> { });
-        return used.stream().anyMatch(definition -> definition.is("TLC", "TLCGet") || definition.is("TLC", "TLCSet"));
     }
 
     private Definition definition(String name) {
