@@ -31,7 +31,7 @@ class Cvc5 {
                 answer.append(command.invoke(solver, parser.getSymbolManager()));
             }
             return answer.toString().strip();
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             return "error: " + e.getMessage();
         } finally {
             Context.deletePointers();

@@ -82,7 +82,7 @@ final class ProveCommand implements Callable<Integer> {
     private int seconds;
 
     @Option(names = "--export-smt", paramLabel = "DIR",
-            description = "Write the obligations of structured proofs to this folder as SMT-LIB scripts, for other solvers.")
+            description = "Write the obligations to this folder as SMT-LIB scripts, for other solvers.")
     private Path export;
 
     @Option(names = "--tlapm", paramLabel = "PROGRAM", arity = "0..1", fallbackValue = "tlapm",
@@ -114,7 +114,7 @@ final class ProveCommand implements Callable<Integer> {
                 out.println("  warning: " + tlapm + " is not run, because the module has no written proofs");
             }
             if (export != null) {
-                out.println("  warning: nothing is exported, because the module has no written proofs");
+                out.println("  " + prover.export(module, library, export) + " SMT-LIB scripts written to " + export);
             }
             Set<String> reasons = new HashSet<>();
             ProofResult result = prover.prove(module, library, each -> tell(each, reasons, out));

@@ -6,7 +6,9 @@ import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.solver.Exporting;
 import dev.synod.tlc.UnusableInputException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -138,6 +140,24 @@ public final class Prover {
                     e.place() + " " + e.getMessage(), Optional.empty());
             each.accept(judged);
             return new ProofResult(specification.root(), List.of(judged), List.of(), List.of());
+        }
+    }
+
+    /**
+     * Writes the obligations as SMT-LIB scripts, and proves nothing. An obligation may have several scripts, and holds if all are
+     * unsatisfiable. One that is trivial or has no translation has none.
+     *
+     * @param module  the proof module's file
+     * @param library as above
+     * @param folder  where to write them
+     * @return the number of scripts
+     * @throws dev.synod.tlc.UnusableInputException as above, or if the specification has no translation
+     */
+    public int export(Path module, List<Path> library, Path folder) throws IOException {
+        try {
+            return Exporting.write(new Induction(FlatModule.read(module, library, replaced), invariant, without, sizes), folder);
+        } catch (UntranslatableException e) {
+            throw untranslatable(module, e);
         }
     }
 

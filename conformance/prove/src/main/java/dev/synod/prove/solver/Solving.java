@@ -215,14 +215,12 @@ public final class Solving {
             return given.stream().filter(p -> p.name().isEmpty() || names.contains(p.name())).toList();
         }
 
-        /** Returns the question in the solver's language, with what some names say. */
-        String text(Set<String> names) {
-            List<Part> formulas = new ArrayList<>(given.stream().filter(p -> p.name().isEmpty() || names.contains(p.name())).toList());
+        /** Returns the question as an SMT-LIB script, which is unsatisfiable if the goal follows. */
+        public String script() {
+            List<Part> formulas = new ArrayList<>(given);
             formulas.add(goal);
             formulas.addAll(about(Stream.concat(facts.stream(), dear.stream()).toList(), formulas));
-            Solver solver = z3.mkSolver();
-            solver.add(formulas.stream().map(Part::is).toArray(BoolExpr[]::new));
-            return solver.toString();
+            return z3.benchmarkToSMTString("", "ALL", "unknown", "", formulas.stream().map(Part::is).toArray(BoolExpr[]::new), z3.mkTrue());
         }
 
         private long shared(Part part) {

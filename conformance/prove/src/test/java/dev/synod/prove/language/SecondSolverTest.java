@@ -4,17 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.Prover;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** cvc5 accepts the exported obligations of the bundled proofs in steps, and finds a model of none. */
+/** cvc5 accepts the exported obligations of bundled proofs, and finds a model of none. */
 @Tag("deep")
 class SecondSolverTest {
     @TempDir
@@ -29,13 +31,32 @@ class SecondSolverTest {
         return output.lines().toList();
     }
 
+    @BeforeAll
+    static void cvc5IsThere() {
+        assumeTrue(SecondSolverTest.class.getResource("/io/github/cvc5/Solver.class") != null, "cvc5 is a dependency of the profile deep");
+    }
+
+    /** The larger automatic proofs export hundreds of megabytes. */
     @Test
-    void agreesAsFarAsItDecides() throws IOException, InterruptedException {
-        assumeTrue(getClass().getResource("/io/github/cvc5/Solver.class") != null, "cvc5 is a dependency of the profile deep");
+    void agreesWithAutomaticProofs() throws IOException, InterruptedException {
+        for (String module : List.of("lib/Voting", "agreement/set-agreement/SetAgreement", "deadlock/two-locks/TwoLocks",
+                "election/chang-roberts/ChangRoberts", "mutex/lamport-mutex/LamportMutex", "mutex/raymond/Raymond",
+                "mutex/ricart-agrawala/RicartAgrawala", "traversal/tarry/Tarry")) {
+            assertThat(new Prover().export(Path.of("..", "..", "specs", module + "_proof.tla"), List.of(), folder)).isPositive();
+        }
+        agreesAsFarAsItDecides();
+    }
+
+    @Test
+    void agreesWithProofsInSteps() throws IOException, InterruptedException {
         for (Path module : WrittenProofsTest.inSteps()) {
             assertThat(new ProofChecker().remembering(Path.of("target", "proofs")).exporting(folder)
                     .check(module, List.of(Path.of("..", "..", "specs", "lib")), leaf -> { }).verdict()).isEqualTo(ProofVerdict.PROVED);
         }
+        agreesAsFarAsItDecides();
+    }
+
+    private void agreesAsFarAsItDecides() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("false.smt2"), "(set-logic ALL) (declare-const x Int) (assert (not (> x 0))) (check-sat)");
         List<String> answers = new ArrayList<>(answers(folder));
 

@@ -1,0 +1,54 @@
+package dev.synod.prove.solver;
+
+import dev.synod.files.OutputFile;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.Obligation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes the obligations of an automatic proof as SMT-LIB scripts. */
+@NullMarked
+public final class Exporting {
+    private static final Pattern STRING_OR_QUOTED_SYMBOL = Pattern.compile("\"[^\"]*+\"|\\|(?:[^|\\\\]++|\\\\.)*+\\|");
+
+    private Exporting() {
+    }
+
+    /** Renames the symbols that Z3 prints with a backslash, which SMT-LIB forbids. */
+    private static String standard(String script) {
+        Map<String, String> renamed = new HashMap<>();
+        return STRING_OR_QUOTED_SYMBOL.matcher(script).replaceAll(found -> Matcher.quoteReplacement(
+                found.group().startsWith("|") && found.group().contains("\\")
+                        ? renamed.computeIfAbsent(found.group(), symbol -> "renamed!" + renamed.size()) : found.group()));
+    }
+
+    /** Writes {@code MODULE-OBLIGATION-PART.smt2} for each part of each obligation, and returns how many files these are. */
+    public static int write(Induction induction, Path folder) throws IOException {
+        Induction.Translation translation = induction.translate(Z3Library::open, null, true);
+        try {
+            Files.createDirectories(folder);
+            int scripts = 0;
+            List<Obligation> all = translation.obligations;
+            for (int i = 0; i < all.size(); i++) {
+                List<Obligation.Task> tasks = all.get(i).tasks();
+                for (int part = 0; part < tasks.size(); part++, scripts++) {
+                    try (Solving.Question question = new Solving.Question(translation.logic, tasks.get(part))) {
+                        String file = induction.specification().root() + "-" + (i + 1) + "-" + (part + 1) + ".smt2";
+                        OutputFile.writeString(folder.resolve(file),
+                                "; " + all.get(i).name().replaceAll("\\s+", " ") + "\n" + standard(question.script()));
+                    }
+                }
+            }
+            return scripts;
+        } finally {
+            translation.logic.z3.close();
+        }
+    }
+}
