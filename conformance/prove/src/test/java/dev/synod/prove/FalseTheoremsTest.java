@@ -168,6 +168,10 @@ class FalseTheoremsTest {
             an @ under UNCHANGED in a LET
             VARIABLE r; THEOREM ASSUME r \\in [a : Nat], r' \\in [a : Nat] PROVE [r EXCEPT !.a = LET k == @ IN UNCHANGED k].a OBVIOUS
 
+            EXCEPT outside the domain changes nothing, but only of a function
+            THEOREM ASSUME NEW f, NEW a, «TRUE|f \\in [Nat -> SUBSET Nat]»
+              PROVE 1 \\in [f EXCEPT ![a] = f[a] \\cup {2}][a] <=> 1 \\in f[a] OBVIOUS
+
             an @ within a primed EXCEPT
             VARIABLE r; THEOREM ASSUME r \\in [a : Nat], r' \\in [a : Nat] PROVE ([r EXCEPT !.a = @].a)' = r«|'».a OBVIOUS
 

@@ -77,6 +77,8 @@
 (assert (forall ((f U) (a U) (v U) (x U))
   (! (=> (mem x (dom f)) (or (= x a) (= (app (except f a v) x) (app f x))))
      :pattern ((app (except f a v) x)) :pattern ((except f a v) (app f x)))))
+(assert (forall ((f U) (a U) (v U))
+  (! (=> (isfcn f) (or (mem a (dom f)) (= (except f a v) f))) :pattern ((app (except f a v) a)))))
 
 ;; len isseq
 (declare-fun len (U) U)
