@@ -89,6 +89,20 @@ class RandomOperatorsTest {
                 .contains("is false");
     }
 
+    @Test
+    void aRandomConstantThatDependsOnAnotherIsNotDrawnAgain() {
+        TestTrace.of(folder, """
+                ---- MODULE Nested ----
+                EXTENDS Integers, TLC
+                VARIABLE x
+                Most == RandomElement(2..3)
+                Pick == RandomElement(1..Most)
+                Init == x = 0
+                Next == x' = Pick
+                ====
+                """).shared("x").event("n", "Next", null, "{'x':1}").event("n", "Next", null, "{'x':2}").isUnknown();
+    }
+
     private TestTrace steps(int... values) {
         TestTrace trace = TestTrace.of(folder, """
                 ---- MODULE Stride ----

@@ -31,24 +31,29 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record DrawnConstants(Map<String, SetValue> possible) {
+    private static final DrawnConstants NONE = new DrawnConstants(Map.of());
     private static final String DEFINITION = SpecLoader.PREFIX + "Drawn_";
     private static final String VALUES = SpecLoader.PREFIX + "Possible_";
 
-    /** Finds those that some definitions use. One whose values cannot be computed is left out, so that evaluating it fails. */
+    /**
+     * Finds those that some definitions use. If one of them cannot be replaced, none is, so that evaluating them fails: one that depended
+     * on a replaced one would be a constant no more, and would seem to be drawn in each step.
+     */
     static DrawnConstants of(Engine engine, List<Definition> roots) {
         Set<Definition> used = new HashSet<>();
         roots.forEach(root -> Exprs.reach(root.body(), used, part -> { }));
         RandomChoices choices = new RandomChoices();
         Map<String, SetValue> possible = new TreeMap<>();
-        for (Definition definition : used) {
+        for (Definition definition : used.stream().filter(choices::isDrawnOnce).toList()) {
             String name = definition.name();
-            if (definition.equals(engine.spec().names().get(name)) && name.matches("\\w+") && choices.isDrawnOnce(definition)
-                    && !engine.spec().names().containsKey(variable(name))) {
-                try {
-                    possible.put(name, SetValue.cast(new Evaluator(engine).value(choices.values(definition.body()))));
-                } catch (EvalException | LimitException e) {
-                    possible.remove(name);
-                }
+            if (!definition.equals(engine.spec().names().get(name)) || !name.matches("\\w+")
+                    || engine.spec().names().containsKey(variable(name))) {
+                return NONE;
+            }
+            try {
+                possible.put(name, SetValue.cast(new Evaluator(engine).value(choices.values(definition.body()))));
+            } catch (EvalException | LimitException e) {
+                return NONE;
             }
         }
         return new DrawnConstants(possible);
