@@ -153,7 +153,7 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
         String shown = text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
         if (!constant.module().isEmpty()) {
             throw error(file, constant.name(), shown,
-                    "NAME = VALUE or NAME <- DEFINITION; a value in one module is for TLC only");
+                    "NAME <- [MODULE]DEFINITION, with the value in that definition; a value in one module is for TLC only");
         }
         TlaValue parsed = TlaValue.parse(value);
         if (parsed instanceof TlaValue.Unread) {
