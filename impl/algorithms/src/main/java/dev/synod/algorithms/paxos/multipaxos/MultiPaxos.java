@@ -607,7 +607,10 @@ public class MultiPaxos extends Machine<MultiPaxos.Replica, MultiPaxos.Message> 
 
     /** Commands of the clients, by their numbers, for who leads. */
     Stream<Command> commands(Replica p) {
-        return p.status() != LEADER ? Stream.empty() : IntStream.iterate(1, n -> n > 0 && (commands == 0 || n <= commands), n -> n + 1).boxed()
+        if (p.status() != LEADER || clients.isEmpty()) {
+            return Stream.empty();
+        }
+        return IntStream.iterate(1, n -> n > 0 && (commands == 0 || n <= commands), n -> n + 1).boxed()
                 .flatMap(n -> clients.stream().map(client -> new Command(client, n, "op" + n)));
     }
 
