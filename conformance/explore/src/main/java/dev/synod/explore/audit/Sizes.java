@@ -30,6 +30,8 @@ final class Sizes {
     private static final int MOST_NODES = 12;
     /** Enough for four levels in algorithms that halve their candidates. */
     private static final int LARGE = 9;
+    /** A sweep runs the algorithm's settings with odd sizes only. */
+    private static final List<Integer> EVEN = List.of(2, 4);
     private static final List<FaultPlan> FAULTS = List.of(FaultPlan.parse("delay=1..20"), FaultPlan.ALL,
             FaultPlan.parse("crash=0.05,delay=1..5"));
 
@@ -54,10 +56,18 @@ final class Sizes {
         return IntStream.range(0, count).mapToObj(i -> all.get(all.size() - 1 - i * (all.size() - 1) / count)).toList();
     }
 
-    /** Returns further schedules of the derived size alone, for an audit that may take long. */
+    /** Returns further schedules for an audit that may take long: of the derived size, and of each setting with an even size. */
     static List<Schedule> more(AlgorithmProvider<?, ?> algorithm, long seed, long steps) {
-        return derived(algorithm).map(derived -> of(derived,
-                derived.network().inRounds() && derived.mostTraitors() > 0 ? MORE_IN_ROUNDS : MORE, seed, steps)).orElse(List.of());
+        List<Schedule> more = new ArrayList<>(derived(algorithm).map(derived -> of(derived,
+                derived.network().inRounds() && derived.mostTraitors() > 0 ? MORE_IN_ROUNDS : MORE, seed, steps)).orElse(List.of()));
+        for (int nodes : EVEN) {
+            if (ensemble(algorithm, nodes, Map.of()).isPresent()) {
+                algorithm.settings(algorithm.nodes(nodes)).forEach(options -> ensemble(algorithm, nodes, options).ifPresent(ensemble ->
+                        more.add(new Schedule(nodes, FAULTS.get(0).possible(ensemble), algorithm.policies().get(0), seed + more.size(), steps,
+                                options))));
+            }
+        }
+        return more;
     }
 
     private static List<Schedule> of(Ensemble<?, ?> derived, int count, long seed, long steps) {

@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,8 @@ final class Comparison<S extends Record> {
     private final @Nullable Guards<S> guards;
     /** The messages under way to the node that is being compared. */
     private List<Record> arriving = List.of();
+    /** A {@link Copies copy} of that node's state, in a guided check. */
+    private @Nullable S copy;
 
     /** What all comparisons of an algorithm have come to. */
     static final class Tally {
@@ -138,6 +141,7 @@ final class Comparison<S extends Record> {
         tally.states++;
         State state = translation.of(world);
         arriving = world.network().underWayTo(node).map(Letter::message).filter(Objects::nonNull).toList();
+        copy = guards == null ? null : Copies.record(world.states().get(node));
         Machine<S, ?> machine = ensemble.machines().get(node);
         for (Disjunct disjunct : disjuncts) {
             for (MachineAction<S> action : machine.actions()) {
@@ -258,6 +262,8 @@ final class Comparison<S extends Record> {
                     OFFSETS.forEach(number -> chosen.add(IntValue.of(number)));
                 } else if (chosen.isEmpty() && parameters.get(position).type() == Set.class) {
                     chosen.add(ArraySet.of(List.of()));
+                } else if (chosen.isEmpty() && parameters.get(position).kind() == Parameter.Kind.CHOSEN) {
+                    world.lastArguments(action.name()).ifPresent(earlier -> chosen.add(values.of(earlier.get(position))));
                 }
                 chosen.removeIf(value -> !range.contains(value));
             }
@@ -273,12 +279,7 @@ final class Comparison<S extends Record> {
 
         private void compare(List<Value> arguments, Context.Item call) {
             tally.steps++;
-            List<State> allowed = new ArrayList<>();
-            boolean cut = evaluator.nextStates(List.of(call), state, engine.unknown(),
-                    next -> allowed.add(next) && allowed.size() == MOST_SUCCESSORS);
-            if (cut || !allowed.stream().allMatch(next -> translation.compared().stream().allMatch(each -> next.find(each) != null))) {
-                throw new LimitException("the action does not determine a few next states");
-            }
+            List<State> allowed = successors(call, state);
             boolean moves = allowed.stream().anyMatch(next -> !translation.agree(state, next));
             if (guards != null) {
                 guards.observe(new SpecCoverage.Place<>(world, node, tally.origin), action.name(), call, state, !allowed.isEmpty(),
@@ -303,8 +304,64 @@ final class Comparison<S extends Record> {
             enabled = moves ? arguments : enabled;
             List<List<Letter>> ways = world.letters(node, action, objects);
             if (!ways.isEmpty()) {
-                compare(arguments, attempt(objects, ways.get(0)), ways, allowed, moves);
+                Transition<S> step = attempt(world.states().get(node), objects, ways.get(0));
+                compare(arguments, step, ways, allowed, moves);
+                if (step != null && world.network().repeats() && !isRefined()) {
+                    compareAfterLoss(arguments, call, step, ways.get(0));
+                }
+                if (copy != null && !action.isEnvironment()) {
+                    compareOnCopies(arguments, step, objects, ways.get(0));
+                }
             }
+        }
+
+        /** A set of messages does not show what is sent again, so the step is also compared as if all had been lost. */
+        private void compareAfterLoss(List<Value> arguments, Context.Item call, Transition<S> step, List<Letter> taken) {
+            List<Letter> sent = ensemble.letters(node, step);
+            if (mayLackReceivers(sent)) {
+                return;
+            }
+            State next = translation.after(world.after(node, step, taken), List.of());
+            // The action may ask whether its message is in the network. If it reads others too, nothing is compared.
+            for (List<Letter> left : taken.isEmpty() ? List.of(taken) : List.of(List.<Letter>of(), taken)) {
+                State before = translation.holding(state, left);
+                State own = translation.holding(next, Stream.concat(left.stream(), sent.stream()).toList());
+                List<State> allowed = successors(call, before).stream()
+                        .filter(other -> translation.agree(translation.holding(other, List.of()), translation.holding(own, List.of()))).toList();
+                if (allowed.stream().anyMatch(other -> translation.agree(other, own, true))) {
+                    return;
+                } else if (!allowed.isEmpty()) {
+                    DifferenceException difference = difference(arguments,
+                            "the specification sends a message again that may have been lost, and the code does not", List.of());
+                    difference.lines.add("  spec      " + translation.change(before, allowed.get(0)));
+                    difference.lines.add("  code      " + translation.change(before, own));
+                    throw difference;
+                }
+            }
+        }
+
+        private void compareOnCopies(List<Value> arguments, @Nullable Transition<S> step, List<@Nullable Object> objects,
+                List<Letter> taken) {
+            List<@Nullable Object> copies = new ArrayList<>();
+            objects.forEach(object -> copies.add(Copies.of(object)));
+            Transition<S> again = attempt(Objects.requireNonNull(copy), copies, taken);
+            if (!Objects.equals(step == null ? null : step.step(), again == null ? null : again.step())) {
+                DifferenceException difference = difference(arguments, "the code takes another step in an equal copy of its state: it "
+                        + "compares numbers, strings or records with == or !=, where it needs equals", List.of());
+                difference.lines.add("  code      " + (step == null ? "disabled" : step.step()));
+                difference.lines.add("  copy      " + (again == null ? "disabled" : again.step()));
+                throw difference;
+            }
+        }
+
+        private List<State> successors(Context.Item call, State from) {
+            List<State> allowed = new ArrayList<>();
+            boolean cut = evaluator.nextStates(List.of(call), from, engine.unknown(),
+                    next -> allowed.add(next) && allowed.size() == MOST_SUCCESSORS);
+            if (cut || !allowed.stream().allMatch(next -> translation.compared().stream().allMatch(each -> next.find(each) != null))) {
+                throw new LimitException("the action does not determine a few next states");
+            }
+            return allowed;
         }
 
         /** The specification's network may not know receivers. A traitor, though, is free to leave a node out. */
@@ -323,8 +380,7 @@ final class Comparison<S extends Record> {
             }
         }
 
-        private @Nullable Transition<S> attempt(List<@Nullable Object> objects, List<Letter> taken) {
-            S own = world.states().get(node);
+        private @Nullable Transition<S> attempt(S own, List<@Nullable Object> objects, List<Letter> taken) {
             if (action.isEnvironment()) {
                 return ensemble.machines().get(node).crash(own).orElse(null);
             } else if (action.receivesRound()) {

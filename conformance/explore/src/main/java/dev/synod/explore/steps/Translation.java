@@ -139,6 +139,15 @@ final class Translation<S extends Record> {
         return new State(next);
     }
 
+    /** Returns a state whose network, which is a set, holds just the messages of some letters. */
+    State holding(State given, List<Letter> letters) {
+        Value[] next = given.toArray();
+        if (network != null) {
+            next[network.index()] = ArraySet.of(letters.stream().map(letter -> values.ofMessage(letter.message())).toList());
+        }
+        return new State(next);
+    }
+
     @SuppressWarnings("ReferenceEquality") // What is not the same object is translated again, which is only slower.
     private void setComponents(World<S> from, World<S> to, Value[] next) {
         for (int node = 0; node < nodes.size(); node++) {
@@ -169,11 +178,11 @@ final class Translation<S extends Record> {
         return compared.stream().allMatch(variable -> one.get(variable).equals(other.get(variable)));
     }
 
-    /** Returns whether the code's next state is the specification's; if allowed, with fewer messages in a network that is a set. */
-    boolean agree(State code, State spec, boolean maySendLess) {
-        return compared.stream().allMatch(variable -> code.get(variable).equals(spec.get(variable))
+    /** Returns whether two states agree; if allowed, the first may have fewer messages in a network that is a set. */
+    boolean agree(State one, State other, boolean maySendLess) {
+        return compared.stream().allMatch(variable -> one.get(variable).equals(other.get(variable))
                 || (maySendLess && variable.equals(network) && !ensemble.network().isReliable()
-                        && Sets.subset(SetValue.cast(code.get(variable)), SetValue.cast(spec.get(variable)))));
+                        && Sets.subset(SetValue.cast(one.get(variable)), SetValue.cast(other.get(variable)))));
     }
 
     /** Returns how the compared variables differ between two states, in TLA+. */

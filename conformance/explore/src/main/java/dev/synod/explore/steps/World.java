@@ -37,6 +37,16 @@ record World<S extends Record>(Ensemble<S, ?> ensemble, List<S> states, Network 
         return past == null ? "" : past.step().action().name();
     }
 
+    /** Returns the arguments of the latest step of an action; empty if it was not taken on the way here. */
+    Optional<List<@Nullable Object>> lastArguments(String action) {
+        for (Past<S> step = past; step != null; step = step.before()) {
+            if (step.step().action().name().equals(action)) {
+                return Optional.of(step.step().arguments());
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Returns whether the step that led here received nothing. */
     boolean lastWasSpontaneous() {
         return past != null && !past.step().action().receives() && !past.step().action().receivesRound();

@@ -27,6 +27,16 @@ class DeepChecksTest {
     }
 
     @Test
+    void aLongAuditRunsEachSettingWithEvenSizesToo() {
+        AlgorithmProvider<?, ?> algorithm = Algorithms.named("time-slice");
+
+        for (int nodes : List.of(2, 4)) {
+            assertThat(Sizes.more(algorithm, 1, 100)).filteredOn(schedule -> schedule.nodes() == nodes).extracting(Schedule::options)
+                    .isNotEmpty().isEqualTo(algorithm.settings(algorithm.nodes(nodes)));
+        }
+    }
+
+    @Test
     void anAlgorithmThatWaitsForAllNodesMakesNoProgress() {
         AlgorithmProvider<?, ?> synod = Algorithms.named("synod");
         ProgressCheck.Result right = ProgressCheck.of(synod, 2, 1);

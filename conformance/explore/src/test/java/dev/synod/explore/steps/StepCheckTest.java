@@ -2,6 +2,7 @@ package dev.synod.explore.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.algorithms.paxos.multipaxos.MultiPaxos;
 import dev.synod.explore.Schedule;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
@@ -10,6 +11,7 @@ import dev.synod.runtime.MachineAction;
 import dev.synod.runtime.Step;
 import dev.synod.runtime.Variant;
 import dev.synod.runtime.simulation.FaultPlan;
+import dev.synod.runtime.values.NodeId;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
@@ -121,6 +123,36 @@ class StepCheckTest {
         assertThat(difference(seeded(SYNOD, "SendNextBallot", (step, arguments) ->
                 Step.to(step.next()).send(SYNOD.nodes(2), step.sends().get(0).message())), 0))
                 .contains("has not sent the message to this node", "ReceiveNextBallot(\"p3\"");
+    }
+
+    @Test
+    void aMessageThatIsNotSentAgainIsFoundAlthoughTheSetOfMessagesHoldsIt() {
+        assertThat(difference(seeded(Algorithms.named("paxos"), "Retransmit", (step, arguments) -> Step.to(step.next())), 0))
+                .contains("sends a message again", "Retransmit(", "msgs gains {[", "code      changes nothing");
+    }
+
+    @Test
+    @SuppressWarnings({"BoxedPrimitiveEquality", "ReferenceEquality"}) // This is the seeded bug.
+    void aComparisonOfBoxesIsFoundWhileTheNumbersAreSmall() {
+        AlgorithmProvider<?, ?> boxed = seeded(SYNOD, "TryNewBallot", (step, arguments) -> {
+            Integer ballot = (Integer) arguments.get(1);
+            return ballot <= Byte.MAX_VALUE && ballot != Integer.valueOf(ballot.intValue()) ? Step.disabled() : step;
+        });
+        StepCheck<?, ?> check = new StepCheck<>(boxed, new StepCheck.Specification(SPECS.module(boxed.spec())), true);
+
+        assertThat(check.simulated(new Schedule(3, FaultPlan.NONE, boxed.policies().get(0), 1, 2), 0)).isFalse();
+        assertThat(String.join("\n", check.result().difference())).contains("where it needs equals", "copy      disabled");
+    }
+
+    @Test
+    void anActionWithoutCandidatesForARecordIsFound() {
+        AlgorithmProvider<?, ?> multiPaxos = Algorithms.named("multi-paxos");
+        AlgorithmProvider<?, ?> clientless = (AlgorithmProvider<?, ?>) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {AlgorithmProvider.class}, (proxy, method, arguments) -> method.getName().equals("machine")
+                        ? new MultiPaxos((NodeId) arguments[0], multiPaxos.nodes(3), List.of(), 0, 1)
+                        : method.invoke(multiPaxos, arguments));
+
+        assertThat(difference(clientless, 0)).contains("no candidate for its arguments", "Propose(");
     }
 
     @Test
