@@ -91,8 +91,18 @@ class ZyzzyvaTest {
     @Test
     @Tag("sweep")
     void clientsSeeOneOrder() {
+        clientsSeeOneOrder(1, 50);
+    }
+
+    @Test
+    @Tag("deep")
+    void clientsSeeOneOrderInAHundredFurtherRuns() {
+        clientsSeeOneOrder(51, 150);
+    }
+
+    private static void clientsSeeOneOrder(int firstSeed, int lastSeed) {
         int completed = 0;
-        for (long seed = 1; seed <= 50; seed++) {
+        for (long seed = firstSeed; seed <= lastSeed; seed++) {
             SimulationResult<Record> result = Simulation.of(new ZyzzyvaProvider()).nodes(7).seed(seed).steps(600)
                     .faults(FaultPlan.parse("delay=1..30,duplication=0.1,traitors=1")).run();
             List<List<Signed<Numbered>>> histories = result.states().values().stream()
@@ -103,7 +113,7 @@ class ZyzzyvaTest {
                 assertThat(histories).as("seed %d", seed).allMatch(h -> Zyzzyva.isPrefix(g, h) || Zyzzyva.isPrefix(h, g));
             }
         }
-        assertThat(completed).as("requests that were complete").isGreaterThan(50);
+        assertThat(completed).as("requests that were complete").isGreaterThan(lastSeed - firstSeed + 1);
     }
 
     /** Abraham and others 2017: a certificate of view 0 against what all have executed in view 1. */
