@@ -53,7 +53,7 @@ final class AuditCommand implements Callable<Integer> {
             description = "The maximum number of steps per schedule. Default: ${DEFAULT-VALUE}")
     private long steps;
 
-    @Option(names = "--explore", description = "Also explore each algorithm's small model: the code must reach the same states as the "
+    @Option(names = "--explore", description = "Also explore each algorithm's models: the code must reach the same states as the "
             + "specification, and as many as are pinned. Slow.")
     private boolean explore;
 

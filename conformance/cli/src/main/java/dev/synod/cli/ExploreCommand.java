@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,6 +61,9 @@ final class ExploreCommand implements Callable<Integer> {
 
     @Mixin
     private ModelOptions model;
+
+    @Option(names = "--model", paramLabel = "NAME", description = "Start from one of the algorithm's larger models instead of its small one.")
+    private String larger;
 
     @Option(names = "--mutant", paramLabel = "NAME", description = "Explore this mutant (a seeded bug); see synod list --json.")
     private String mutant;
@@ -124,7 +128,7 @@ final class ExploreCommand implements Callable<Integer> {
                     "see synod list; compile an algorithm of your own first, or name its --classpath");
         }
         PrintWriter err = spec.commandLine().getErr();
-        SmallModel explored = valence ? model.model(provider, provider.valenceModel()) : model.model(provider);
+        SmallModel explored = model.model(provider, larger != null ? larger(provider) : valence ? provider.valenceModel() : provider.smallModel());
         Explorer explorer = Explorer.of(provider, new SpecFolders(List.of(specs.folder(List.of(algorithm)))))
                 .model(explored)
                 .workers(workers)
@@ -157,6 +161,15 @@ final class ExploreCommand implements Callable<Integer> {
         }
         return random != null ? walk(explorer, explored)
                 : explore(explorer, depth == null && explored.equals(provider.smallModel()));
+    }
+
+    private SmallModel larger(AlgorithmProvider<?, ?> provider) {
+        Map<String, SmallModel> all = new TreeMap<>(provider.largerModels());
+        if (!all.containsKey(larger)) {
+            throw new UnusableInputException("--model", larger, "a larger model of " + algorithm,
+                    all.isEmpty() ? "it has none, so leave out --model" : "name one of " + String.join(", ", all.keySet()));
+        }
+        return all.get(larger);
     }
 
     /** @param own whether it is the whole of the algorithm's own small model; only what came of that is kept */

@@ -392,6 +392,17 @@ class CommandsTest {
     }
 
     @Test
+    void aLargerModelIsExploredByItsName() {
+        CommandRun larger = CommandRun.of("explore", "synod", "--specs", SPECS, "--model", "two-values", "--depth", "2");
+        CommandRun unknown = CommandRun.of("explore", "synod", "--specs", SPECS, "--model", "huge");
+
+        assertThat(larger.status()).as(larger.all()).isZero();
+        assertThat(larger.out()).contains("decrees=olive,wine");
+        assertThat(unknown.status()).isEqualTo(2);
+        assertThat(unknown.err()).contains("huge", "name one of two-values");
+    }
+
+    @Test
     void aBudgetAConstraintAndSymmetryArePartOfTheModel() throws IOException {
         CommandRun equal = CommandRun.of("explore", "synod", "--specs", SPECS, "--bound", "Nat={1}", "--no-tlc", "--json",
                 "--option", "decrees=olive,wine", "--crashes", "1", "--symmetry", "Decree", "--constraint",

@@ -246,7 +246,7 @@ class EveryAlgorithmTest {
     @Test
     @Execution(SAME_THREAD)
     void everyMistakeInWhatIsSentIsFound() throws InterruptedException {
-        // With all of Zyzzyva's actions this takes minutes. The audit's comparison of steps checks what those send.
+        // Zyzzyva's other actions take too long here; LargerModelsTest plants mistakes in them.
         boolean within = subject.algorithm.name().equals("zyzzyva");
         PlantedSends sends = within ? subject.explorer().plantedWithin(PlantedSends.WALKS, PlantedSends.STEPS, 1)
                 : subject.explorer().planted(PlantedSends.WALKS, PlantedSends.STEPS, 1);

@@ -226,4 +226,12 @@ public interface AlgorithmProvider<S extends Record, M> {
     default SmallModel smallModel() {
         return new SmallModel(3, Map.of(), Map.of(), List.of());
     }
+
+    /**
+     * Returns further models by name, for what the {@link #smallModel small model} leaves out, such as a quorum that is not all nodes.
+     * {@code synod audit --explore} visits every state of each.
+     */
+    default Map<String, SmallModel> largerModels() {
+        return Map.of();
+    }
 }

@@ -296,6 +296,11 @@ public final class Variant<S extends Record, M> implements AlgorithmProvider<S, 
     }
 
     @Override
+    public Map<String, SmallModel> largerModels() {
+        return original.largerModels();
+    }
+
+    @Override
     public SmallModel smallModel() {
         return original.smallModel();
     }

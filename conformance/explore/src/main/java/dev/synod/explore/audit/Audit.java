@@ -26,6 +26,7 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.FailedMachineException;
 import dev.synod.runtime.Mutant;
+import dev.synod.runtime.system.SmallModel;
 import dev.synod.runtime.values.InvalidMachineException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
@@ -55,6 +56,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -587,17 +589,37 @@ public class Audit {
             return;
         }
         progress.accept(algorithm.name() + ": every state of the small model");
+        TakenActions taken = new TakenActions(algorithm);
         // Where a count is pinned TLC is held to it by the model's check.
-        Exploration e = explore(Explorer.of(algorithm, folders()).sharing(loaded).pinned(pinned).tlc(pinned.isEmpty()));
+        Exploration e = explore(Explorer.of(algorithm, folders()).sharing(loaded).pinned(pinned).tlc(pinned.isEmpty()).progress(taken));
         results().record(e, null);
+        boolean good = tell(algorithm, "explorer", e, pinned.isPresent() ? ", as pinned" : ", not pinned", rows, stories);
+        for (Map.Entry<String, SmallModel> larger : new TreeMap<>(algorithm.largerModels()).entrySet()) {
+            String what = "explorer, " + larger.getKey();
+            if (good) {
+                progress.accept(algorithm.name() + ": every state of the model " + larger.getKey());
+                good = tell(algorithm, what, explore(Explorer.of(algorithm, folders()).model(larger.getValue()).tlc(false).progress(taken)),
+                        "", rows, stories);
+            } else {
+                rows.add(new Row(what, "not run: an earlier model did not pass", Standing.NOT_RUN));
+            }
+        }
+        if (good) {
+            rows.add(new Row("explored actions", taken.summary(), Standing.GOOD));
+        }
+    }
+
+    /** Adds the outcome of an exploration and the size of its model, and returns whether it passed. */
+    private boolean tell(AlgorithmProvider<?, ?> algorithm, String what, Exploration e, String pinned, List<Row> rows,
+            List<String> stories) {
         String outcome = e.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         Standing standing = switch (e.outcome().exitCode()) {
             case 0 -> Standing.GOOD;
             case 1 -> Standing.WRONG;
             default -> Standing.UNDECIDED;
         };
-        rows.add(new Row("explorer", standing == Standing.GOOD
-                ? "ok: " + outcome + (pinned.isPresent() ? ", as pinned" : ", not pinned")
+        rows.add(new Row(what, standing == Standing.GOOD
+                ? "ok: " + outcome + pinned
                         + (e.model().possible().isEmpty() ? "" : "; always possible: " + String.join(", ", e.model().possible()))
                 : (standing == Standing.WRONG ? "FAILED: " : "UNDECIDED: ") + outcome,
                 standing, e.specStates(), e.transitions(), null, null));
@@ -607,6 +629,7 @@ public class Audit {
             e.departure().ifPresent(d -> write(file, d.trace()));
             stories.addAll(ExplorationStory.of(e, e.departure().isPresent() ? file.toString() : null));
         }
+        return standing == Standing.GOOD;
     }
 
     private Exploration explore(Explorer explorer) throws InterruptedException {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Visits every state that an algorithm's machines can reach in a finite model, breadth first, and compares them with the
@@ -72,6 +73,9 @@ public final class Explorer {
     public interface Progress {
         /** Reports that all states up to a depth are visited. */
         void level(int depth, long specStates, long systemStates);
+
+        /** Reports the actions that the machines took in the search of one instance. */
+        default void took(Set<String> actions) {}
 
         /** Reports the number of random walks so far, and the seed of the last one. */
         default void walked(int walks, long transitions, long seed) {}
@@ -295,7 +299,7 @@ public final class Explorer {
 
     private <T, S extends Record, M> T load(AlgorithmProvider<S, M> provider, Task<T> task) throws InterruptedException {
         SearchSettings settings = new SearchSettings(algorithm, specs, model, workers, mostDepth, mostStates, mostTime, tlc, pinned,
-                counter, progress::level);
+                counter, progress);
         try {
             return task.run(LoadedModel.of(provider, settings, kept != null ? kept : new LoadedSpecs()));
         } catch (SpecException e) {

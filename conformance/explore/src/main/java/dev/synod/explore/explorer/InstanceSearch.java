@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -97,6 +98,7 @@ final class InstanceSearch<S extends Record, M> {
             }
         }
         cut = specLevel.length + systemLevel.length > 0;
+        settings.progress().took(Set.copyOf(system.possible()));
         InstanceVerdict<S, M> found = verdict(specLevels, lastGrowth);
         if (!unexplained.isEmpty()) {
             return found.departed(unexplained);

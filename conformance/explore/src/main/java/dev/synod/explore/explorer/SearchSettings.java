@@ -11,16 +11,11 @@ import org.jspecify.annotations.NullMarked;
 /** What an exploration is asked to do, and within which limits. */
 @NullMarked
 record SearchSettings(AlgorithmProvider<?, ?> algorithm, SpecFolders specs, SmallModel model, int workers, int mostDepth, long mostStates,
-        Duration mostTime, boolean tlc, OptionalLong pinned, TlcCounter counter, LevelListener progress) {
+        Duration mostTime, boolean tlc, OptionalLong pinned, TlcCounter counter, Explorer.Progress progress) {
     /**
      * The number of states up to which TLC runs with the first compiler only, since it is done before the second one pays off.
      */
     static final long FEW_STATES = 20_000;
-
-    /** Receives each level of the search when it is complete. */
-    interface LevelListener {
-        void level(int depth, long specStates, long systemStates);
-    }
 
     /**
      * Returns the words about promises that were kept; none if the model has no promises.

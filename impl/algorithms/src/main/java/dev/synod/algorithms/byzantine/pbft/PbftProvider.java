@@ -123,4 +123,28 @@ public final class PbftProvider implements AlgorithmProvider<Record, Message> {
         return new SmallModel(3, Map.of("f", "1", "interval", "1", "window", "1"),
                 Map.of("Nat", "0..1", "Sayable(p, Q)", "Listened(p, Q)"), List.of()).constrainedTo("FirstViewFirst");
     }
+
+    /**
+     * Returns models of four replicas and one request, which together take every action. In each, some replicas receive only a few of the
+     * votes.
+     */
+    @Override
+    public Map<String, SmallModel> largerModels() {
+        String heard = "Cardinality({s \\in log[p] : s.by # p})";
+        String noCommit = "\\A s \\in log[p] : s.says.phase = \"commit\" => s.by = p";
+        return Map.of(
+                "one-down", fourReplicas("Id[p] = 3 => log[p] = {} /\\ checkpoints[p] = {}", "Betray", "ChangeView"),
+                "all-vote", fourReplicas("Id[p] > 0 => " + heard + " =< 2 /\\ " + noCommit,
+                        "Betray", "ChangeView", "ReceiveCheckpoint", "ReceiveReply", "Retransmit"),
+                "traitor", fourReplicas("(Id[p] = 3 => log[p] = {}) /\\ (Id[p] < 3 => p \\notin traitors)"
+                        + " /\\ (Id[p] > 0 => " + heard + " =< 2 /\\ " + noCommit + ")",
+                        "ChangeView", "ReceiveViewChange", "ReceiveCheckpoint", "ReceiveReply", "Retransmit"),
+                "view-change", fourReplicas("(IF Id[p] = 0 THEN view[p] = 0 /\\ " + heard + " = 0 ELSE " + heard + " =< 2 - view[p]) /\\ "
+                        + noCommit, "Betray", "Retransmit"));
+    }
+
+    private static SmallModel fourReplicas(String ofEachReplica, String... without) {
+        return new SmallModel(5, Map.of("interval", "1", "window", "1"), Map.of("Nat", "0..1", "Sayable(p, Q)", "Listened(p, Q)"),
+                List.of(without)).constrainedTo("\\A p \\in Replica : " + ofEachReplica);
+    }
 }

@@ -116,7 +116,25 @@ public final class ZyzzyvaProvider implements AlgorithmProvider<Record, Message>
     /** Returns a model with one view, in which one client has one request, and one replica may be a traitor. */
     @Override
     public SmallModel smallModel() {
-        return new SmallModel(5, Map.of("requests", "1", INTERVAL, "1"), Map.of("Sayable(p, Q)", "Answers(p, Q)"),
-                List.of("Hate", "Repeat", "Retransmit", "Accuse", "ProposeCheckpoint", "NoticeHole"));
+        return oneRequest("Hate", "Repeat", "Retransmit", "Accuse", "ProposeCheckpoint", "NoticeHole");
+    }
+
+    /**
+     * Returns models of the same size for the other actions: three replicas leave the primary behind; three take a checkpoint while the
+     * client retransmits; and the primary or a backup lies, which leads to holes and proofs of misbehaviour.
+     */
+    @Override
+    public Map<String, SmallModel> largerModels() {
+        return Map.of(
+                "view-change", oneRequest("Betray", "Retransmit", "ProposeCheckpoint", "ReceiveResponse").constrainedTo(
+                        "wants[Ring[1]] = 0 /\\ \\A p \\in Replica : wants[p] =< 1 /\\ (p = Ring[1] \\/ wants[p] = 1 => hates[p] = {})"),
+                "checkpoint", oneRequest("Betray", "Hate", "ReceiveResponse").constrainedTo("history[Ring[4]] = << >>"),
+                "misbehaviour", oneRequest("ReceiveHate", "ReceiveViewChange", "SendCommit", "Retransmit", "ProposeCheckpoint", "Repeat")
+                        .atMost("Hate", 1).constrainedTo(
+                                "traitors \\subseteq {Ring[1], Ring[2]} /\\ \\A p \\in {Ring[3], Ring[4]} : hates[p] = {} /\\ wants[p] = 0"));
+    }
+
+    private static SmallModel oneRequest(String... without) {
+        return new SmallModel(5, Map.of("requests", "1", INTERVAL, "1"), Map.of("Sayable(p, Q)", "Answers(p, Q)"), List.of(without));
     }
 }

@@ -122,4 +122,21 @@ public class MultiPaxosProvider implements AlgorithmProvider<Replica, Message> {
                 List.of("SendAccept", "Refuse", "SendHeartbeat", "SendAsk", "SendDecide", "Forget"))
                 .constrainedTo("\\A p \\in Node : next[p] =< 2");
     }
+
+    /** Returns models of three nodes and one slot, which together take every action. */
+    @Override
+    public Map<String, SmallModel> largerModels() {
+        return Map.of(
+                "two-leaders", threeNodes("0..1", 2, "SendHeartbeat", "SendAsk", "SendDecide", "ReceiveDecide", "Apply", "Forget"),
+                "catching-up", threeNodes("{0}", 1, "Crash", "Forget").atMost("SendAsk", 1).atMost("SendSnapshot", 1),
+                "lost-ledger", threeNodes("0..1", 1, "SendHeartbeat", "SendAsk", "SendDecide", "ReceiveDecide", "Apply", "Refuse", "Crash")
+                        .atMost("Forget", 1));
+    }
+
+    private static SmallModel threeNodes(String ballots, int clients, String... without) {
+        return new SmallModel(3, Map.of("clients", Integer.toString(clients), "commands", "1"),
+                Map.of("Ballot", ballots, "Client", clients == 1 ? "{\"c1\"}" : "{\"c1\", \"c2\"}", "Number", "{1}", "Operation", "{\"op1\"}",
+                        "Slot", "{1}", "Nonce", "0..1", "Image", "{\"image\"}"),
+                List.of(without)).constrainedTo("\\A p \\in Node : next[p] =< 2");
+    }
 }

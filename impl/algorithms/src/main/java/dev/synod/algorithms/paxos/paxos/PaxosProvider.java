@@ -93,6 +93,13 @@ public class PaxosProvider implements AlgorithmProvider<Member, Message> {
                 Map.of("Nat", "0..0"), List.of());
     }
 
+    /** Returns the small model with a second value instead of crashes, refusals and resending. */
+    @Override
+    public Map<String, SmallModel> largerModels() {
+        return Map.of("two-values", new SmallModel(3, Map.of("values", "red,green", "proposers", "p1,p2", "learners", "p3"),
+                Map.of("Nat", "0..0"), List.of("Crash", "Retransmit", "RefusePrepare", "RefuseAccept", "Ask")));
+    }
+
     @Override
     public Optional<Consensus<Member, Message>> consensus(List<NodeId> nodes, Options options) {
         return Optional.of(new PaxosDecisions(nodes.size(), Roles.of(nodes, options).acceptors().size()));

@@ -115,6 +115,17 @@ public class SynodProvider implements AlgorithmProvider<Priest, Message> {
         return new SmallModel(3, Map.of("decrees", "olive"), Map.of("Nat", "0..1"), List.of());
     }
 
+    /**
+     * Returns the small model with a second decree instead of crashes and announcements. A priest hears of two last votes at most. The
+     * decrees are symmetric, so the first ballot is for the first one.
+     */
+    @Override
+    public Map<String, SmallModel> largerModels() {
+        return Map.of("two-values", new SmallModel(3, Map.of("decrees", "olive,wine"), Map.of("Nat", "0..1"), List.of("LoseSlip", "SendSuccess"))
+                .constrainedTo("\\A p \\in Priest : Cardinality(prevVotes[p]) =< 2"
+                        + " /\\ (lastTried[p] = 0 /\\ status[p] = \"polling\" => decree[p] = \"olive\")"));
+    }
+
     @Override
     public boolean done(Collection<Priest> states) {
         return states.stream().map(Priest::outcome).allMatch(Objects::nonNull);
