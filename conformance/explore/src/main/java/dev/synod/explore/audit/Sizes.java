@@ -63,8 +63,8 @@ final class Sizes {
         for (int nodes : EVEN) {
             if (ensemble(algorithm, nodes, Map.of()).isPresent()) {
                 algorithm.settings(algorithm.nodes(nodes)).forEach(options -> ensemble(algorithm, nodes, options).ifPresent(ensemble ->
-                        more.add(new Schedule(nodes, FAULTS.get(0).possible(ensemble), algorithm.policies().get(0), seed + more.size(), steps,
-                                options))));
+                        more.add(new Schedule(nodes, FAULTS.get(0).possible(ensemble), algorithm.policies().get(0), seed + more.size(),
+                                steps, options))));
             }
         }
         return more;

@@ -327,8 +327,9 @@ final class Comparison<S extends Record> {
                 State before = translation.holding(state, left);
                 State own = translation.holding(next, Stream.concat(left.stream(), sent.stream()).toList());
                 List<State> allowed = successors(call, before).stream()
-                        .filter(other -> translation.agree(translation.holding(other, List.of()), translation.holding(own, List.of()))).toList();
-                if (allowed.stream().anyMatch(other -> translation.agree(other, own, true))) {
+                        .filter(spec -> translation.agree(translation.holding(spec, List.of()), translation.holding(own, List.of())))
+                        .toList();
+                if (allowed.stream().anyMatch(spec -> translation.agree(spec, own, true))) {
                     return;
                 } else if (!allowed.isEmpty()) {
                     DifferenceException difference = difference(arguments,

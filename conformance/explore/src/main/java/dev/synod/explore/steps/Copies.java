@@ -33,7 +33,7 @@ final class Copies {
     private Copies() {
     }
 
-    /** Returns a copy. A collection is copied only as a component that is declared as a Map, Set or List, since code may rely on its class. */
+    /** Returns a copy. Only collections declared as a Map, Set or List are copied, since code may rely on the class of others. */
     @SuppressWarnings({"removal", "deprecation", "BoxedPrimitiveConstructor"}) // Only the constructors make a new box for a small number.
     static @Nullable Object of(@Nullable Object value) {
         if (value instanceof Integer number) {
