@@ -261,7 +261,8 @@ public class MultiPaxos extends Machine<MultiPaxos.Replica, MultiPaxos.Message> 
     public MultiPaxos(NodeId self, List<NodeId> nodes, List<String> clients, int commands, int lifetime) {
         super(self, nodes);
         this.clients = List.copyOf(clients);
-        this.commands = commands;
+        // Without clients, an endless series of numbers would never yield a candidate.
+        this.commands = clients.isEmpty() ? 1 : commands;
         this.lifetime = lifetime;
     }
 
@@ -607,10 +608,7 @@ public class MultiPaxos extends Machine<MultiPaxos.Replica, MultiPaxos.Message> 
 
     /** Commands of the clients, by their numbers, for who leads. */
     Stream<Command> commands(Replica p) {
-        if (p.status() != LEADER || clients.isEmpty()) {
-            return Stream.empty();
-        }
-        return IntStream.iterate(1, n -> n > 0 && (commands == 0 || n <= commands), n -> n + 1).boxed()
+        return p.status() != LEADER ? Stream.empty() : IntStream.iterate(1, n -> n > 0 && (commands == 0 || n <= commands), n -> n + 1).boxed()
                 .flatMap(n -> clients.stream().map(client -> new Command(client, n, "op" + n)));
     }
 
