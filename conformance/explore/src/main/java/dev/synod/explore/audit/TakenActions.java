@@ -41,6 +41,7 @@ final class TakenActions implements Explorer.Progress {
     /** Returns how many actions were taken, and the names of the others. */
     String summary() {
         List<String> never = never();
-        return taken.size() + " of " + (taken.size() + never.size()) + (never.isEmpty() ? "" : "; no model takes " + String.join(", ", never));
+        return taken.size() + " of " + (taken.size() + never.size())
+                + (never.isEmpty() ? "" : "; no model takes " + String.join(", ", never));
     }
 }

@@ -10,6 +10,7 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.system.SmallModel;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,15 +74,28 @@ class LargerModelsTest {
     void everyMistakeInWhatZyzzyvaSendsIsFoundInItsModels() throws InterruptedException {
         AlgorithmProvider<?, ?> zyzzyva = Algorithms.named("zyzzyva");
         Set<String> untried = new TreeSet<>(new TakenActions(zyzzyva).never());
-        for (SmallModel model : Stream.concat(Stream.of(zyzzyva.smallModel()), zyzzyva.largerModels().values().stream()).toList()) {
-            PlantedSends sends = Explorer.of(zyzzyva, SPECS).model(model).plantedWithin(PlantedSends.WALKS, PlantedSends.STEPS, 1);
+        Map<List<Object>, Boolean> found = new HashMap<>();
+        // Only if the primary misses the request itself does it send something new when a backup forwards it.
+        SmallModel forwarded = new SmallModel(5, zyzzyva.smallModel().options(), zyzzyva.smallModel().bounds(),
+                List.of("Order", "Betray", "Hate", "SendCommit", "ProposeCheckpoint"));
+        for (SmallModel model : Stream.concat(Stream.of(zyzzyva.smallModel(), forwarded), zyzzyva.largerModels().values().stream())
+                .toList()) {
+            // Walks can afford a client that listens, and replicas that all take part.
+            SmallModel wider = new SmallModel(model.nodes(), model.options(), model.bounds(),
+                    model.without().stream().filter(action -> !action.equals("ReceiveResponse")).toList(), model.atMost(),
+                    "\\A p \\in Replica : wants[p] =< 1", List.of());
+            PlantedSends sends = Explorer.of(zyzzyva, SPECS).model(wider).plantedWithin(PlantedSends.WALKS, PlantedSends.STEPS, 1);
 
-            assertThat(sends.results()).as("%s", String.join("\n", sends.story())).isNotEmpty().allMatch(PlantedSends.Result::good);
             assertThat(sends.everyStep()).isTrue();
+            sends.results().stream().filter(result -> result.equivalent().isEmpty()).forEach(result -> found.merge(
+                    List.of(result.planted().action(), result.planted().message(), result.planted().mistake()), result.good(),
+                    Boolean::logicalOr));
             untried.removeIf(action -> !sends.never().contains(action) && !sends.leftOut().contains(action));
         }
 
         assertThat(untried).isEmpty();
+        // A model may leave out the action that would miss the message, so it is enough that one model finds a mistake.
+        assertThat(found).hasSizeGreaterThan(20).allSatisfy((mistake, anywhere) -> assertThat(anywhere).as("%s", mistake).isTrue());
     }
 
     @Test
