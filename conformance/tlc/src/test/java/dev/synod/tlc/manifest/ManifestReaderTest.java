@@ -209,13 +209,19 @@ class ManifestReaderTest {
     }
 
     @Test
+    void aNamedConfigurationHasTheResultThatItsManifestExpects() throws IOException {
+        List<Model> models = read(GOOD).models();
+        assertThat(ModelFinder.models(root.resolve("specs/queue/MCBroken.cfg"))).containsExactly(models.get(1));
+    }
+
+    @Test
     void pathWithoutModelsIsReported() throws IOException {
         assertThatThrownBy(() -> ModelFinder.models(Files.createDirectory(root.resolve("empty"))))
                 .isInstanceOf(UnusableInputException.class).hasMessageContaining("no manifest.json");
         assertThatThrownBy(() -> ModelFinder.models(root.resolve("specs/queue/Queue.tla")))
                 .isInstanceOf(UnusableInputException.class).hasMessageContaining("no Queue.cfg beside the module");
-        assertThatThrownBy(() -> ModelFinder.models(root.resolve("specs/queue/MCQueue.cfg")))
-                .isInstanceOf(UnusableInputException.class);
+        assertThatThrownBy(() -> ModelFinder.models(Files.writeString(root.resolve("notes.txt"), "")))
+                .isInstanceOf(UnusableInputException.class).hasMessageContaining("a file of another kind");
         assertThatThrownBy(() -> ModelFinder.models(root.resolve("nowhere")))
                 .isInstanceOf(UnusableInputException.class).hasMessageContaining("no such file");
         Files.writeString(manifest, "{\"sources\": [], \"authors\": [], \"tags\": [], \"modules\": []}");
