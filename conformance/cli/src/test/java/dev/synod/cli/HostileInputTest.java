@@ -82,7 +82,8 @@ class HostileInputTest {
         Path config = Files.writeString(folder.resolve("Deep.cfg"), "CONSTANT C = " + "{".repeat(20_000) + "}".repeat(20_000));
         assertThat(run("replay", trace, "--cfg", config)).isEqualTo(2);
         Files.writeString(config, "CONSTANT C = \"" + "x".repeat(200_000) + "\"");
-        assertThat(run("replay", trace, "--cfg", config)).isEqualTo(2);
+        assertThat(run("replay", trace, "--cfg", config)).isZero();
+        assertThat(out.toString()).contains("gives a value for C").doesNotContain("\tat ");
         Files.writeString(config, "CONSTANT C = 1 .. 2000000000");
         assertThat(run("replay", trace, "--cfg", config)).isEqualTo(2);
         Files.writeString(specs.resolve("Count.tla"), Files.readString(specs.resolve("Count.tla"))

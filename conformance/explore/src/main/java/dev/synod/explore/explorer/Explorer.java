@@ -299,7 +299,17 @@ public final class Explorer {
 
     private <T, S extends Record, M> T load(AlgorithmProvider<S, M> provider, Task<T> task) throws InterruptedException {
         SearchSettings settings = new SearchSettings(algorithm, specs, model, workers, mostDepth, mostStates, mostTime, tlc, pinned,
-                counter, progress);
+                counter, new SearchSettings.Listener() {
+                    @Override
+                    public void level(int depth, long specStates, long systemStates) {
+                        progress.level(depth, specStates, systemStates);
+                    }
+
+                    @Override
+                    public void took(Set<String> actions) {
+                        progress.took(actions);
+                    }
+                });
         try {
             return task.run(LoadedModel.of(provider, settings, kept != null ? kept : new LoadedSpecs()));
         } catch (SpecException e) {
