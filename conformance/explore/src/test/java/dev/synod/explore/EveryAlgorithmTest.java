@@ -349,6 +349,7 @@ class EveryAlgorithmTest {
     /** Whatever the network is, the machines perform what TLC simulates of the small model. */
     @Test
     @Execution(SAME_THREAD)
+    @Tag("deep")
     void theMachinesPerformWhatTlcSimulates() throws Exception {
         AlgorithmProvider<?, ?> algorithm = subject.algorithm;
         Model model = ExplorerModel.of(algorithm, SPECS.folders().get(0), folder, subject.loaded).orElseThrow();
@@ -369,9 +370,10 @@ class EveryAlgorithmTest {
                 .map(MachineAction::name)).as("what arrived: %s", performed).anyMatch(performed::contains);
     }
 
-    /** Thousands of traces are deep. */
+    /** {@code OracleTest} compares thousands of traces of a few algorithms. */
     @Test
     @Execution(SAME_THREAD)
+    @Tag("deep")
     void theReplaySaysOfAFewTracesWhatTlcSays() {
         Path specs = SPECS.folders().get(0);
         OracleTest.agreeOnAFew(subject.algorithm, RecordedTraces.folder(TRACES, specs,
