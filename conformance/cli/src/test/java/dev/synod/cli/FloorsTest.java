@@ -1,5 +1,8 @@
 package dev.synod.cli;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,6 +72,28 @@ class FloorsTest {
     @ArchTest
     static final ArchRule THE_RESOLVED_FORM_STANDS_ALONE = noClasses().that().resideInAPackage("dev.synod.spec.resolved")
             .should().dependOnClassesThat().resideInAnyPackage("dev.synod.tlc..", "dev.synod.spec.sany", "tlc2..", "tla2sany..");
+
+    /** What a written proof rests on. The page on structured proofs has the same list. */
+    private static final String[] KERNEL = prover("logic", "obligations", "encoding", "temporal", "solver", "kernel");
+    private static final String[] SORTED = prover("encoding.sorted", "obligations.induction", "kernel.sorted", "entailment");
+
+    @ArchTest
+    static final ArchRule THE_KERNEL_USES_NOTHING_ELSE_OF_THE_PROVER = noClasses().that().resideInAnyPackage(KERNEL)
+            .should().dependOnClassesThat(resideInAPackage("dev.synod.prove..").and(resideOutsideOfPackages(KERNEL)));
+
+    /** {@code Claim} is a released record, which has to stay in the package of the API. */
+    @ArchTest
+    static final ArchRule THE_SORTED_ENCODING_USES_NOTHING_UNTRUSTED = noClasses().that().resideInAnyPackage(SORTED)
+            .should().dependOnClassesThat(resideInAPackage("dev.synod.prove..").and(resideOutsideOfPackages(KERNEL))
+                    .and(resideOutsideOfPackages(SORTED)).and(DescribedPredicate.not(belongToAnyOf(dev.synod.prove.Claim.class))));
+
+    @ArchTest
+    static final ArchRule NO_PROOF_RESTS_ON_AN_EVALUATOR = noClasses().that().resideInAnyPackage(KERNEL).or().resideInAnyPackage(SORTED)
+            .should().dependOnClassesThat().resideInAnyPackage("dev.synod.engine..", "dev.synod.evaluate..", "dev.synod.replay..");
+
+    private static String[] prover(String... stages) {
+        return List.of(stages).stream().map(stage -> "dev.synod.prove." + stage).toArray(String[]::new);
+    }
 
     @ArchTest
     static void noCircleOfFiles(JavaClasses classes) {

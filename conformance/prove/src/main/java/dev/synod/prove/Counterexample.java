@@ -1,14 +1,13 @@
 package dev.synod.prove;
 
 import dev.synod.prove.counterexamples.Candidate;
+import dev.synod.prove.reports.induction.Story;
 import dev.synod.trace.Value;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A counterexample to induction: a state in which the whole invariant is true, and a step to one in which a part of it is not.
@@ -41,61 +40,8 @@ public record Counterexample(Map<String, Value> constants, Map<String, Value> be
                 found.undefined(), found.confirmed(), found.reached());
     }
 
-    private boolean isWithoutMeaning() {
-        return !undefined.isEmpty();
-    }
-
     /** Returns the counterexample as a story, line by line: what changes comes first. */
     public List<String> story() {
-        List<String> lines = new ArrayList<>();
-        if (!constants.isEmpty()) {
-            lines.add("With " + joined(constants, " = "));
-        }
-        if (before.isEmpty()) {
-            lines.add("the initial state");
-            after.forEach((name, value) -> lines.add("  " + name + " = " + value));
-        } else {
-            lines.add(!action.isEmpty() ? "from a state in which the whole invariant is true"
-                    : isWithoutMeaning() ? "in a state in which nothing else of the invariant is false"
-                    : "in a state in which the whole invariant is true");
-            before.forEach((name, value) -> {
-                if (!value.equals(after.getOrDefault(name, value))) {
-                    lines.add("  " + name + " = " + value);
-                }
-            });
-            before.forEach((name, value) -> {
-                if (value.equals(after.getOrDefault(name, value))) {
-                    lines.add("  " + name + " = " + value);
-                }
-            });
-            if (!action.isEmpty()) {
-                lines.add("the step " + action + (arguments.isEmpty() ? "" : "(" + joined(arguments, " = ") + ")")
-                        + (isWithoutMeaning() ? " has no meaning" : " leads to"));
-                after.forEach((name, value) -> {
-                    if (!value.equals(before.get(name))) {
-                        lines.add("  " + name + " = " + value);
-                    }
-                });
-            }
-        }
-        lines.add(!isWithoutMeaning() ? "where " + goal + " is false" : (goal.isEmpty() ? "" : goal + " is undefined there, ")
-                + "since TLA+ leaves this open: " + undefined + ". TLC would stop there with an error");
-        Stream.of(before, after).flatMap(state -> state.entrySet().stream()).filter(e -> hasNoBag(e.getValue())).map(Map.Entry::getKey)
-                .distinct().forEach(name -> lines.add("(In " + name + " an element is there zero times or less: that is no bag, as IsABag "
-                        + "of the module Bags has it. The invariant may say so)"));
-        if (!reached.isEmpty()) {
-            lines.add(reached);
-        }
-        return lines;
-    }
-
-    /** Returns whether there is something in a value that looks like a bag of messages and is none. */
-    private static boolean hasNoBag(Value value) {
-        return value instanceof Value.Fun fun && fun.entries().stream().anyMatch(e -> hasNoBag(e.value())
-                || e.key() instanceof Value.Rec && e.value() instanceof Value.Int number && number.value() < 1);
-    }
-
-    private static String joined(Map<String, Value> values, String between) {
-        return String.join(", ", values.entrySet().stream().map(e -> e.getKey() + between + e.getValue()).toList());
+        return Story.of(new Candidate(constants, before, action, arguments, after, goal, undefined, confirmed, reached));
     }
 }

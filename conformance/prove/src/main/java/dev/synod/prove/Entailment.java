@@ -1,6 +1,9 @@
 package dev.synod.prove;
 
+import dev.synod.prove.counterexamples.leaves.Structures;
 import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.entailment.Translation;
+import dev.synod.prove.search.Solving;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Specification;
 import dev.synod.trace.Value;
@@ -8,8 +11,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides whether a formula follows from others, whatever the values of the constants and variables are, in the state and in the
@@ -20,6 +25,7 @@ import java.util.Optional;
 @Deprecated
 public final class Entailment {
     private final dev.synod.prove.entailment.Entailment sorted;
+    private final Structures structures;
 
     /**
      * Asks about formulas of a module.
@@ -28,7 +34,10 @@ public final class Entailment {
      * @param each  how long to try each formula
      */
     public Entailment(Specification specification, Path cache, Duration each) {
-        sorted = new dev.synod.prove.entailment.Entailment(FlatModule.of(specification), cache, each);
+        Translation.Settings settings = new Translation.Settings(FlatModule.of(specification), cache, each,
+                Solving.starting(List.of(Set.of())));
+        sorted = new dev.synod.prove.entailment.Entailment(settings);
+        structures = new Structures(settings);
     }
 
     /**
@@ -71,12 +80,12 @@ public final class Entailment {
 
     /** Returns the smallest structure found in which the facts are true and the goal is not, confirmed by the reference evaluator. */
     public Optional<Structure> refute(Claim claim) {
-        return sorted.refute(claim).map(s -> new Structure(s.constants(), s.before(), s.after(), s.step(), s.wrong()));
+        return structures.refute(claim).map(s -> new Structure(s.constants(), s.before(), s.after(), s.step(), s.wrong()));
     }
 
     /** Returns whether a formula is false in a structure that refutes a claim, so that it would exclude it. */
     public boolean excludes(Claim claim, Structure structure, Formula formula) {
-        return sorted.excludes(claim, new dev.synod.prove.entailment.Entailment.Structure(structure.constants(), structure.before(),
+        return structures.excludes(claim, new Structures.Structure(structure.constants(), structure.before(),
                 structure.after(), structure.step(), structure.wrong()), formula);
     }
 }

@@ -6,7 +6,7 @@ import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.prove.solver.Exporting;
+import dev.synod.prove.reports.induction.Exporting;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Path;

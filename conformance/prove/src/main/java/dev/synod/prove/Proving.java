@@ -2,17 +2,15 @@ package dev.synod.prove;
 
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Version;
-import dev.synod.files.OutputFile;
 import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.prove.counterexamples.Worlds;
 import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.kernel.sorted.Digests;
+import dev.synod.prove.kernel.sorted.Question;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.Obligation;
-import dev.synod.prove.solver.Digests;
+import dev.synod.prove.search.Solving;
 import dev.synod.prove.solver.ProofCache;
-import dev.synod.prove.solver.Solving;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -97,17 +95,17 @@ final class Proving implements AutoCloseable {
      * @param each  receives each obligation as soon as its verdict is known
      */
     ProofResult prove(boolean whole, Consumer<ProofResult.Judged> each) {
-        Future<Solving.Answer> sound = ask(new Obligation.Task(translation.everything(), translation.logic.no, null),
+        Future<Boolean> sound = ask(new Obligation.Task(translation.everything(), translation.logic.no, null),
                 List.of(Set.of()), GLANCE, null);
-        List<Future<Solving.Answer>> never = translation.beginnings().stream().map(given ->
+        List<Future<Boolean>> never = translation.beginnings().stream().map(given ->
                 ask(new Obligation.Task(given, translation.logic.no, null), List.of(Set.of()), GLANCE, null)).toList();
         Map<Obligation, ProofResult.Judged> judged = new LinkedHashMap<>();
         translation.obligations.forEach(o -> judged.put(o, null));
         int briefly = Math.min(BRIEFLY, limit);
         boolean once = limit <= BRIEFLY;
         boolean done = settle(judged, briefly, once ? WORLDS * limit : limit / 2, once, whole, each);
-        String vacuous = answer(sound) == Solving.Answer.PROVED ? "The assumptions and the invariant contradict each other, so"
-                + " anything would follow from them" : never.stream().allMatch(n -> answer(n) == Solving.Answer.PROVED)
+        String vacuous = isProved(sound) ? "The assumptions and the invariant contradict each other, so"
+                + " anything would follow from them" : never.stream().allMatch(Proving::isProved)
                         ? "No state satisfies the initial predicate, so every invariant would hold vacuously" : "";
         if (!vacuous.isEmpty()) {
             ProofResult.Judged impossible = new ProofResult.Judged("what is assumed is possible", "", "", ProofVerdict.UNKNOWN, vacuous,
@@ -130,14 +128,14 @@ final class Proving implements AutoCloseable {
      */
     private boolean settle(Map<Obligation, ProofResult.Judged> judged, int time, int search, boolean last, boolean whole,
             Consumer<ProofResult.Judged> each) {
-        Map<Obligation, List<Future<Solving.Answer>>> asked = new LinkedHashMap<>();
+        Map<Obligation, List<Future<Boolean>>> asked = new LinkedHashMap<>();
         judged.forEach((obligation, verdict) -> {
             if (verdict == null) {
                 asked.put(obligation, obligation.tasks().stream().map(t -> ask(t, obligation.likely(t), time, obligation.name())).toList());
             }
         });
         boolean done = true;
-        for (Map.Entry<Obligation, List<Future<Solving.Answer>>> open : asked.entrySet()) {
+        for (Map.Entry<Obligation, List<Future<Boolean>>> open : asked.entrySet()) {
             ProofResult.Judged one = judged(open.getKey(), open.getValue(), search);
             if (one.verdict() == ProofVerdict.UNKNOWN && !last && open.getKey().obstacle() == null) {
                 done = false;
@@ -152,11 +150,11 @@ final class Proving implements AutoCloseable {
         return done;
     }
 
-    private ProofResult.Judged judged(Obligation obligation, List<Future<Solving.Answer>> answers, int search) {
+    private ProofResult.Judged judged(Obligation obligation, List<Future<Boolean>> answers, int search) {
         String reason = obligation.obstacle() == null ? "" : obligation.obstacle();
         boolean isGoal = false;
         for (int i = 0; i < answers.size(); i++) {
-            if (answer(answers.get(i)) != Solving.Answer.PROVED) {
+            if (!isProved(answers.get(i))) {
                 String missing = obligation.tasks().get(i).missing();
                 isGoal |= missing == null;
                 reason = !reason.isEmpty() ? reason : missing == null ? "The solver found no proof" : missing
@@ -183,46 +181,41 @@ final class Proving implements AutoCloseable {
     }
 
     /** Asks the solver; once only if that is for no obligation. */
-    private Future<Solving.Answer> ask(Obligation.Task task, List<Set<String>> likely, int milliseconds, String obligation) {
+    private Future<Boolean> ask(Obligation.Task task, List<Set<String>> likely, int milliseconds, String obligation) {
         Path known = null;
         if (cache != null && obligation != null) {
             // Names such as that of the third choice mean something through the facts alone, so these belong to the digest.
-            known = ProofCache.entry(cache, digests.of(Solving.formulas(translation.logic, task)));
+            known = ProofCache.entry(cache, digests.of(Question.formulas(translation.logic, task)));
             if (Files.exists(known)) {
-                return CompletableFuture.completedFuture(Solving.Answer.PROVED);
+                return CompletableFuture.completedFuture(true);
             }
         }
         Path note = known;
         room.acquireUninterruptibly();
-        Solving.Question question = new Solving.Question(translation.logic, task);
+        Question question = new Question(translation.logic, task);
         return pool.submit(() -> {
             try (question) {
-                Solving.Answer answer = obligation == null ? question.glance(milliseconds) : question.ask(likely, milliseconds);
-                if (answer == Solving.Answer.PROVED && note != null) {
-                    remember(note);
+                if (obligation == null) {
+                    question.ask(question.given(), false, milliseconds);
+                } else {
+                    Solving.starting(likely).work(question, milliseconds);
                 }
-                return answer;
+                if (question.isProved() && note != null) {
+                    ProofCache.add(note);
+                }
+                return question.isProved();
             } finally {
                 room.release();
             }
         });
     }
 
-    private static void remember(Path note) {
-        try {
-            Files.createDirectories(note.getParent());
-            OutputFile.writeString(note, "");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Solving.Answer answer(Future<Solving.Answer> asked) {
+    private static boolean isProved(Future<Boolean> asked) {
         try {
             return asked.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Solving.Answer.UNKNOWN;
+            return false;
         } catch (ExecutionException e) {
             throw new IllegalStateException("the solver failed", e.getCause());
         }

@@ -30,16 +30,16 @@ import java.util.Set;
  * Opens the goal of a claim: what an implication assumes becomes a fact, and a bound name one of which nothing else is known.
  * Facts state the kinds of values, and a step of the specification is followed only where it is a fact.
  */
-final class Opening {
+public final class Opening {
     private final FlatModule specification;
     private final List<Claim> opened = new ArrayList<>();
 
-    Opening(FlatModule specification) {
+    public Opening(FlatModule specification) {
         this.specification = specification;
     }
 
     /** Returns claims that are true together if and only if this one is. */
-    List<Claim> of(Claim claim) {
+    public List<Claim> of(Claim claim) {
         open(claim);
         return opened;
     }

@@ -1,4 +1,4 @@
-/** Proves or refutes one leaf of a written proof in the sorted encoding. */
+/** Proves a leaf of a written proof in the sorted encoding. The report names each leaf that is proved only so. */
 @API(status = API.Status.INTERNAL)
 package dev.synod.prove.entailment;
 

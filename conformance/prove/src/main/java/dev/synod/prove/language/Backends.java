@@ -1,38 +1,41 @@
 package dev.synod.prove.language;
 
-import dev.synod.files.OutputFile;
+import dev.synod.prove.counterexamples.leaves.Refuter;
+import dev.synod.prove.entailment.Sorted;
+import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.logic.Deadline;
-import dev.synod.prove.logic.Term;
-import dev.synod.prove.logic.Terms;
-import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Leaf;
+import dev.synod.prove.search.Invariance;
+import dev.synod.prove.search.ModalLemmas;
+import dev.synod.prove.search.Search;
 import dev.synod.prove.solver.ProofCache;
-import dev.synod.prove.solver.Search;
-import dev.synod.prove.temporal.Temporal;
 import dev.synod.spec.resolved.Level;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Tries the decision procedures on a leaf, within one limit for all of them. */
+/** Runs the searches on a leaf, within one limit for all of them, and then asks the kernel whether the leaf is proved. */
 @NullMarked
 final class Backends {
     private final Sorted sorted;
+    private final Refuter refuter;
     private final @Nullable Path cache;
     private final Duration limit;
     private final Portfolio portfolio;
+
+    /** What a leaf's proof rests on. */
+    enum Basis {
+        /** There is no proof. */
+        NONE,
+        /** The kernel has accepted it. */
+        KERNEL,
+        /** Only the sorted encoding, which is much larger, has proved it. */
+        SORTED
+    }
 
     /**
      * The encodings to try. Each must be sound by itself, and a test of one is much cheaper than a test of all.
@@ -44,88 +47,72 @@ final class Backends {
         static final Portfolio ALL = new Portfolio(Search.Attempt.ALL, true);
     }
 
-    Backends(Sorted sorted, @Nullable Path cache, Duration limit, Portfolio portfolio) {
+    Backends(Sorted sorted, Refuter refuter, @Nullable Path cache, Duration limit, Portfolio portfolio) {
         this.portfolio = portfolio;
         this.sorted = sorted;
+        this.refuter = refuter;
         this.cache = cache;
         this.limit = limit;
     }
 
-    /** Returns whether a leaf is about behaviours. */
-    static boolean isTemporal(Leaf leaf) {
-        return leaf.goal().level() == Level.TEMPORAL || leaf.pragmas().stream().anyMatch(pragma -> pragma.matches("PTL|LS4T?"))
-                || leaf.facts().stream().anyMatch(fact -> fact.formula() != null && fact.formula().level() == Level.TEMPORAL);
-    }
-
     /**
-     * Returns whether a leaf is proved.
+     * Tries to prove a leaf.
      *
      * @param scripts receives the SMT-LIB scripts of the leaf; null if they are not wanted
-     * @throws UnsupportedException if its goal has no encoding
+     * @throws dev.synod.prove.logic.UnsupportedException if its goal has no encoding
      */
-    boolean proves(Leaf leaf, @Nullable Consumer<List<String>> scripts) {
-        return Deadline.within(limit, () -> {
+    Basis prove(Leaf leaf, @Nullable Consumer<List<String>> scripts) {
+        LeafProof proof = new LeafProof(leaf);
+        boolean bySorts = Deadline.within(limit, () -> {
             if (leaf.reserve().isEmpty()) {
-                return attempt(leaf, limit, scripts);
-            }
-            List<Term> known = leaf.allFacts().stream().map(Fact::formula).filter(Objects::nonNull)
-                    .flatMap(fact -> Terms.conjuncts(fact).stream()).toList();
-            if (known.containsAll(Terms.conjuncts(leaf.goal()))) {
-                return true;
+                return attempt(proof, limit, scripts);
             }
             Duration half = limit.dividedBy(2);
-            return Deadline.within(half, () -> attempt(leaf, half, scripts), false)
-                    || attempt(leaf.from(leaf.allFacts(), leaf.definitions()), half, scripts);
+            return !proof.byAssumption() && (Deadline.within(half, () -> attempt(proof, half, scripts), false)
+                    || !proof.isProved() && attempt(proof.withReserve(), half, scripts));
         }, false);
+        return proof.isProved() ? Basis.KERNEL : bySorts ? Basis.SORTED : Basis.NONE;
     }
 
-    private boolean attempt(Leaf cited, Duration time, @Nullable Consumer<List<String>> scripts) {
-        Leaf leaf = ModalLemmas.instantiated(cited);
-        if (isTemporal(leaf) && Deadline.within(time.dividedBy(2), () -> Temporal.proves(leaf), false)) {
-            return true;
+    /** Works on a proof. Returns true only if the sorted encoding has proved the leaf instead. */
+    private boolean attempt(LeafProof cited, Duration time, @Nullable Consumer<List<String>> scripts) {
+        LeafProof proof = ModalLemmas.instantiated(cited);
+        Leaf leaf = proof.leaf();
+        if (leaf.isTemporal() && Deadline.within(time.dividedBy(2), () -> proof.byTemporalLogic(List.of()), false)) {
+            return false;
         }
-        Search search = new Search(leaf, portfolio.attempts());
-        if (search.isTrivial()) {
-            return true;
+        Search search = new Search(proof, portfolio.attempts());
+        if (proof.isProved() || cache != null && scripts == null && proof.recall(cache)) {
+            return false;
         }
         // The sorted encoding reads definitions that the fingerprint leaves opaque, so its results hold only for the same sources.
-        String fingerprint = cache == null ? "" : search.fingerprint();
-        String exact = cache == null ? "" : fingerprint + leaf.position() + sorted.sources();
-        if (cache != null && scripts == null
-                && Stream.of(fingerprint, exact).anyMatch(key -> Files.exists(ProofCache.entry(cache, digest(key))))) {
+        Path exact = cache == null ? null : ProofCache.entryOfText(cache, proof.fingerprint() + leaf.position() + sorted.sources());
+        if (exact != null && scripts == null && Files.exists(exact)) {
             return true;
         }
         boolean unsorted = Deadline.within(portfolio.sorted() ? time.dividedBy(4) : time, search::prove, false);
         // A counterexample saves the longer attempts.
         if (!unsorted && scripts == null && portfolio.equals(Portfolio.ALL)
-                && Deadline.within(time.dividedBy(8), () -> sorted.refute(leaf).isPresent(), false)) {
+                && Deadline.within(time.dividedBy(8), () -> refuter.refute(leaf).isPresent(), false)) {
             return false;
         }
         if (!unsorted && leaf.goal().level() == Level.TEMPORAL
-                && Deadline.within(time.dividedBy(2), () -> Invariance.proves(leaf, time.dividedBy(8)), false)) {
-            return true;
+                && Deadline.within(time.dividedBy(2), () -> Invariance.prove(proof, time.dividedBy(8)), false)) {
+            return false;
         }
-        boolean bySorts = !unsorted && portfolio.sorted() && Deadline.within(time.dividedBy(6), () -> sorted.proves(leaf), false);
-        boolean proved = unsorted || bySorts || Deadline.within(time, search::prove, false);
+        // The sorted encoding takes the leaf from the caller's proof, and so nothing from a search.
+        boolean bySorts = !unsorted && portfolio.sorted() && Deadline.within(time.dividedBy(6), () -> sorted.proves(cited.leaf()), false);
+        if (!bySorts) {
+            Deadline.within(time, search::prove, false);
+        }
         if (scripts != null) {
-            scripts.accept(Deadline.unlimited(search::scripts));
+            scripts.accept(Deadline.unlimited(proof::scripts));
         }
-        if (proved && cache != null) {
-            try {
-                Files.createDirectories(cache);
-                OutputFile.writeString(ProofCache.entry(cache, digest(bySorts ? exact : fingerprint)), "");
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        if (bySorts && exact != null) {
+            ProofCache.add(exact);
+        } else if (cache != null) {
+            proof.remember(cache);
         }
-        return proved;
-    }
-
-    private static String digest(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return bySorts;
     }
 }

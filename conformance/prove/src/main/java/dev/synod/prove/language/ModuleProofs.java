@@ -1,6 +1,10 @@
 package dev.synod.prove.language;
 
 import dev.synod.files.OutputFile;
+import dev.synod.prove.counterexamples.leaves.Refuter;
+import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.entailment.Sorted;
+import dev.synod.prove.entailment.Translation;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Terms;
@@ -8,6 +12,8 @@ import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.obligations.Walk;
+import dev.synod.prove.reports.Diagnosis;
+import dev.synod.prove.search.Solving;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
 import dev.synod.spec.resolved.Definition;
@@ -29,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -41,6 +48,7 @@ final class ModuleProofs {
 
     private final ResolvedSpec spec;
     private final Sorted sorted;
+    private final Refuter refuter;
     private final Backends backends;
     private final Settings settings;
     private final ExecutorService pool;
@@ -48,6 +56,7 @@ final class ModuleProofs {
     private final Map<Position, List<Future<CheckedLeaf>>> started = new HashMap<>();
     /** The leaves that have been started, by their positions. */
     private final Map<Position, List<Future<CheckedLeaf>>> leaves = new ConcurrentHashMap<>();
+    private final Set<Position> bySorts = ConcurrentHashMap.newKeySet();
 
     /**
      * How to check.
@@ -66,8 +75,11 @@ final class ModuleProofs {
         this.spec = spec;
         this.settings = settings;
         this.pool = pool;
-        sorted = new Sorted(spec, syntax, settings.limit());
-        backends = new Backends(sorted, settings.cache(), settings.limit(), settings.portfolio());
+        Translation.Settings encoding = new Translation.Settings(new FlatModule(spec, syntax), null, settings.limit(),
+                Solving.starting(List.of(Set.of())));
+        sorted = new Sorted(encoding);
+        refuter = new Refuter(encoding);
+        backends = new Backends(sorted, refuter, settings.cache(), settings.limit(), settings.portfolio());
         Walk.theorems(spec).forEach(theorem -> theorems.put(theorem.source().position(), theorem));
     }
 
@@ -140,22 +152,31 @@ final class ModuleProofs {
     }
 
     private CheckedLeaf checked(String theorem, Leaf leaf, Predicate<Fact> reliable) {
-        Diagnosis diagnosis = new Diagnosis(spec, sorted, settings.diagnosis(), leaf, reliable);
-        Diagnosis.Result result;
+        Diagnosis diagnosis = new Diagnosis(spec, refuter, settings.diagnosis(), leaf, reliable);
+        BiFunction<Standing, List<String>, CheckedLeaf> result =
+                (standing, lines) -> new CheckedLeaf(theorem, leaf.step(), origin(leaf.position()), standing, lines);
         try {
             if (!leaf.obstacle().isEmpty()) {
-                result = diagnosis.obstacle(leaf.obstacle());
-            } else if (backends.proves(leaf, settings.export() == null ? null : scripts -> export(leaf, scripts))) {
-                result = new Diagnosis.Result(Standing.PROVED, List.of());
-            } else {
-                result = diagnosis.explain();
+                return result.apply(leaf.omitted() ? Standing.OMITTED : Standing.UNCHECKED, diagnosis.obstacle(leaf.obstacle()));
             }
+            Backends.Basis basis = backends.prove(leaf, settings.export() == null ? null : scripts -> export(leaf, scripts));
+            if (basis == Backends.Basis.NONE) {
+                Diagnosis.Result failure = diagnosis.explain();
+                return result.apply(failure.refuted() ? Standing.WRONG : Standing.OPEN, failure.lines());
+            } else if (basis == Backends.Basis.SORTED) {
+                bySorts.add(leaf.position());
+            }
+            return result.apply(Standing.PROVED, List.of());
         } catch (UnsupportedException e) {
-            result = diagnosis.obstacle(String.valueOf(e.getMessage()));
+            return result.apply(Standing.UNCHECKED, diagnosis.obstacle(String.valueOf(e.getMessage())));
         } catch (StackOverflowError e) {
-            result = new Diagnosis.Result(Standing.UNCHECKED, List.of("The formulas of this step are nested too deeply to be checked"));
+            return result.apply(Standing.UNCHECKED, List.of("The formulas of this step are nested too deeply to be checked"));
         }
-        return new CheckedLeaf(theorem, leaf.step(), origin(leaf.position()), result.standing(), result.lines());
+    }
+
+    /** Returns whether only the sorted encoding has proved a leaf that is checked. */
+    boolean isProvedBySorts(Leaf leaf) {
+        return bySorts.contains(leaf.position());
     }
 
     private void export(Leaf leaf, List<String> scripts) {
@@ -179,7 +200,7 @@ final class ModuleProofs {
                         && (definitions.add(name) || definitions.contains(name))));
         Leaf leaf = new Leaf("", "", any.position(), any.scope(), assumptions, List.of(), definitions, Set.of(), Terms.FALSE, "", false);
         try {
-            return new Backends(sorted, null, GLANCE, settings.portfolio()).proves(leaf, null);
+            return new Backends(sorted, refuter, null, GLANCE, settings.portfolio()).prove(leaf, null) != Backends.Basis.NONE;
         } catch (UnsupportedException e) {
             return false;
         }

@@ -1,6 +1,6 @@
 package dev.synod.prove.language;
 
-import dev.synod.prove.solver.Search;
+import dev.synod.prove.search.Search;
 import dev.synod.spec.sany.SpecificationReader;
 import java.nio.file.Path;
 import java.time.Duration;

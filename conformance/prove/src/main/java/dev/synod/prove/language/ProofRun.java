@@ -127,6 +127,8 @@ final class ProofRun {
                 each.accept(leaves.get(leaves.size() - 1));
             }
         }
+        theorem.leaves().stream().filter(module::isProvedBySorts)
+                .forEach(leaf -> rests.add("the sorted encoding at " + leaf.position() + " (trusted)"));
         Set<String> upTo = new TreeSet<>();
         for (Fact fact : theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream()).distinct().toList()) {
             Fact.Source source = fact.source();

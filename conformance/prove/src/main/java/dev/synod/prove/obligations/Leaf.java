@@ -5,6 +5,7 @@ import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,12 @@ public record Leaf(String step, String what, Position position, Scope scope, Lis
     /** Returns the facts and the reserve. */
     public List<Fact> allFacts() {
         return Stream.concat(facts.stream(), reserve.stream()).distinct().toList();
+    }
+
+    /** Returns whether it is about behaviours. */
+    public boolean isTemporal() {
+        return goal.level() == Level.TEMPORAL || pragmas.stream().anyMatch(pragma -> pragma.matches("PTL|LS4T?"))
+                || facts.stream().anyMatch(fact -> fact.formula() != null && fact.formula().level() == Level.TEMPORAL);
     }
 
     /** Returns the same goal with other facts and definitions. */

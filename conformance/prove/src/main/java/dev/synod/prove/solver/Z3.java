@@ -64,14 +64,14 @@ public final class Z3 {
      *
      * @param models whether to instantiate quantifiers from candidate models too, and not only by triggers
      */
-    static boolean refutes(String script, boolean models) {
+    public static boolean refutes(String script, boolean models) {
         try (Context context = Z3Library.open()) {
             return refutes(context, script, models);
         }
     }
 
     /** As the other, in a context that has been used before. That takes a quarter of the time for a small script. */
-    static boolean refutesAgain(Context context, String script, boolean models) {
+    public static boolean refutesAgain(Context context, String script, boolean models) {
         synchronized (context) {
             try {
                 return refutes(context, script, models);

@@ -1,4 +1,4 @@
-/** Runs the encodings of an obligation through Z3, within a limit and with a cache. */
+/** Runs Z3 within a limit, and keeps the cache of what it has proved. */
 @API(status = API.Status.INTERNAL)
 package dev.synod.prove.solver;
 

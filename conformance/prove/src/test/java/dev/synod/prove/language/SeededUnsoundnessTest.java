@@ -46,7 +46,7 @@ class SeededUnsoundnessTest {
                             + ".noneMatch(p -> p.line() == t.source().position().line())).forEach("),
             new Bug("an inner module is skipped", Mode.UNSORTED, "language/ProofRun", ".flatMap(Unit.Nested::theorems)",
                     ".flatMap(Unit.Nested::theorems).limit(0)"),
-            new Bug("a counterexample ignores a dropped fact", Mode.REFUTING, "language/Sorted",
+            new Bug("a counterexample ignores a dropped fact", Mode.REFUTING, "entailment/Sorted",
                     "} else if (complete) {", "} else if (false) {"),
             new Bug("TAKE narrows the set", Mode.UNSORTED, "obligations/Walk",
                     "} else if (!goal.arg(0).equals(domain)) {", "} else if (false) {"),

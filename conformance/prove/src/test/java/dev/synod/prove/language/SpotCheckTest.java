@@ -5,19 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.SpotCheck;
+import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.obligations.Walk;
+import dev.synod.prove.search.Search;
 import dev.synod.prove.solver.ProofCache;
-import dev.synod.prove.solver.Search;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ResolvedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -54,12 +51,12 @@ class SpotCheckTest {
 
     /** A cache entry for a false obligation stands for an error of the prover. */
     @Test
-    void aFalseTheoremThatTheCacheCallsProvedIsUnknown() throws IOException, NoSuchAlgorithmException {
+    void aFalseTheoremThatTheCacheCallsProvedIsUnknown() throws IOException {
         Path module = module("Step \\in Nat", "TRUE", "x < 5");
         Search.warmUp();
-        String obligation = new Search(Walk.theorems(read(module)).get(0).leaves().get(0)).fingerprint();
-        Files.createFile(ProofCache.entry(folder,
-                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(obligation.getBytes(StandardCharsets.UTF_8)))));
+        LeafProof unproved = new LeafProof(Walk.theorems(read(module)).get(0).leaves().get(0));
+        assertThat(new Search(unproved, List.of()).prove()).isFalse();
+        Files.createFile(ProofCache.entryOfText(folder, unproved.fingerprint()));
 
         CheckedProof proof = new ProofChecker().remembering(folder).check(module, List.of(), leaf -> { });
 

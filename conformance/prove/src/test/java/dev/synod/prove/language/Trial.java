@@ -12,7 +12,7 @@ import dev.synod.prove.language.Backends.Portfolio;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import dev.synod.prove.language.TheoremGenerator.Oracle;
 import dev.synod.prove.language.TheoremGenerator.Theorem;
-import dev.synod.prove.solver.Search;
+import dev.synod.prove.search.Search;
 import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.Specification;
 import dev.synod.spec.sany.SpecificationReader;

@@ -1,16 +1,15 @@
-package dev.synod.prove.language;
+package dev.synod.prove.search;
 
 import static dev.synod.prove.logic.Terms.and;
 import static dev.synod.prove.logic.Terms.implies;
 
+import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Leaf;
-import dev.synod.prove.solver.Search;
-import dev.synod.prove.temporal.Temporal;
 import dev.synod.spec.resolved.Level;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,13 +27,15 @@ import org.jspecify.annotations.NullMarked;
  * these premises, proves them from the facts that always hold, and leaves the rest to the temporal decision procedure.
  */
 @NullMarked
-final class Invariance {
+public final class Invariance {
     private static final int CANDIDATES = 4;
 
     private Invariance() {
     }
 
-    static boolean proves(Leaf leaf, Duration each) {
+    /** Tries to complete a proof, with a limit for each premise, and returns whether that has succeeded. */
+    public static boolean prove(LeafProof proof, Duration each) {
+        Leaf leaf = proof.leaf();
         UnaryOperator<Term> expanded = term -> Leaf.expand(term, name -> name.level() == Level.TEMPORAL && leaf.isUsable(name));
         List<Term> given = new ArrayList<>();
         leaf.facts().stream().map(Fact::formula).filter(Objects::nonNull).map(expanded).forEach(given::add);
@@ -50,16 +51,16 @@ final class Invariance {
         given.stream().filter(fact -> fact.is(Op.IMPLIES) && fact.level() == Level.STATE).forEach(fact -> candidates.addAll(fact.args()));
         Term initial = Terms.of(Op.AND, premises.stream().filter(premise -> premise.level().atMost(Level.STATE)).toList());
         Term steps = Terms.of(Op.AND, boxed(premises, Level.ACTION));
-        List<Fact> always = leaf.facts().stream().filter(Fact::isAlways).toList();
-        List<Term> lemmas = new ArrayList<>();
-        Predicate<Term> provable = lemma -> Deadline.within(each,
-                () -> new Search(leaf.from(always, leaf.definitions()).showing(lemma)).prove(),
-                false);
-        Predicate<Term> holds = lemma -> provable.test(lemma) && lemmas.add(lemma);
+        List<LeafProof> lemmas = new ArrayList<>();
+        Predicate<LeafProof> provable = lemma -> Deadline.within(each, () -> new Search(lemma).prove(), false);
+        Predicate<Term> holds = formula -> {
+            LeafProof lemma = proof.lemma(formula);
+            return provable.test(lemma) && lemmas.add(lemma);
+        };
         for (Term invariant : candidates.stream().limit(CANDIDATES).toList()) {
             if (holds.test(implies(initial, invariant)) && holds.test(implies(and(invariant, steps), Terms.prime(invariant)))) {
-                properties.stream().map(property -> implies(invariant, property)).filter(provable).forEach(lemmas::add);
-                if (Temporal.proves(leaf.showing(implies(Terms.always(Terms.of(Op.AND, lemmas)), leaf.goal())))) {
+                properties.stream().map(property -> proof.lemma(implies(invariant, property))).filter(provable).forEach(lemmas::add);
+                if (proof.byTemporalLogic(lemmas)) {
                     return true;
                 }
             }

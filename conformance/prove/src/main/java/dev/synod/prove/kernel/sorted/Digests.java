@@ -1,4 +1,4 @@
-package dev.synod.prove.solver;
+package dev.synod.prove.kernel.sorted;
 
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.Quantifier;

@@ -1,8 +1,6 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entailment;
 
 import dev.synod.prove.Claim;
-import dev.synod.prove.encoding.sorted.FlatModule;
-import dev.synod.prove.entailment.Entailment;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
@@ -11,59 +9,39 @@ import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.spec.Formula;
-import dev.synod.spec.Specification;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Gives leaves to the sorted encoding, which proves some that the one-sorted encoding does not, and finds counterexamples. */
+/** Gives leaves to the sorted encoding, which proves some that the one-sorted encoding does not. */
 @NullMarked
-final class Sorted {
+public final class Sorted {
     private final ResolvedSpec spec;
     private final Entailment entailment;
 
-    /** A counterexample that the reference evaluator has confirmed, and a test of whether a fact is false in it. */
-    record Refutation(Entailment.Structure structure, Predicate<Fact> isExcludedBy) {
-    }
-
-    Sorted(ResolvedSpec spec, Specification syntax, Duration limit) {
-        this.spec = spec;
-        entailment = new Entailment(new FlatModule(spec, syntax), null, limit);
+    public Sorted(Translation.Settings settings) {
+        spec = settings.specification().resolved();
+        entailment = new Entailment(settings);
     }
 
     /** Returns the text of all modules. */
-    String sources() {
+    public String sources() {
         return spec.sources().toString();
     }
 
     /** Returns whether a leaf follows from those of its facts that this encoding can express. */
-    boolean proves(Leaf leaf) {
+    public boolean proves(Leaf leaf) {
         Claim claim = claim(leaf, new Formulas(spec, leaf.position(), leaf::isUsable, true), false);
         return claim != null && entailment.prove(claim).proved();
     }
 
-    /** Returns values for which all facts of a leaf are true and its goal is false. */
-    Optional<Refutation> refute(Leaf leaf) {
-        Formulas formulas = new Formulas(spec, leaf.position(), name -> true, true);
-        Claim claim = claim(leaf, formulas, true);
-        if (claim == null) {
-            return Optional.empty();
-        }
-        return entailment.refute(claim).map(structure -> new Refutation(structure, fact -> {
-            Formula formula = converted(fact.formula(), formulas);
-            return formula != null && entailment.excludes(claim, structure, formula);
-        }));
-    }
-
-    private static @Nullable Formula converted(@Nullable Term term, Formulas formulas) {
+    /** Returns a term as a formula; null if it has none. */
+    public static @Nullable Formula converted(@Nullable Term term, Formulas formulas) {
         try {
             return term == null || term.level() == Level.TEMPORAL ? null : formulas.formula(term);
         } catch (UnsupportedException e) {
@@ -71,7 +49,12 @@ final class Sorted {
         }
     }
 
-    private static @Nullable Claim claim(Leaf leaf, Formulas formulas, boolean complete) {
+    /**
+     * Returns a leaf as a claim; null if its goal has no formula.
+     *
+     * @param complete whether it is for a counterexample, for which no fact may be left out
+     */
+    public static @Nullable Claim claim(Leaf leaf, Formulas formulas, boolean complete) {
         List<Claim.Fact> facts = new ArrayList<>();
         for (Fact fact : leaf.facts()) {
             Formula formula = converted(fact.formula(), formulas);

@@ -1,4 +1,4 @@
-package dev.synod.prove.solver;
+package dev.synod.prove.kernel;
 
 import static dev.synod.prove.logic.Terms.and;
 import static dev.synod.prove.logic.Terms.call;

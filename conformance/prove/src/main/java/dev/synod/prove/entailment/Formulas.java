@@ -1,4 +1,4 @@
-package dev.synod.prove.language;
+package dev.synod.prove.entailment;
 
 import static dev.synod.prove.logic.Terms.call;
 
@@ -37,7 +37,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Converts a leaf's terms back to syntax, for messages and for the sorted encoding. Each instance has its own set of names. */
 @NullMarked
-final class Formulas {
+public final class Formulas {
     private static final Map<Op, String> STANDARD = Map.ofEntries(Map.entry(Op.NAT, "Nat"), Map.entry(Op.INT, "Int"),
             Map.entry(Op.PLUS, "+"), Map.entry(Op.MINUS, "-"), Map.entry(Op.TIMES, "*"), Map.entry(Op.DIV, "\\div"), Map.entry(Op.MOD, "%"),
             Map.entry(Op.POWER, "^"), Map.entry(Op.LE, "\\leq"), Map.entry(Op.LT, "<"), Map.entry(Op.RANGE, ".."), Map.entry(Op.SEQ, "Seq"),
@@ -58,7 +58,7 @@ final class Formulas {
      * @param unfolds which definitions may be unfolded if the root module has no name for them
      * @param exact   whether the result must mean the same in the root module, and is not only shown
      */
-    Formulas(ResolvedSpec spec, Position place, Predicate<Name> unfolds, boolean exact) {
+    public Formulas(ResolvedSpec spec, Position place, Predicate<Name> unfolds, boolean exact) {
         this.spec = spec;
         this.place = place;
         this.unfolds = unfolds;
@@ -89,7 +89,7 @@ final class Formulas {
         return new Formula.Apply(operator, args.stream().map(this::formula).toList(), origin(term));
     }
 
-    Formula formula(Term t) {
+    public Formula formula(Term t) {
         Deadline.check();
         List<Term> args = t.args();
         Origin at = origin(t);

@@ -1,8 +1,10 @@
-package dev.synod.prove.solver;
+package dev.synod.prove.reports.induction;
 
 import dev.synod.files.OutputFile;
+import dev.synod.prove.kernel.sorted.Question;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.Obligation;
+import dev.synod.prove.solver.Z3Library;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,15 +33,24 @@ public final class Exporting {
 
     /** Writes {@code MODULE-OBLIGATION-PART.smt2} for each part of each obligation, and returns how many files these are. */
     public static int write(Induction induction, Path folder) throws IOException {
+        return write(induction, folder, Integer.MAX_VALUE);
+    }
+
+    /** Writes at most so many of the scripts, evenly spaced, and returns how many there would be in all. */
+    public static int write(Induction induction, Path folder, int most) throws IOException {
         Induction.Translation translation = induction.translate(Z3Library::open, null, true);
         try {
             Files.createDirectories(folder);
             int scripts = 0;
             List<Obligation> all = translation.obligations;
+            int stride = (all.stream().mapToInt(obligation -> obligation.tasks().size()).sum() - 1) / most + 1;
             for (int i = 0; i < all.size(); i++) {
                 List<Obligation.Task> tasks = all.get(i).tasks();
                 for (int part = 0; part < tasks.size(); part++, scripts++) {
-                    try (Solving.Question question = new Solving.Question(translation.logic, tasks.get(part))) {
+                    if (scripts % stride != 0) {
+                        continue;
+                    }
+                    try (Question question = new Question(translation.logic, tasks.get(part))) {
                         String file = induction.specification().root() + "-" + (i + 1) + "-" + (part + 1) + ".smt2";
                         OutputFile.writeString(folder.resolve(file),
                                 "; " + all.get(i).name().replaceAll("\\s+", " ") + "\n" + standard(question.script()));

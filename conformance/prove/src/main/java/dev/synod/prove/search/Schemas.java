@@ -1,72 +1,52 @@
-package dev.synod.prove.schemas;
+package dev.synod.prove.search;
 
-import static dev.synod.prove.logic.Terms.call;
-import static dev.synod.prove.logic.Terms.implies;
-
+import dev.synod.prove.kernel.Schema;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
-import dev.synod.spec.resolved.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds instances of a schema by matching its parts against the goal and the other facts. */
 @NullMarked
-public final class Schemas {
+final class Schemas {
     private static final int MOST = 8;
     private static final int PARTIAL = 24;
 
-    private final List<Name> operators = new ArrayList<>();
-    private final List<Name> unknowns = new ArrayList<>();
+    private final Schema schema;
+    private final List<Name> operators;
+    private final List<Name> unknowns;
     private final Term body;
-    private final List<Term> hypotheses = new ArrayList<>();
-    /** The constants that stand for the bound variables of the goal and facts. */
-    private final Set<Term> opened = new LinkedHashSet<>();
+    private final List<Term> hypotheses;
 
-    private Schemas(Term schema) {
-        Term rest = schema;
-        while (rest.is(Op.SCHEMA) || rest.is(Op.IMPLIES) || rest.is(Op.ALL) && (rest.has(t -> t.is(Op.SCHEMA)) || isDeclared(rest))) {
-            if (rest.is(Op.SCHEMA)) {
-                operators.add(rest.name());
-            } else if (rest.is(Op.IMPLIES)) {
-                hypotheses.add(rest.arg(0));
-            } else {
-                unknowns.add(Name.constant(rest.hint()));
-            }
-            rest = rest.is(Op.ALL) ? Terms.open(rest, call(unknowns.get(unknowns.size() - 1))) : rest.body();
-        }
-        body = rest;
-    }
-
-    private static boolean isDeclared(Term quantified) {
-        return quantified.hint().startsWith("NEW ");
+    private Schemas(Term formula) {
+        schema = new Schema(formula);
+        operators = schema.operators();
+        unknowns = schema.unknowns();
+        body = schema.body();
+        hypotheses = schema.hypotheses();
     }
 
     /** Returns instances of a first-order schema, the most promising first. */
-    public static List<Term> instances(Term schema, List<Term> facts, List<Term> goals) {
+    static List<Schema.Instance> instances(Term schema, List<Term> facts, List<Term> goals) {
         return new Schemas(schema).find(facts, goals);
     }
 
-    /** Returns whether a fact holds for all variables, state functions, actions or temporal formulas in some place. */
-    public static boolean isModal(Term fact) {
-        boolean declares = fact.is(Op.SCHEMA) || fact.is(Op.IMPLIES) || fact.is(Op.ALL);
-        return declares && (fact.is(Op.SCHEMA) && fact.name().level() != Level.CONSTANT || isModal(fact.body()));
-    }
-
-    /** Returns instances of a {@link #isModal modal} schema that have parts in common with some formulas. */
-    public static List<Term> modalInstances(Term schema, List<Term> formulas) {
+    /** Returns instances of a {@link Schema#isModal modal} schema that have parts in common with some formulas. */
+    static List<Schema.Instance> modalInstances(Term schema, List<Term> formulas) {
         return new Schemas(schema).findModal(formulas);
     }
 
-    private List<Term> findModal(List<Term> formulas) {
+    private List<Schema.Instance> findModal(List<Term> formulas) {
         Set<Term> targets = new LinkedHashSet<>();
         formulas.forEach(formula -> subterms(formula, targets));
         List<Term> patterns = new ArrayList<>();
@@ -76,23 +56,13 @@ public final class Schemas {
             // Larger parts come first. A guess that does not fit a part is kept, after those that do.
             partial = partial.stream().flatMap(values -> Stream.concat(
                     targets.stream().flatMap(target -> match(pattern, target, values, List.of()).stream()), Stream.of(values)))
-                    .filter(Schemas::respectsLevels).distinct().limit(PARTIAL).toList();
+                    .filter(Schema::respectsLevels).distinct().limit(PARTIAL).toList();
         }
-        return partial.stream().filter(values -> values.keySet().containsAll(operators)).map(this::instance).distinct().limit(MOST)
-                .toList();
+        return partial.stream().filter(values -> values.keySet().containsAll(operators)).map(schema::instance)
+                .flatMap(Optional::stream).distinct().limit(MOST).toList();
     }
 
-    /** A constant of a modal schema has the same value in all states, and a state function has no primes. */
-    private static boolean respectsLevels(Map<Name, Term> values) {
-        return values.entrySet().stream().allMatch(each -> each.getKey().level() == Level.CONSTANT ? isConstant(each.getValue())
-                : each.getValue().level().atMost(each.getKey().level()));
-    }
-
-    private static boolean isConstant(Term value) {
-        return value.level() == Level.CONSTANT && !value.has(part -> part.is(Op.CALL) && part.name().kind() == Name.Kind.PARAMETER);
-    }
-
-    private List<Term> find(List<Term> facts, List<Term> goals) {
+    private List<Schema.Instance> find(List<Term> facts, List<Term> goals) {
         List<Term> wanted = goals.stream().flatMap(goal -> Stream.concat(Stream.of(goal), Terms.conjuncts(goal).stream())).distinct()
                 .toList();
         List<Term> known = facts.stream().flatMap(fact -> Terms.conjuncts(fact).stream()).toList();
@@ -121,7 +91,8 @@ public final class Schemas {
                     .flatMap(anchor -> inside.stream().flatMap(target -> match(anchor, target, partial, List.of()).stream()))
                     .filter(values -> values.keySet().containsAll(operators)).limit(2).toList());
         }
-        return complete.stream().map(values -> refined(values, known)).map(this::instance).distinct().limit(MOST).toList();
+        return complete.stream().map(values -> refined(values, known)).map(schema::instance).flatMap(Optional::stream).distinct()
+                .limit(MOST).toList();
     }
 
     /** Adds the values of constants that the facts suggest. */
@@ -134,14 +105,6 @@ public final class Schemas {
             more = matches.size() == 1 && !part.is(Op.IN) ? matches.get(0) : more;
         }
         return more;
-    }
-
-    private Term instance(Map<Name, Term> values) {
-        Term result = Terms.substitute(hypotheses.isEmpty() ? body : implies(Terms.of(Op.AND, hypotheses), body), values);
-        for (Term free : Stream.concat(unknowns.stream().map(Terms::call), opened.stream()).toList()) {
-            result = result.has(free::equals) ? Terms.bind(Op.ALL, List.of(), List.of(free), result) : result;
-        }
-        return result;
     }
 
     private boolean isFlexible(Term pattern) {
@@ -168,8 +131,7 @@ public final class Schemas {
             return;
         }
         for (int i = 0; i < term.args().size(); i++) {
-            List<Term> bound = Stream.generate(() -> Terms.fresh(term.hint())).limit(term.binds(i)).toList();
-            opened.addAll(bound);
+            List<Term> bound = Stream.generate(() -> schema.arbitrary(term.hint())).limit(term.binds(i)).toList();
             subterms(bound.isEmpty() ? term.arg(i) : Terms.open(term, bound), found);
         }
     }

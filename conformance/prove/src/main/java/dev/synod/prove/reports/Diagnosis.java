@@ -1,14 +1,16 @@
-package dev.synod.prove.language;
+package dev.synod.prove.reports;
 
-import dev.synod.prove.entailment.Entailment;
-import dev.synod.prove.language.CheckedLeaf.Standing;
+import dev.synod.prove.counterexamples.leaves.Refuter;
+import dev.synod.prove.counterexamples.leaves.Structures;
+import dev.synod.prove.entailment.Formulas;
+import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Leaf;
-import dev.synod.prove.solver.Search;
+import dev.synod.prove.search.Search;
 import dev.synod.prove.temporal.Temporal;
 import dev.synod.spec.ModulePrinter;
 import dev.synod.spec.resolved.Definition;
@@ -30,46 +32,47 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains why a leaf is not proved: by a confirmed counterexample, or by the facts and definitions with which it would follow. */
 @NullMarked
-final class Diagnosis {
+public final class Diagnosis {
     private static final int ROUNDS = 6;
     private static final int WIDTH = 100;
     private static final int LINES = 12;
 
     private final ResolvedSpec spec;
-    private final Sorted sorted;
+    private final Refuter refuter;
     private final Duration limit;
     private final Leaf leaf;
     /** Which of the uncited facts may be recommended. */
     private final Predicate<Fact> reliable;
     private final List<Fact> missing = new ArrayList<>();
-    private Entailment.@Nullable Structure counterexample;
+    private Structures.@Nullable Structure counterexample;
     private boolean excluded = true;
 
-    /** How far a leaf is proved, and the lines of the report. */
-    record Result(Standing standing, List<String> lines) {
+    /** Whether a counterexample was confirmed, and the lines of the report. */
+    public record Result(boolean refuted, List<String> lines) {
     }
 
-    Diagnosis(ResolvedSpec spec, Sorted sorted, Duration limit, Leaf leaf, Predicate<Fact> reliable) {
+    /** Prepares the report for a leaf, with a limit on the processor time. */
+    public Diagnosis(ResolvedSpec spec, Refuter refuter, Duration limit, Leaf leaf, Predicate<Fact> reliable) {
         this.reliable = reliable;
         this.spec = spec;
-        this.sorted = sorted;
+        this.refuter = refuter;
         this.limit = limit;
         this.leaf = leaf;
     }
 
     /** Returns the report for a leaf that cannot be checked. */
-    Result obstacle(String why) {
+    public List<String> obstacle(String why) {
         List<String> lines = new ArrayList<>(List.of(why));
         if (leaf.omitted()) {
             lines.addAll(lines("to show", text(leaf.goal(), Position.NONE)));
         }
-        return new Result(leaf.omitted() ? Standing.OMITTED : Standing.UNCHECKED, lines);
+        return lines;
     }
 
     /** Returns the report for a leaf that was tried in vain. */
-    Result explain() {
+    public Result explain() {
         // A counterexample has only one step. A fact of an instance is weakened by assumptions that the proof may take for granted.
-        if (!limit.isZero() && !Backends.isTemporal(leaf) && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
+        if (!limit.isZero() && !leaf.isTemporal() && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
             Deadline.within(limit.dividedBy(2), this::refute, false);
         }
         String help = excluded && !limit.isZero() ? Deadline.within(limit.dividedBy(2), this::help, "") : "";
@@ -89,16 +92,16 @@ final class Diagnosis {
             lines.add(!help.isEmpty() ? help : excluded && !names.isEmpty() ? "It would be excluded by " + names
                     : (inScope().allMatch(reliable) ? "No fact" : "No proved fact") + " in scope excludes it"
                             + (names.isEmpty() ? "" : ", not even " + names));
-            return new Result(Standing.WRONG, lines);
+            return new Result(true, lines);
         }
         List<String> present = leaf.facts().stream().filter(fact -> !fact.isAlways()).map(this::called).distinct().toList();
-        if (Backends.isTemporal(leaf) && !present.isEmpty()) {
+        if (leaf.isTemporal() && !present.isEmpty()) {
             lines.add("Temporal reasoning uses these only in the current state: " + String.join(", ", present));
         }
         leaf.facts().stream().filter(fact -> fact.formula() == null)
                 .forEach(fact -> lines.add("The solver cannot use " + called(fact) + ", so the step may still be valid"));
         lines.add(help.isEmpty() ? "Check the step, split it, cite fewer facts, or raise the time limit" : help);
-        return new Result(Standing.OPEN, lines);
+        return new Result(false, lines);
     }
 
     private Leaf with(List<Fact> more, Set<Name> definitions) {
@@ -109,7 +112,7 @@ final class Diagnosis {
     private boolean refute() {
         for (int i = 0; i < ROUNDS && excluded; i++) {
             Leaf current = with(missing, leaf.definitions());
-            Optional<Sorted.Refutation> found = sorted.refute(current);
+            Optional<Refuter.Refutation> found = refuter.refute(current);
             if (found.isEmpty()) {
                 break;
             }
@@ -167,7 +170,7 @@ final class Diagnosis {
         Leaf changed = with(facts, Stream.concat(leaf.definitions().stream(), definitions.stream()).collect(Collectors.toSet()));
         try {
             return Deadline.within(limit.dividedBy(ROUNDS * 2L),
-                    () -> Backends.isTemporal(changed) ? Temporal.proves(changed) : new Search(changed).prove(), false);
+                    () -> changed.isTemporal() ? Temporal.proves(changed) : new Search(new LeafProof(changed)).prove(), false);
         } catch (UnsupportedException e) {
             return false;
         }
@@ -202,7 +205,7 @@ final class Diagnosis {
         return IntStream.range(0, shown.size()).mapToObj(i -> String.format("%-9s %s", i == 0 ? heading : "", shown.get(i))).toList();
     }
 
-    private static List<String> lines(Entailment.Structure structure) {
+    private static List<String> lines(Structures.Structure structure) {
         List<String> lines = new ArrayList<>(List.of("counterexample"));
         structure.constants().forEach((name, value) -> lines.add("  " + name + " = " + value));
         structure.before().forEach((name, value) -> lines.add("  " + name + " = " + value));

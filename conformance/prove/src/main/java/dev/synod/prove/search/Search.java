@@ -1,0 +1,150 @@
+package dev.synod.prove.search;
+
+import static dev.synod.prove.logic.Terms.eq;
+import static dev.synod.prove.logic.Terms.implies;
+import static dev.synod.prove.logic.Terms.in;
+import static dev.synod.prove.logic.Terms.number;
+
+import com.microsoft.z3.Context;
+import dev.synod.prove.encoding.Style;
+import dev.synod.prove.encoding.Style.Option;
+import dev.synod.prove.kernel.Goal;
+import dev.synod.prove.kernel.LeafProof;
+import dev.synod.prove.kernel.Schema;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tries to prove a leaf in the one-sorted encoding. No single encoding suits all obligations, so each style gets a short time, the goal is
+ * split, and the time grows in rounds.
+ */
+@NullMarked
+public final class Search {
+    private static final Duration FIRST = Duration.ofMillis(80);
+    private static final int GROWTH = 4;
+    private static boolean warm;
+
+    private final LeafProof proof;
+    private final List<Attempt> attempts;
+    private final List<Task> alternatives = new ArrayList<>();
+    private Duration slice = FIRST;
+
+    /**
+     * One way to give a sequent to the solver.
+     *
+     * @param models  whether quantifiers are instantiated from candidate models too, and not only by triggers
+     * @param context a context to reuse; null for a new one, in which the outcome depends on nothing earlier
+     */
+    public record Attempt(Style style, boolean models, @Nullable Context context) {
+        /** The attempts in the order in which they are made. */
+        public static final List<Attempt> ALL = Stream.concat(
+                Style.PORTFOLIO.stream().map(style -> new Attempt(style, style.has(Option.INTEGERS), null)),
+                Stream.of(new Attempt(Style.PORTFOLIO.get(0), true, null))).toList();
+    }
+
+    /** A goal, the attempts that may still succeed with more time, and its parts. */
+    private static final class Task {
+        private final Goal goal;
+        private final List<Attempt> attempts;
+        private @Nullable List<Task> parts;
+
+        Task(Goal goal, List<Attempt> attempts) {
+            this.goal = goal;
+            this.attempts = new ArrayList<>(attempts);
+        }
+
+        boolean isExhausted() {
+            return !goal.isProved() && parts != null && (parts.isEmpty() ? attempts.isEmpty() : parts.stream().anyMatch(Task::isExhausted));
+        }
+
+        boolean prove(Duration slice) {
+            List<Attempt> untried = new ArrayList<>(attempts);
+            if (parts == null) {
+                List<Attempt> all = List.copyOf(untried);
+                run(untried.remove(0), slice);
+                parts = goal.isProved() ? List.of() : goal.parts().stream().map(part -> new Task(part, all)).toList();
+            }
+            if (parts.isEmpty()) {
+                untried.forEach(attempt -> run(attempt, slice));
+                return goal.isProved();
+            }
+            return parts.stream().allMatch(part -> part.prove(slice));
+        }
+
+        private void run(Attempt attempt, Duration slice) {
+            if (!goal.isProved()) {
+                Deadline.checkNow();
+                if (goal.solve(attempt.style(), attempt.models(), attempt.context(), slice)) {
+                    attempts.remove(attempt);
+                }
+            }
+        }
+    }
+
+    /**
+     * Prepares the first-order forms of a leaf. That proves a trivial one.
+     *
+     * @throws dev.synod.prove.logic.UnsupportedException if its goal has none
+     */
+    public Search(LeafProof proof) {
+        this(proof, Attempt.ALL);
+    }
+
+    /** Prepares a search that makes only some of the attempts. */
+    public Search(LeafProof proof, List<Attempt> attempts) {
+        this.proof = proof;
+        this.attempts = attempts;
+        // As in TLAPS, a proof that names operators to expand gets only those.
+        Set<Op> asked = Map.of("ExpandENABLED", Op.ENABLED, "ExpandCdot", Op.COMPOSITION).entrySet().stream()
+                .filter(entry -> proof.leaf().pragmas().contains(entry.getKey())).map(Map.Entry::getValue).collect(Collectors.toSet());
+        proof.firstOrder(List.of(asked, asked.isEmpty() ? Set.of(Op.ENABLED) : Set.of())).forEach(this::add);
+    }
+
+    /** Loads the solver and the encoder, which takes longer than most leaves do. */
+    public static synchronized void warmUp() {
+        if (!warm) {
+            Term number = Terms.fresh("n");
+            Term set = Terms.of(Op.RANGE, number(0), number);
+            Term goal = implies(in(number, Terms.of(Op.NAT)), eq(Terms.of(Op.CUP, set, Terms.of(Op.SET, number)), set));
+            warm = new Task(Goal.of(goal), Attempt.ALL).prove(Duration.ofSeconds(10));
+        }
+    }
+
+    private void add(LeafProof.FirstOrder form) {
+        Map<Boolean, List<Term>> kinds = form.facts().stream().collect(Collectors.partitioningBy(fact -> fact.has(t -> t.is(Op.SCHEMA))));
+        List<Term> plain = Objects.requireNonNull(kinds.get(false));
+        List<Term> goals = new ArrayList<>(List.of(form.whole()));
+        for (Term rest = form.whole(); rest.is(Op.IMPLIES); rest = rest.body()) {
+            goals.add(rest.body());
+        }
+        goals.add(form.goal());
+        List<List<Schema.Instance>> instances = Objects.requireNonNull(kinds.get(true)).stream()
+                .map(schema -> Schemas.instances(schema, plain, goals).stream()
+                        .filter(instance -> !instance.formula().has(t -> t.is(Op.SCHEMA))).toList()).toList();
+        int most = instances.stream().mapToInt(List::size).max().orElse(0);
+        for (int count : most > 1 ? List.of(1, most) : List.of(most)) {
+            alternatives.add(new Task(form.with(instances.stream().flatMap(some -> some.stream().limit(count)).toList()), attempts));
+        }
+    }
+
+    /** Searches until it succeeds, has nothing left to try, or the current {@link Deadline} ends it. It can be resumed. */
+    public boolean prove() {
+        while (!proof.isProved() && !attempts.isEmpty() && !alternatives.stream().allMatch(Task::isExhausted)
+                && alternatives.stream().noneMatch(task -> task.prove(slice))) {
+            slice = slice.multipliedBy(GROWTH);
+        }
+        return proof.isProved();
+    }
+}

@@ -1,0 +1,92 @@
+package dev.synod.prove.kernel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.Context;
+import com.microsoft.z3.Expr;
+import dev.synod.prove.encoding.sorted.Logic;
+import dev.synod.prove.kernel.sorted.Question;
+import dev.synod.prove.logic.Name;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import dev.synod.prove.obligations.Walk;
+import dev.synod.prove.obligations.induction.Obligation;
+import dev.synod.prove.solver.Z3Library;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.sany.ResolvedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A search that misuses the rules proves nothing. */
+@NullMarked
+class KernelTest {
+    private static LeafProof proof(Path folder, String theorem) throws IOException {
+        Path file = Files.writeString(folder.resolve("M.tla"), "---- MODULE M ----\nVARIABLE x\nTHEOREM " + theorem + " OBVIOUS\n====\n");
+        return new LeafProof(Walk.theorems(ResolvedReader.read(file, List.of(), Overrides.NONE, true)).get(0).leaves().get(0));
+    }
+
+    @Test
+    void aLemmaCountsOnlyIfItIsProvedFromWhatAlwaysHolds(@TempDir Path folder) throws IOException {
+        LeafProof proof = proof(folder, "ASSUME x = 0 PROVE [](x = 0)");
+        LeafProof own = proof.lemma(proof.leaf().goal().arg(0));
+        LeafProof foreign = new LeafProof(proof.leaf().showing(own.leaf().goal()));
+
+        assertThat(own.byAssumption()).isFalse();
+        assertThat(foreign.byAssumption()).isTrue();
+        assertThat(proof.byTemporalLogic(List.of(own, foreign))).isFalse();
+    }
+
+    @Test
+    void anInstanceOfAnotherSchemaIsIgnored(@TempDir Path folder) throws IOException {
+        LeafProof proof = proof(folder, "FALSE");
+        List<Schema.Instance> absurd = List.of(new Schema(Terms.FALSE).instance(Map.of()).orElseThrow());
+
+        proof.with(absurd).byAssumption();
+        proof.firstOrder(List.of(Set.of())).get(0).with(absurd);
+        proof.remember(folder);
+
+        assertThat(proof.isProved()).isFalse();
+        assertThat(proof.recall(folder)).isFalse();
+    }
+
+    @Test
+    void anInstanceReplacesOnlyTheOperatorsOfItsSchemaAndKeepsTheirLevels() {
+        Name p = Name.constant("P");
+        Name other = Name.constant("c");
+        Schema schema = new Schema(new Term(Op.SCHEMA, p, List.of(Terms.or(Terms.call(p), Terms.call(other))), ""));
+
+        assertThat(schema.instance(Map.of(p, Terms.FALSE))).isPresent();
+        assertThat(schema.instance(Map.of())).isEmpty();
+        assertThat(schema.instance(Map.of(p, Terms.FALSE, other, Terms.FALSE))).isEmpty();
+        assertThat(schema.instance(Map.of(p, Terms.call(new Name("x", 0, Level.STATE, Name.Kind.VARIABLE, null))))).isEmpty();
+    }
+
+    @Test
+    void aQuestionIsNotProvedByOneCaseOrByAFactThatWasNotGiven() {
+        try (Context z3 = Z3Library.open()) {
+            BoolExpr goal = z3.mkLt(z3.mkIntConst("n"), z3.mkIntConst("m"));
+            try (Question question = new Question(new Logic(z3, null), new Obligation.Task(List.of(), goal, null))) {
+                Expr<?>[] numbers = question.goal().is().getArgs()[0].getArgs();
+                Question.Part assumed = new Question.Part("", (BoolExpr) question.goal().is().getArgs()[0], Set.of());
+                List<Question.Answer> cases = new ArrayList<>();
+
+                question.ask(List.of(assumed), false, 1000);
+                question.byOrder(Logic.number(numbers[0]), Logic.number(numbers[1]), () -> cases.add(question.ask(List.of(), false, 1000)));
+
+                assertThat(cases).containsExactly(Question.Answer.PROVED, Question.Answer.REFUTED);
+                assertThat(question.isProved()).isFalse();
+            }
+        }
+    }
+}
