@@ -59,6 +59,7 @@ public final class Evaluator extends Semantics {
     private final Map<Application, Expression> applications = new HashMap<>();
     /** Units in whose place a configuration puts definitions. */
     private final Map<Unit, String> replaced = new IdentityHashMap<>();
+    private final Map<Unit, Value> assigned = new IdentityHashMap<>();
     private Moment moment = Moment.NONE;
     private long steps;
     private long most = STEPS;
@@ -102,6 +103,11 @@ public final class Evaluator extends Semantics {
      */
     public void replace(String module, String name, String definition) {
         specification.find(module, name).ifPresent(m -> replaced.put(m.unit(), definition));
+    }
+
+    /** Puts a value in the place of a definition that a module knows, as a configuration does with {@code Limit = [Module]2}. */
+    public void assign(String module, String name, Value value) {
+        specification.find(module, name).ifPresent(m -> assigned.put(m.unit(), value));
     }
 
     /** Sets the greatest number of steps of an evaluation; an expression that needs more has no value. */
@@ -1063,6 +1069,8 @@ public final class Evaluator extends Semantics {
             throw Undetermined.notFound("a definition of an instance in whose place the configuration puts another");
         } else if (other != null) {
             return found(other, arguments, root);
+        } else if (found != null && assigned.containsKey(found.unit())) {
+            return new Known(assigned.get(found.unit()));
         } else if (s.frame.around == null && constants.containsKey(name)) {
             return constant(name, arguments);
         } else if (found == null) {

@@ -93,7 +93,8 @@ final class SecondOpinion implements StepJudge {
     private Evaluator evaluator(Specification specification, SpecConfiguration configuration) {
         Evaluator made = new Evaluator(specification, constants);
         configuration.substitutions().forEach((name, definition) -> made.replace(specification.root(), name, definition));
-        configuration.within().forEach(w -> made.replace(w.module(), w.name(), w.definition()));
+        configuration.within().stream().filter(w -> w.value() == null).forEach(w -> made.replace(w.module(), w.name(), w.definition()));
+        configuration.valuesWithin().forEach((w, value) -> made.assign(w.module(), w.name(), EvaluatedValues.of(value, nothing)));
         return made;
     }
 

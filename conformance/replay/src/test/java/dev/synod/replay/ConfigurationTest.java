@@ -244,6 +244,20 @@ class ConfigurationTest {
     }
 
     @Test
+    void anyValueOrDefinitionMayTakeThePlaceOfOneInAModule() throws IOException {
+        Files.writeString(folder.resolve("Inner.tla"), "---- MODULE Inner ----\nEXTENDS Naturals\nVARIABLE x\n"
+                + "None == CHOOSE v : v \\notin Nat\nStep == 1\nStart == x = None\n"
+                + "Up == x = None /\\ x' \\in {Step, None}\n====\n");
+        Files.writeString(folder.resolve("Outer.tla"), "---- MODULE Outer ----\nVARIABLE x\nI == INSTANCE Inner\n"
+                + "Step == 2\nInit == I!Start\nNext == I!Up\n====\n");
+        for (String step : List.of("Step = [Inner] 2", "Step <- [Inner] Step")) {
+            String config = "CONSTANTS None = [Inner] nil " + step;
+            assertThat(result("Outer.tla", config, "{\"v\":2}\n").verdict()).isInstanceOf(Verdict.Ok.class);
+            assertThat(result("Outer.tla", config, "{\"v\":1}\n").verdict()).isInstanceOf(Verdict.Diverged.class);
+        }
+    }
+
+    @Test
     void aModuleMayCallItsPartsAsItLikes() throws IOException {
         Files.writeString(folder.resolve("Two.tla"), """
                 ---- MODULE Two ----

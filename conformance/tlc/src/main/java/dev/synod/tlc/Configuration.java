@@ -22,7 +22,7 @@ import java.util.Map;
  * @param values        the constants with a value ({@code RM = {r1, r2}}), in order; an operator that is given argument by argument
  *                      ({@code F(1) = 2}) has a function as its value
  * @param substitutions the names that a definition takes the place of ({@code Ballot <- MCBallot}), in order
- * @param within        those that a definition takes the place of in one module only ({@code Op <- [Module]Def})
+ * @param within        those that are replaced in one module only ({@code Op <- [Module]Def}, {@code Op = [Module]value})
  * @param names         the names under every other keyword, in order; a keyword that is written in several ways is here
  *                      in the singular, with underscores
  */
@@ -66,9 +66,20 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
      *
      * @param module     the module
      * @param name       what is replaced in it
-     * @param definition what takes its place
+     * @param definition what takes its place: the name of a definition, or the text of the value
+     * @param value      the value that takes its place; null if a definition does
      */
-    public record Within(String module, String name, String definition) {}
+    public record Within(String module, String name, String definition, TlaValue value) {
+        /** Creates a substitution of a definition. */
+        public Within(String module, String name, String definition) {
+            this(module, name, definition, null);
+        }
+
+        /** Returns the line of a configuration that says this. */
+        public String line() {
+            return name + (value == null ? " <- [" : " = [") + module + "]" + definition;
+        }
+    }
 
     private static final int LONGEST = 200;
 
@@ -127,21 +138,16 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
                 tables.merge(name, (isSeveral(arguments) ? "<<" + arguments + ">>" : arguments) + " :> " + constant.valueText(),
                         (first, more) -> first + " @@ " + more);
                 values.put(name, value(file, constant, "(" + tables.get(name) + ")"));
-            } else if (!constant.replaces() && !isModelValueInModule(constant, read)) {
-                values.put(name, value(file, constant, constant.valueText()));
-            } else if (constant.module().isEmpty()) {
+            } else if (!constant.module().isEmpty()) {
+                within.add(new Within(constant.module(), name, constant.valueText(),
+                        constant.replaces() ? null : value(file, constant, constant.valueText())));
+            } else if (constant.replaces()) {
                 substitutions.put(name, constant.valueText());
             } else {
-                within.add(new Within(constant.module(), name, constant.valueText()));
+                values.put(name, value(file, constant, constant.valueText()));
             }
         }
         return new Configuration(file, values, substitutions, within, names(file, read));
-    }
-
-    /** In {@code A = [M]v} beside {@code v = v}, the constant v has the value, so that it can take the place of A. */
-    private static boolean isModelValueInModule(Statements.Assignment constant, Statements read) {
-        return !constant.module().isEmpty() && constant.arguments().isEmpty() && read.constants().stream().anyMatch(other ->
-                !other.replaces() && other.target().equals(constant.valueText()) && other.valueText().equals(constant.valueText()));
     }
 
     private static boolean isSeveral(String arguments) {
@@ -151,9 +157,9 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
     private static TlaValue value(String file, Statements.Assignment constant, String value) {
         String text = constant.target() + " " + constant.given();
         String shown = text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
-        if (!constant.module().isEmpty()) {
+        if (!constant.module().isEmpty() && !constant.arguments().isEmpty()) {
             throw error(file, constant.name(), shown,
-                    "NAME <- [MODULE]DEFINITION, with the value in that definition; a value in one module is for TLC only");
+                    "NAME <- [MODULE]DEFINITION, with the values in that definition; arguments in one module are for TLC only");
         }
         TlaValue parsed = TlaValue.parse(value);
         if (parsed instanceof TlaValue.Unread) {

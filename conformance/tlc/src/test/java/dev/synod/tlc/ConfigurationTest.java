@@ -50,7 +50,7 @@ class ConfigurationTest {
         "SPECIFICATION | M.cfg:1 | without a name",
         "CONSTANT N <- | M.cfg:1 | name of a definition",
         "CONSTANT N = 1 N = 2 | M.cfg:1 | second value",
-        "CONSTANT F = [M] 2 | M.cfg:1 | for TLC only",
+        "CONSTANT F(1) = [M] 2 | M.cfg:1 | for TLC only",
         "CONSTANT N | M.cfg:1 | NAME = VALUE",
         "CONSTRAINTT Small | M.cfg:1 | a keyword",
         "TYPE_CONSTRAINT Small | M.cfg:1 | a keyword that TLC obeys",

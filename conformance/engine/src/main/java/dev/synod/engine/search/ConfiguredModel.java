@@ -23,10 +23,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,16 +44,24 @@ public final class ConfiguredModel {
     public static Model load(Path module, Configuration configuration, List<Path> library) {
         Map<Overrides.Name, String> replaced = new LinkedHashMap<>();
         configuration.substitutions().forEach((name, definition) -> replaced.put(Overrides.Name.of(name), definition));
-        configuration.within().forEach(w -> replaced.put(new Overrides.Name(w.module(), w.name()), w.definition()));
-        Set<Overrides.Name> assigned = new LinkedHashSet<>(configuration.values().keySet().stream().map(Overrides.Name::of).toList());
+        Map<Overrides.Name, TlaValue> assigned = new LinkedHashMap<>();
+        configuration.values().forEach((name, value) -> assigned.put(Overrides.Name.of(name), value));
+        for (Configuration.Within within : configuration.within()) {
+            Overrides.Name name = new Overrides.Name(within.module(), within.name());
+            if (within.value() == null) {
+                replaced.put(name, within.definition());
+            } else {
+                assigned.put(name, within.value());
+            }
+        }
         ResolvedSpec spec = ResolvedReader.read(module, SharedModules.library(module, library).stream().filter(Files::isDirectory).toList(),
-                new Overrides(replaced, assigned), false);
+                new Overrides(replaced, assigned.keySet()), false);
         List<String> words = new ArrayList<>();
-        configuration.values().values().forEach(value -> words(value, words));
+        assigned.values().forEach(value -> words(value, words));
         words.addAll(spec.words());
         Atoms atoms = new Atoms(words);
         Map<String, Value> constants = new HashMap<>();
-        configuration.values().forEach((name, value) -> constants.put(name, value(value, atoms)));
+        assigned.forEach((name, value) -> constants.put(name.toString(), value(value, atoms)));
         return Model.of(new Engine(spec, constants, atoms, definition -> null), keyword -> configuration.names(Keyword.valueOf(keyword)),
                 !"FALSE".equals(configuration.name(Keyword.CHECK_DEADLOCK)));
     }

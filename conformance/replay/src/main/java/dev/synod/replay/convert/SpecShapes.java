@@ -75,6 +75,7 @@ public final class SpecShapes {
         }
         Set<String> models = new HashSet<>();
         configuration.constants().values().forEach(value -> atoms(value, strings, models));
+        configuration.valuesWithin().values().forEach(value -> atoms(value, strings, models));
         return new SpecShape(actions, variables, spec.constants().stream().map(Symbol::name).filter(name -> !configuration.gives(name))
                 .toList(), models, strings);
     }

@@ -313,8 +313,7 @@ public final class TlaConverter {
         Map<String, Value> constants = header.constants();
         configuration.substitutions().forEach((name, definition) ->
                 config.append("  ").append(name).append(" <- ").append(definition).append('\n'));
-        configuration.within().forEach(w -> config.append("  ").append(w.name()).append(" <- [").append(w.module())
-                .append(']').append(w.definition()).append('\n'));
+        configuration.within().forEach(w -> config.append("  ").append(w.line()).append('\n'));
         if (header.nullConstant() != null && !constants.containsKey(header.nullConstant())
                 && !configuration.substitutions().containsKey(header.nullConstant())) {
             config.append("  ").append(header.nullConstant()).append(" = ").append(header.nullConstant()).append('\n');

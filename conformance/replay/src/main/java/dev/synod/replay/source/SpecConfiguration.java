@@ -139,6 +139,13 @@ public record SpecConfiguration(String file, Map<String, Value> constants, Map<S
         return null;
     }
 
+    /** Returns the values that definitions are given in one module only. */
+    public Map<Configuration.Within, Value> valuesWithin() {
+        Map<Configuration.Within, Value> values = new LinkedHashMap<>();
+        within.stream().filter(w -> w.value() != null).forEach(w -> values.put(w, value(w.value())));
+        return values;
+    }
+
     /** Returns whether the configuration gives nothing but values of constants. */
     public boolean isPlain() {
         return substitutions.isEmpty() && within.isEmpty() && specification == null && init == null && next == null

@@ -42,7 +42,7 @@ record ConfigurationChecks(Path module, ResolvedSpec root, TraceHeader header, S
             }
             replacement(name, definition, Objects.requireNonNull(root.names().get(name)).arity());
         });
-        configuration.within().stream().filter(w -> !declared.contains(w.definition()))
+        configuration.within().stream().filter(w -> w.value() == null && !declared.contains(w.definition()))
                 .forEach(w -> replacement(w.name() + " of " + w.module(), w.definition(), -1));
         String nothing = header.nullConstant();
         if (nothing != null && !declared.contains(nothing) && !(configuration.gives(nothing) && root.definition(nothing).isPresent())) {

@@ -114,7 +114,7 @@ public final class ModelText {
             }
         });
         configuration.substitutions().forEach((name, definition) -> constant.accept(name + " <- " + definition));
-        configuration.within().forEach(w -> constant.accept(w.name() + " <- [" + w.module() + "]" + w.definition()));
+        configuration.within().forEach(w -> constant.accept(w.line()));
         configuration.constraints().forEach(name -> config.append("CONSTRAINT ").append(name).append('\n'));
         configuration.actionConstraints().forEach(name -> config.append("ACTION_CONSTRAINT ").append(name).append('\n'));
         config.append(bounds.constraint() == null ? "" : "CONSTRAINT " + PREFIX + "Constraint\n");

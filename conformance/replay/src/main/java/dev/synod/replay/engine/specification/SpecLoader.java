@@ -113,7 +113,9 @@ public final class SpecLoader {
         List<String> words = new ArrayList<>();
         Set<String> models = new LinkedHashSet<>();
         configuration.constants().values().forEach(value -> words(value, words::add, words::add));
+        configuration.valuesWithin().values().forEach(value -> words(value, words::add, words::add));
         header.constants().values().forEach(value -> words(value, string -> { }, models::add));
+        configuration.valuesWithin().values().forEach(value -> words(value, string -> { }, models::add));
         String nothing = header.nullConstant();
         if (nothing != null && !header.constants().containsKey(nothing) && !configuration.substitutions().containsKey(nothing)) {
             models.add(ModelText.nullName(nothing));
@@ -122,6 +124,7 @@ public final class SpecLoader {
         words.addAll(spec.words());
         Set<String> strings = new LinkedHashSet<>();
         header.constants().values().forEach(value -> words(value, strings::add, name -> { }));
+        configuration.valuesWithin().values().forEach(value -> words(value, strings::add, name -> { }));
         words.addAll(strings);
         atoms = new Atoms(words);
         values = new TraceValues(atoms, models, new RecordShapes(spec, strings));
@@ -171,11 +174,14 @@ public final class SpecLoader {
     private Overrides overrides(Map<String, String> bounded) {
         Map<Name, String> replaced = new LinkedHashMap<>();
         configuration.substitutions().forEach((name, definition) -> replaced.put(Name.of(name), definition));
-        configuration.within().forEach(w -> replaced.put(new Name(w.module(), w.name()), w.definition()));
+        configuration.within().stream().filter(w -> w.value() == null)
+                .forEach(w -> replaced.put(new Name(w.module(), w.name()), w.definition()));
         bounded.forEach((name, definition) -> replaced.put(Name.of(name), definition));
-        return new Overrides(replaced, Stream.concat(header.constants().keySet().stream(), Stream.ofNullable(header.nullConstant()))
+        Stream<Name> assigned = Stream.concat(header.constants().keySet().stream(), Stream.ofNullable(header.nullConstant()))
                 .filter(name -> root.definition(name).isPresent() && checks.arity(name) == 0
-                        && !configuration.substitutions().containsKey(name)).map(Name::of).collect(Collectors.toSet()));
+                        && !configuration.substitutions().containsKey(name)).map(Name::of);
+        return new Overrides(replaced, Stream.concat(assigned, configuration.valuesWithin().keySet().stream()
+                .map(w -> new Name(w.module(), w.name()))).collect(Collectors.toSet()));
     }
 
     private ResolvedSpec read(String definitions) {
@@ -248,6 +254,7 @@ public final class SpecLoader {
     }
 
     private void decodeConstants(ResolvedSpec spec) {
+        configuration.valuesWithin().forEach((w, value) -> constants.put(new Name(w.module(), w.name()).toString(), values.decode(value)));
         String nothing = header.nullConstant();
         if (nothing != null && header.constants().containsKey(nothing)) {
             values.nullIs(values.decode(header.constants().get(nothing)));
