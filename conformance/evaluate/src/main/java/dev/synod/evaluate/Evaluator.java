@@ -819,18 +819,18 @@ public final class Evaluator extends Semantics {
             }
             case FILTER: {
                 Pattern pattern = patterns(f.bindings(), s).get(0);
-                return filtered(pattern.set, law(v -> {
+                return ofThisMoment(filtered(pattern.set, law(v -> {
                     Scope bound = pattern.bind(v, s);
                     return bound == null ? Truth.FALSE : truth(f.body(), bound);
-                }));
+                })));
             }
             case IMAGE:
                 return Value.set(scopes(patterns(f.bindings(), s), s).values().stream().map(bound -> value(f.body(), bound))
                         .toList());
             case FUNCTION: {
                 List<Pattern> patterns = patterns(f.bindings(), s);
-                return SetValue.enumerated(
-                        new FunctionValue.Law(domain(patterns), law(v -> value(f.body(), bound(patterns, v, s)))));
+                return ofThisMoment(SetValue.enumerated(
+                        new FunctionValue.Law(domain(patterns), law(v -> value(f.body(), bound(patterns, v, s))))));
             }
             case FOR_ALL, EXISTS:
                 return Value.of(truth(f, s).known());
@@ -843,6 +843,12 @@ public final class Evaluator extends Semantics {
     private <T> Function<Value, T> law(Function<Value, T> law) {
         Moment here = moment;
         return value -> at(here, () -> law.apply(value));
+    }
+
+    /** Counts a value that still holds its {@link #law} as a read of the states, since the law may read them later. */
+    private Value ofThisMoment(Value value) {
+        reads += value instanceof SetValue.Finite || value instanceof FunctionValue.Table ? 0 : 1;
+        return value;
     }
 
     @Override
@@ -885,7 +891,7 @@ public final class Evaluator extends Semantics {
         }
         Function<Value, Value> law = law(v -> Equality.same(v, place).known()
                 ? changed(function.apply(v), part, read, update, depth + 1, s) : function.apply(v));
-        return SetValue.enumerated(new FunctionValue.Law(function.domain(), law));
+        return ofThisMoment(SetValue.enumerated(new FunctionValue.Law(function.domain(), law)));
     }
 
     /**
@@ -1218,7 +1224,7 @@ public final class Evaluator extends Semantics {
             }
             return value;
         }));
-        return self[0];
+        return ofThisMoment(self[0]);
     }
 
     /**

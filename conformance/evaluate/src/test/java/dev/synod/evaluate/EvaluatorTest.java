@@ -210,6 +210,10 @@ class EvaluatorTest {
                 [<<x>> EXCEPT ![1] = <<@, @', @>>] ==> <<<<3, 4, 3>>>>
                 [<<<<5, x>>>> EXCEPT ![1][x - 2] = 7, ![1][2] = @'] ==> <<<<7, 7>>>>
                 LET Up(i) == i' - i IN [<<x>> EXCEPT ![1] = Up(@)] ==> <<1>>
+                LET f[n \\in 0..2] == IF n = 0 THEN x ELSE f[n - 1] + 1 IN <<f[2], f[2]'>> ==> <<5, 6>>
+                LET f == [n \\in Nat |-> n + x] IN <<f[2], f[2]'>> ==> <<5, 6>>
+                LET zero == [n \\in Nat |-> 0] f == [zero EXCEPT ![2] = x] IN <<f[2], f[2]'>> ==> <<3, 4>>
+                LET above == {n \\in Nat : n > x} IN <<4 \\in above, 4 \\in above'>> ==> <<TRUE, FALSE>>
                 """, Map.of("x", Value.of(3), "y", Value.of(0)), Map.of("x", Value.of(4), "y", Value.of(0)));
     }
 
