@@ -49,6 +49,11 @@ class TlcDifferentialTest {
     /** TLC enumerates intervals that the engine does not. */
     private static final Pattern LARGE_NUMBER = Pattern.compile("\\d{6}");
 
+    /** The generator makes no sets of functions whose domains differ only in a later argument. */
+    private static final List<String> CHOICES = List.of("{[k1 |-> 2, k2 |-> 1], [k1 |-> 1, k3 |-> 1]}",
+            "{[k1 |-> 1, k2 |-> 2], [k1 |-> 1, k3 |-> 1]}", "{1 :> 5 @@ 3 :> 1, 1 :> 4 @@ 4 :> 1}", "{<<7, 1>>, 1 :> 5 @@ 3 :> 1}",
+            "{<<7, 1>>, 2 :> 5 @@ 3 :> 1}", "{{[k1 |-> 2, k2 |-> 1]}, {[k1 |-> 1, k3 |-> 1]}}");
+
     @TempDir
     private Path folder;
 
@@ -64,6 +69,7 @@ class TlcDifferentialTest {
     private void compare(long seed, int count, UnaryOperator<String> change) throws IOException, ReflectiveOperationException {
         RandomFormulas formulas = new RandomFormulas(seed);
         Map<String, String> texts = DifferentialTest.definitions(formulas, count);
+        CHOICES.forEach(set -> texts.put("ExpressionChoice" + texts.size(), "CHOOSE chosen \\in " + set + " : TRUE"));
         texts.replaceAll((name, text) -> LARGE_NUMBER.matcher(text).find() ? "FALSE" : text);
         Map<String, List<Map<String, Value>>> steps = new LinkedHashMap<>();
         for (String name : List.copyOf(texts.keySet())) {

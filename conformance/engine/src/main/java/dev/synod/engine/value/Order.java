@@ -7,7 +7,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * TLC's order of values, in which CHOOSE takes the first candidate. Strings and model values are ordered by their first occurrence. Sets
- * are ordered by size and then by elements, and functions by the size of their domain, then by the domain, then by their values.
+ * are ordered by size and then by elements, and functions by the size of their domain and then by each argument and its value in turn.
+ * That is the order of the bundled TLC 2.18; later releases compare whole domains before any value.
  */
 @NullMarked
 public final class Order implements Comparator<Value> {
@@ -64,9 +65,8 @@ public final class Order implements Comparator<Value> {
             return left.size() != right.size() ? Integer.compare(left.size(), right.size())
                     : lists(Arrays.asList(left.values()), Arrays.asList(right.values()));
         }
-        int byDomain = compare(a.domain(), b.domain());
-        if (byDomain != 0) {
-            return byDomain;
+        if (!a.domain().equals(b.domain())) {
+            return a.domain().isEnumerable() && b.domain().isEnumerable() ? entries(a, b) : compare(a.domain(), b.domain());
         }
         Value first = null;
         for (Value key : a.keys().elements) {
@@ -75,6 +75,20 @@ public final class Order implements Comparator<Value> {
             }
         }
         return first == null ? 0 : compare(a.apply(first), b.apply(first));
+    }
+
+    private int entries(FunctionValue a, FunctionValue b) {
+        int result = a.domain().cardinality().compare(b.domain().cardinality());
+        if (result != 0) {
+            return result;
+        }
+        List<Value> left = sort(a.domain());
+        List<Value> right = sort(b.domain());
+        for (int i = 0; result == 0 && i < left.size(); i++) {
+            int byKey = compare(left.get(i), right.get(i));
+            result = byKey != 0 ? byKey : compare(a.apply(left.get(i)), b.apply(right.get(i)));
+        }
+        return result;
     }
 
     private int lists(List<Value> a, List<Value> b) {
