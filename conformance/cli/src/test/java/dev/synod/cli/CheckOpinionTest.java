@@ -40,6 +40,9 @@ class CheckOpinionTest {
             Small == \\A n \\in Node : count[n] < 3
             Few == Cardinality(seen) < 2
             Symmetry == Permutations(Node)
+            Depth == TLCGet("level")
+            Shallow == Depth < 4
+            Deep == (Depth = 1) = (seen = {})
             ====
             """;
 
@@ -78,9 +81,16 @@ class CheckOpinionTest {
         assertThat(violated.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
         assertThat(violated.reasons()).singleElement().asString().contains("a violation of Small in the state count = ", ":> 3");
 
-        ModelReport unsupported = opinion(report, "< 3", "< TLCGet(\"level\") + 3");
+        ModelReport unsupported = opinion(report, "< 3", "< TLCGet(\"distinct\") + 3");
         assertThat(unsupported.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
         assertThat(unsupported.notes()).anyMatch(note -> note.startsWith("no second opinion: TLCGet"));
+    }
+
+    @Test
+    void levelsAreThoseOfTlc() throws IOException, InterruptedException {
+        CheckReport report = checked("CONSTRAINT Shallow INVARIANT Deep");
+        assertThat(opinion(report, "", "").notes()).anyMatch(note -> note.startsWith("second opinion: no safety violation"));
+        assertThat(opinion(report, "Depth < 4", "Depth < 5").verdict()).isEqualTo(ModelVerdict.UNDECIDED);
     }
 
     @Test

@@ -77,7 +77,7 @@ final class Actions {
         } else if (expr instanceof Expr.Let let) {
             return entered(unit.enter(let, scope, mode, true), mode, then);
         } else if (expr instanceof Expr.Instantiated instance) {
-            return step(instance.body(), scope, Unit.within(instance, scope, mode), then);
+            return step(instance.body(), scope, unit.within(instance, scope, mode), then);
         } else if (expr instanceof Expr.Case arms) {
             ToIntFunction<Frame> selector = structures.selector(arms, scope, mode);
             Step[] steps = Structures.values(arms).stream().map(arm -> step(arm, scope, mode, then)).toArray(Step[]::new);
@@ -264,7 +264,7 @@ final class Actions {
             return mode.primed ? -1 : target(expr.parts().get(0), scope, mode.prime());
         } else if (expr instanceof Expr.Call call && call.symbol() instanceof Declared variable) {
             Scope.Substituted substituted = mode.substituted.get(variable);
-            if (substituted != null && substituted.next() == mode.next) {
+            if (substituted != null && substituted.holdsIn(mode)) {
                 return target(substituted.value(), substituted.scope(), mode);
             }
             return variable.isVariable() && mode.primed ? unit.globals.index(variable) : -1;

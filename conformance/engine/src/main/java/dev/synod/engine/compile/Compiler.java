@@ -11,6 +11,7 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Symbol;
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,13 @@ final class Compiler extends Unit {
 
     Compiler(Globals globals, @Nullable Probes probes) {
         super(globals, probes);
+    }
+
+    @Override
+    Supplier<Unit> others() {
+        Globals shared = globals;
+        Probes same = probes;
+        return () -> new Compiler(shared, same);
     }
 
     @Override
@@ -107,7 +115,9 @@ final class Compiler extends Unit {
             Compiler own = new Compiler(shared, null);
             Term term = definition.kind() == Definition.Kind.RECURSIVE_FUNCTION ? own.recursiveFunction(definition, Scope.EMPTY, Mode.top())
                     : own.term(definition.body(), Scope.EMPTY, Mode.top());
-            return term.eval(new Frame(new Value[own.slots], new Value[0], new Value[0], f.watch));
+            // A recursive operator evaluates even an argument that it ignores, which may be a variable.
+            Value[] none = new Value[shared.variables()];
+            return term.eval(new Frame(new Value[own.slots], none, none, f.watch));
         }, true);
     }
 }

@@ -148,11 +148,10 @@ final class Inputs {
             return visit(callee.body(), inside);
         }
 
-        @SuppressWarnings("ReferenceEquality")
         private boolean symbol(Symbol symbol, @Nullable Meaning meaning) {
             if (meaning instanceof InSlot slot) {
                 found.add(new Input(NONE, slot.slot()));
-                return slot.mode() == null || slot.mode().state() == mode.state();
+                return slot.holdsIn(mode);
             } else if (meaning instanceof ByName name) {
                 return !entered.add(name) || visit(name.expr, name.scope);
             } else if (meaning instanceof Closure closure) {

@@ -11,6 +11,7 @@ import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.Hole;
+import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.Order;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
@@ -59,7 +60,8 @@ final class Names {
             return unit.globals.definitions.computeIfAbsent(global, constant);
         } else if (Unit.is(callee, Definition.Kind.RECURSIVE) || global != null && unit.size > LARGEST_EXPANDED
                 && global.kind() == Definition.Kind.OPERATOR && global.level().atMost(Level.STATE)
-                && global.parameters().stream().allMatch(parameter -> parameter.arity() == 0)) {
+                && global.parameters().stream().allMatch(parameter -> parameter.arity() == 0)
+                && !routines.needsNames(callee, call, scope)) {
             return routines.call(callee, call, scope, mode);
         }
         Unit.Entered entered = unit.enter(callee, call.arguments(), scope, mode, false);
@@ -82,10 +84,9 @@ final class Names {
         };
     }
 
-    @SuppressWarnings("ReferenceEquality")
     private Term local(Meaning meaning, Expr.Call call, Mode mode) {
         if (meaning instanceof InSlot value) {
-            if (value.mode() != null && value.mode().state() != mode.state()) {
+            if (!value.holdsIn(mode)) {
                 return value.otherwise() != null ? local(value.otherwise(), call, mode)
                         : Term.failing("priming " + call.symbol().name() + " inside of a recursion is not supported", call.position());
             }
@@ -129,10 +130,9 @@ final class Names {
         }, compiled.lowestSlot(), compiled.reads());
     }
 
-    @SuppressWarnings("ReferenceEquality")
     private Term variable(Declared variable, Position at, Mode mode) {
         Scope.Substituted substituted = mode.substituted.get(variable);
-        if (substituted != null && (!mode.primed || substituted.next() == mode.next)) {
+        if (substituted != null && substituted.holdsIn(mode)) {
             return unit.term(substituted.value(), substituted.scope(), mode);
         }
         int index = unit.globals.index(variable);
@@ -184,6 +184,9 @@ final class Names {
             return Arithmetic.expand(definition, terms[0], terms[1]);
         }
         Operator operator = Objects.requireNonNull(unit.globals.library.find(definition.source()));
+        if (call.asksForLevel()) {
+            return level(call.position(), mode);
+        }
         Atoms atoms = unit.globals.atoms;
         Position at = call.position();
         return f -> {
@@ -192,6 +195,19 @@ final class Names {
             } catch (EvalException e) {
                 throw e.at(at);
             }
+        };
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private Term level(Position at, Mode mode) {
+        unit.use(Integer.MAX_VALUE, Unit.READS_NOW | Unit.READS_NEXT);
+        boolean first = mode.state() == Mode.FIRST;
+        return f -> {
+            if (!first || f.watch.level() == 0) {
+                throw new EvalException("TLCGet(\"level\") is supported only in model checking, and not primed or in an initial"
+                        + " predicate").at(at);
+            }
+            return IntValue.of(f.watch.level());
         };
     }
 

@@ -2,11 +2,13 @@ package dev.synod.engine.compile;
 
 import dev.synod.engine.compile.Scope.Closure;
 import dev.synod.engine.compile.Scope.InSlot;
+import dev.synod.engine.compile.Scope.Meaning;
 import dev.synod.engine.compile.Scope.Mode;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Hole;
 import dev.synod.engine.value.Value;
+import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -15,20 +17,31 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles operators that are called instead of expanded, above all recursive ones. Their arguments are evaluated before the call; an error
- * in one is raised only if it is used.
+ * in one is raised only if it is used. A call that cannot work this way is {@link Deferred}.
  */
 @NullMarked
 final class Routines {
+    /** A recursion that needs this many routines inside of each other may need a new one at every level. */
+    private static final int MOST_NESTED = 3;
+
     private final Unit unit;
+    private final List<Definition> compiling = new ArrayList<>();
+    private final IdentityHashMap<Expr, Set<Builtin>> builtins = new IdentityHashMap<>();
     private final Map<List<Object>, Routine> known = new HashMap<>();
 
     private static final class Routine {
@@ -48,7 +61,10 @@ final class Routines {
     }
 
     Term call(Closure callee, Expr.Call call, Scope scope, Mode mode) {
-        Routine routine = routine(callee, operators(call, scope), mode, false);
+        Routine routine = needsNames(callee, call, scope) ? null : routine(callee, operators(call, scope), mode, false);
+        if (routine == null) {
+            return Deferred.term(unit, call, scope, mode);
+        }
         Term[] arguments = arguments(routine, call, scope, mode);
         return f -> {
             Value[] values = evaluate(arguments, f);
@@ -64,13 +80,44 @@ final class Routines {
     }
 
     Frame.Step call(Closure callee, Expr.Call call, Scope scope, Mode mode, Frame.Step then) {
-        Routine routine = routine(callee, operators(call, scope), mode, true);
+        Routine routine = needsNames(callee, call, scope) ? null : routine(callee, operators(call, scope), mode, true);
+        if (routine == null) {
+            return Deferred.step(unit, call, scope, mode, then);
+        }
         Term[] arguments = arguments(routine, call, scope, mode);
         return f -> {
             Value[] values = evaluate(arguments, f);
             return f.call(routine.from, routine.to, () -> System.arraycopy(values, 0, f.slots, routine.from, values.length), routine.step,
                     () -> then.run(f));
         };
+    }
+
+    /** Returns whether an argument may be used in a step other than the caller's, where its value is not the one it has now. */
+    boolean needsNames(Closure callee, Expr.Call call, Scope scope) {
+        Set<Builtin> used = EnumSet.noneOf(Builtin.class);
+        Set<Meaning> seen = new HashSet<>();
+        collect(callee.body, callee.scope, used, seen);
+        operators(call, scope).forEach(operator -> collect(operator.body, operator.scope, used, seen));
+        return used.contains(Builtin.COMPOSITION) || used.contains(Builtin.ENABLED) && call.arguments().stream()
+                .anyMatch(argument -> !(argument instanceof Expr.Lambda) && !scope.level(argument).atMost(Level.STATE));
+    }
+
+    /** Collects the built-in operators that an expression uses, also through definitions and operator parameters. */
+    private void collect(Expr expr, Scope scope, Set<Builtin> used, Set<Meaning> seen) {
+        used.addAll(builtins.computeIfAbsent(expr, body -> {
+            Set<Builtin> found = EnumSet.noneOf(Builtin.class);
+            Exprs.reach(body, new HashSet<>(), part -> {
+                if (part instanceof Expr.Op op) {
+                    found.add(op.operator());
+                }
+            });
+            return found;
+        }));
+        for (Symbol free : scope.outer() == null ? Set.<Symbol>of() : Exprs.free(expr)) {
+            if (scope.lookup(free) instanceof Closure closure && seen.add(closure)) {
+                collect(closure.body, closure.scope, used, seen);
+            }
+        }
     }
 
     private Term[] arguments(Routine routine, Expr.Call call, Scope scope, Mode mode) {
@@ -117,17 +164,23 @@ final class Routines {
         return closure.scope.level(new Expr.Lambda(closure.parameters, closure.body, Position.NONE));
     }
 
-    private Routine routine(Closure callee, List<Closure> operators, Mode mode, boolean action) {
+    /** Returns null if the recursion needs ever new routines. */
+    private @Nullable Routine routine(Closure callee, List<Closure> operators, Mode mode, boolean action) {
         Definition definition = Objects.requireNonNull(callee.definition);
         List<Object> key = List.of(definition.isNested() ? callee : definition, closed(operators), mode, action);
         Level level = operators.stream().map(Routines::level).reduce(definition.isNested() ? level(callee)
                 : definition.level(), Level::max);
         Routine routine = known.get(key);
         if (routine == null) {
+            if (Collections.frequency(compiling, definition) == MOST_NESTED) {
+                return null;
+            }
             routine = new Routine();
             known.put(key, routine);
             routine.primes = !level.atMost(Level.STATE) && !mode.primed;
+            compiling.add(definition);
             compile(routine, callee, operators, mode, action);
+            compiling.remove(compiling.size() - 1);
         }
         // Inside of its own body it is not known yet what a routine depends on.
         boolean open = routine.to == 0;

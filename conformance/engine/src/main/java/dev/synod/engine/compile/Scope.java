@@ -34,6 +34,12 @@ record Scope(@Nullable Symbol symbol, @Nullable Meaning meaning, @Nullable Scope
         static InSlot rigid(int slot) {
             return new InSlot(slot, null, null, false);
         }
+
+        /** Returns whether the slot has the symbol's value in a mode. An {@code @} may read the next state; a parameter here does not. */
+        @SuppressWarnings("ReferenceEquality")
+        boolean holdsIn(Mode other) {
+            return mode == null || mode.state() == other.state() && (mode.next == other.next || !(otherwise instanceof ByName));
+        }
     }
 
     /** An expression that is evaluated where it is used. */
@@ -79,12 +85,19 @@ record Scope(@Nullable Symbol symbol, @Nullable Meaning meaning, @Nullable Scope
         }
     }
 
-    /** A variable of an instance. Its next value is free if ENABLED was entered since the instance was. */
-    record Substituted(Expr value, Scope scope, Object next) {
+    /** A variable of an instance, with the two states in which it was entered. It is free in those that ENABLED and composition add. */
+    record Substituted(Expr value, Scope scope, Object now, Object next) {
+        @SuppressWarnings("ReferenceEquality")
+        boolean holdsIn(Mode mode) {
+            return mode.state() == now || mode.state() == next;
+        }
     }
 
     /** Which states the variables refer to. ENABLED and composition introduce other states, each with a token of its own. */
     static final class Mode {
+        /** The state in which a program starts. */
+        static final Object FIRST = new Object();
+
         final boolean primed;
         final Object now;
         final Object next;
@@ -99,7 +112,7 @@ record Scope(@Nullable Symbol symbol, @Nullable Meaning meaning, @Nullable Scope
         }
 
         static Mode top() {
-            return new Mode(false, new Object(), new Object(), Map.of());
+            return new Mode(false, FIRST, new Object(), Map.of());
         }
 
         Mode prime() {

@@ -56,6 +56,9 @@ abstract class Unit {
         this.probes = probes;
     }
 
+    /** Returns what makes the units of other programs with the same globals and probes. It does not keep this one alive. */
+    abstract Supplier<Unit> others();
+
     /** Compiles an expression. */
     abstract Term term(Expr expr, Scope scope, Mode mode);
 
@@ -171,10 +174,12 @@ abstract class Unit {
     }
 
     /** Returns the mode inside an instance whose variables are substituted. */
-    static Mode within(Expr.Instantiated instance, Scope scope, Mode mode) {
+    final Mode within(Expr.Instantiated instance, Scope scope, Mode mode) {
         Map<Symbol.Declared, Scope.Substituted> substituted = new HashMap<>(mode.substituted);
         for (int i = 0; i < instance.variables().size(); i++) {
-            substituted.put(instance.variables().get(i), new Scope.Substituted(instance.values().get(i), scope, mode.next));
+            // States that ENABLED makes need room for the variable, even if only a deferred call mentions it.
+            globals.index(instance.variables().get(i));
+            substituted.put(instance.variables().get(i), new Scope.Substituted(instance.values().get(i), scope, mode.now, mode.next));
         }
         return new Mode(mode.primed, mode.now, mode.next, substituted);
     }

@@ -18,6 +18,7 @@ public final class Watch {
 
     private int ticks;
     private int sampler;
+    private int level;
     private boolean alwaysRemembers;
     private boolean limited;
     private long deadline;
@@ -63,6 +64,15 @@ public final class Watch {
                 throw new LimitException("the evaluation takes too long");
             }
         }
+    }
+
+    /** Sets the value of {@code TLCGet("level")}: 1 in an initial state, and 0 where no search knows it. */
+    public void level(int depth) {
+        level = depth;
+    }
+
+    int level() {
+        return level;
     }
 
     /** Makes every term that can remember its values do so at once, whatever that costs. Tests use it. */

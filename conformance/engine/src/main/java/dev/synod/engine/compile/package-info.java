@@ -3,7 +3,8 @@
  *
  * <p>Definitions are expanded where they are applied. So priming and operator arguments are resolved at compile time, and an expression
  * that depends on no variable and no bound symbol is evaluated once. Arguments and LET definitions are passed by name, and cached in a slot
- * where the cache cannot become stale. A recursive operator is compiled once, and saves its own slots around each call.
+ * where the cache cannot become stale. A recursive operator is compiled once, and saves its own slots around each call. One whose
+ * levels differ in their operator arguments or their states is expanded level by level as it is evaluated ({@code Deferred}).
  *
  * <p>A quantifier, comprehension or recursive call that proves costly remembers its values by the slots, variables and elements
  * {@code f[k]} that it reads ({@code Memo}, {@code Inputs}).

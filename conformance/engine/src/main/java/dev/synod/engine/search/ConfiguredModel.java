@@ -62,8 +62,18 @@ public final class ConfiguredModel {
         Atoms atoms = new Atoms(words);
         Map<String, Value> constants = new HashMap<>();
         assigned.forEach((name, value) -> constants.put(name.toString(), value(value, atoms)));
+        spec.constants().stream().filter(constant -> constant.arity() == 1)
+                .forEach(constant -> constants.computeIfPresent(constant.name(), (name, table) -> onTuples(table)));
         return Model.of(new Engine(spec, constants, atoms, definition -> null), keyword -> configuration.names(Keyword.valueOf(keyword)),
                 !"FALSE".equals(configuration.name(Keyword.CHECK_DEADLOCK)));
+    }
+
+    /** A configuration's table for {@code F(1) = 2} has the one argument as its key, and the engine's has the tuple of all. */
+    private static Value onTuples(Value table) {
+        FunctionValue given = FunctionValue.cast(table);
+        Map<Value, Value> entries = new HashMap<>();
+        given.keys().forEach(key -> entries.put(TupleValue.of(key), given.apply(key)));
+        return FunctionValue.of(entries);
     }
 
     private static void words(TlaValue value, List<String> found) {

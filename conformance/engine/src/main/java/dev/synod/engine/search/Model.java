@@ -7,12 +7,16 @@ import dev.synod.engine.TemporalFormula.Part;
 import dev.synod.engine.TemporalFormula.When;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.EvalException;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +59,16 @@ public record Model(Engine engine, List<Item> initial, List<Item> next, List<Che
         List<Expr> views = named.apply("VIEW");
         return new Model(engine, initial, next, checks, named.apply("CONSTRAINT"), named.apply("ACTION_CONSTRAINT"),
                 views.isEmpty() ? null : views.get(0), named.apply("SYMMETRY"), deadlock);
+    }
+
+    /** Returns whether anything in the model uses {@code TLCGet("level")}. */
+    public boolean asksForLevel() {
+        Set<Definition> entered = new HashSet<>();
+        boolean[] found = {false};
+        Stream.of(initial.stream().map(Item::expr), next.stream().map(Item::expr), checks.stream().map(check -> check.part().expr()),
+                constraints.stream(), actionConstraints.stream(), Stream.ofNullable(view)).flatMap(formulas -> formulas)
+                .forEach(formula -> Exprs.reach(formula, entered, part -> found[0] |= part instanceof Expr.Call c && c.asksForLevel()));
+        return found[0];
     }
 
     private static Expr formula(Engine engine, String name) {

@@ -107,6 +107,9 @@ public final class ModelSearch {
                 return failed == null ? new Result(Verdict.SAFE, "", null, distinct, depth)
                         : new Result(failed.verdict(), failed.reason(), failed.state(), distinct, depth);
             }
+            for (Worker worker : workers) {
+                worker.depth = depth;
+            }
             List<Future<?>> running = workers.stream().limit(level.size()).<Future<?>>map(w -> pool.submit(() -> w.expand(level))).toList();
             for (Future<?> task : running) {
                 task.get();
@@ -126,6 +129,8 @@ public final class ModelSearch {
         private int waiting;
         private @Nullable StateIdentity identity;
         private boolean moved;
+        /** The level of the states that are being expanded; 0 while the initial states are found. */
+        private int depth;
 
         Worker() {
             if (limit != null) {
@@ -175,6 +180,7 @@ public final class ModelSearch {
                 for (State state : batch) {
                     guarded(state, () -> {
                         moved = false;
+                        evaluator.watch().level(depth);
                         evaluator.nextStates(model.next(), state, engine.unknown(), next -> reach(state, next));
                         if (!moved && model.deadlock()) {
                             fail(Verdict.DEADLOCK, "deadlock", state);
@@ -191,15 +197,17 @@ public final class ModelSearch {
             if (!to.isComplete()) {
                 throw new EvalException("no value is given to " + engine.variables().stream().filter(v -> to.find(v) == null).toList());
             }
-            boolean inModel = allHold(model.constraints(), to, engine.unknown())
-                    && (from == null || allHold(model.actionConstraints(), from, to));
+            boolean inModel = allHold(model.constraints(), to, engine.unknown(), depth + 1)
+                    && (from == null || allHold(model.actionConstraints(), from, to, depth));
             if (identity == null) {
                 identity = new StateIdentity(model, evaluator);
             }
             if (inModel) {
+                evaluator.watch().level(depth + 1);
                 fingerprints[waiting] = identity.of(to);
                 pending[waiting++] = to;
             }
+            evaluator.watch().level(depth);
             return !inModel && violates(onStates, to, to) || from != null && violates(onSteps, from, to) || waiting == BATCH && settle();
         }
 
@@ -229,14 +237,18 @@ public final class ModelSearch {
 
         private boolean violates(Model.Check[] checks, State from, State to) {
             for (Model.Check check : checks) {
-                if (!check.part().holds(evaluator, from, to, engine.unknown())) {
+                evaluator.watch().level(check.part().when() == When.STEP ? depth : depth + 1);
+                boolean holds = check.part().holds(evaluator, from, to, engine.unknown());
+                evaluator.watch().level(depth);
+                if (!holds) {
                     return fail(Verdict.VIOLATION, check.name(), to);
                 }
             }
             return false;
         }
 
-        private boolean allHold(List<Expr> formulas, State from, State to) {
+        private boolean allHold(List<Expr> formulas, State from, State to, int level) {
+            evaluator.watch().level(level);
             for (Expr formula : formulas) {
                 if (!holds(formula, from, to)) {
                     return false;

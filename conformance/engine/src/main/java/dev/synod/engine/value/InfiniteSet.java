@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
-/** Nat, Int, STRING, or the sequences over a set that is not empty. */
+/** Nat, Int, STRING, or the sequences over a set that is not known to be empty. */
 @NullMarked
 final class InfiniteSet extends LazySet {
     private final String name;
@@ -37,7 +37,8 @@ final class InfiniteSet extends LazySet {
 
     @Override
     public boolean isInfinite() {
-        return true;
+        // A filter of an infinite set may be empty, and then there is only one sequence over it.
+        return parts.isEmpty() || !(parts.get(0) instanceof SetValue items) || items.isEnumerable() || items.isInfinite();
     }
 
     @Override

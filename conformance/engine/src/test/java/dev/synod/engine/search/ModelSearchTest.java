@@ -37,6 +37,17 @@ class ModelSearchTest {
                 NotLate == x # 997
                 Pascal[n \\in 0..6] == [k \\in 0..n |-> IF k = 0 THEN 1 ELSE (Pascal[n][k - 1] * (n + 1 - k)) \\div k]
                 Binomial == Pascal[6][3] = 20
+                Depth == TLCGet("level")
+                Shallow == Depth < 2
+                Counting == x' = IF Depth < 5 THEN 1000 + Depth ELSE x
+                Counted == Depth = IF x < 1000 THEN 1 ELSE x - 999
+                Early == Depth < 3 /\\ x' = x'
+                Primed == x' = Depth'
+                Deep == x = Depth
+                Step(n) == n
+                Stepping == x' = IF x = 0 THEN Step(1) ELSE x
+                Limit == 1000
+                Bounded == x < Limit
                 ====
                 """);
         return ModelSearch.run(ConfiguredModel.load(module, Configuration.parse("M.cfg", configuration), List.of()), workers, null,
@@ -56,6 +67,20 @@ class ModelSearchTest {
 
         assertThat(result.verdict()).isEqualTo(Verdict.VIOLATION);
         assertThat(result.state()).hasToString(state);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SPECIFICATION Spec CONSTRAINT Shallow, 100", "INIT Init NEXT Counting INVARIANT Counted, 104",
+        "INIT Init NEXT Counting ACTION_CONSTRAINT Early, 102", "INIT Init NEXT Stepping CONSTANT Step(1) = 500, 101",
+        "SPECIFICATION Spec CONSTRAINT Bounded CONSTANT Limit = [M] 50, 50"})
+    void levelsAndConfiguredValuesDecideTheStates(String configuration, long states) throws IOException, InterruptedException {
+        assertThat(search(configuration, 2)).extracting(Result::verdict, Result::distinct).containsExactly(Verdict.SAFE, states);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INIT Init NEXT Primed", "INIT Deep NEXT Next"})
+    void theLevelOfAStateThatIsBeingBuiltIsUnknown(String configuration) throws IOException, InterruptedException {
+        assertThat(search(configuration, 1).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test

@@ -78,7 +78,13 @@ public sealed interface Expr {
 
         @Override
         public Level level() {
-            return highest(symbol.level(), levelParts());
+            return asksForLevel() ? Level.STATE : highest(symbol.level(), levelParts());
+        }
+
+        /** Returns whether this is {@code TLCGet("level")}, which depends on the state although it mentions no variable. */
+        public boolean asksForLevel() {
+            return symbol instanceof Definition definition && definition.is("TLC", "TLCGet")
+                    && arguments.get(arguments.size() - 1) instanceof Literal key && key.value().equals("level");
         }
     }
 
