@@ -143,6 +143,14 @@ public interface AlgorithmProvider<S extends Record, M> {
     }
 
     /**
+     * Returns the most that the audit may add to all positive numbers in states and messages, which it does to find overflows. It adds
+     * a little more than 2^30 unless this is less, as it should be if the algorithm keeps a sum or a doubled number within bounds.
+     */
+    default int largestCounter() {
+        return Integer.MAX_VALUE;
+    }
+
+    /**
      * Returns what the literature says that a run costs, from its start until nothing is left to do; nothing unless it says
      * otherwise.
      */

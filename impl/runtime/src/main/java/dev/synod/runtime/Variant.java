@@ -231,6 +231,11 @@ public final class Variant<S extends Record, M> implements AlgorithmProvider<S, 
     }
 
     @Override
+    public int largestCounter() {
+        return original.largestCounter();
+    }
+
+    @Override
     public Set<String> refined() {
         return original.refined();
     }

@@ -15,6 +15,7 @@ import dev.synod.explore.explorer.ExplorerModel;
 import dev.synod.explore.explorer.LoadedSpecs;
 import dev.synod.explore.explorer.PinnedCount;
 import dev.synod.explore.mutation.LivenessRecord;
+import dev.synod.explore.steps.Conjuncts;
 import dev.synod.explore.steps.StepCheck;
 import dev.synod.files.OutputFile;
 import dev.synod.replay.Replayer;
@@ -81,6 +82,10 @@ public class Audit {
     /** With exploration, the most instances of actions in the guided search, and the most states of each search from a deep state. */
     static final int GUIDED_STEPS = 150_000;
     static final int DEEP_STATES = 60;
+    /** How often the search goes on for conjuncts that are left, how far apart its seeds are, and the most steps of its runs. */
+    private static final int FURTHER_ROUNDS = 5;
+    private static final int FURTHER_SEEDS = 10_000;
+    private static final int FURTHER_STEPS = 60;
     /** So wide is the table: a terminal of 80 columns has room for what Maven puts before each line. */
     private static final int WIDTH = 73;
     /** What has a longer name has its result on the next line. */
@@ -289,7 +294,7 @@ public class Audit {
         });
         if (explored || schedules >= Sizes.FULL) {
             examine("enabled steps", rows, stories, () -> enabledSteps(algorithm, valid,
-                    compared(algorithm, Math.max(schedules, Sizes.FULL), seed, steps), seed, rows, stories));
+                    compared(algorithm, Math.max(schedules, Sizes.FULL), seed, steps, explored), seed, rows, stories));
             examine("progress", rows, stories, () -> progress(algorithm, seed, rows, stories));
         }
         costs().record(algorithm.name(), modelling, Costs.threadTime().minus(before));
@@ -470,20 +475,34 @@ public class Audit {
     }
 
     /** Returns the runs in whose states steps are compared: some of all schedules, beginning with the last, which is of the largest size. */
-    private List<Schedule> compared(AlgorithmProvider<?, ?> algorithm, int schedules, long seed, long steps) {
+    static List<Schedule> compared(AlgorithmProvider<?, ?> algorithm, int schedules, long seed, long steps, boolean explored) {
         return Stream.concat(Sizes.spread(Sizes.schedules(algorithm, schedules, seed, steps), explored ? MANY_COMPARED : FEW_COMPARED).stream(),
                 explored ? Sizes.more(algorithm, seed + schedules, steps).stream() : Stream.empty()).toList();
     }
 
-    private void enabledSteps(AlgorithmProvider<?, ?> algorithm, Map<Path, Long> recorded, List<Schedule> schedules, long seed,
-            List<Row> rows, List<String> stories) {
-        StepCheck<?, ?> check = new StepCheck<>(algorithm, new StepCheck.Specification(folders().module(algorithm.spec())), explored);
+    /** Compares the steps of code and specification. */
+    static StepCheck<?, ?> stepCheck(AlgorithmProvider<?, ?> algorithm, Path module, Map<Path, Long> recorded, List<Schedule> schedules,
+            long seed, boolean explored) {
+        StepCheck<?, ?> check = new StepCheck<>(algorithm, new StepCheck.Specification(module), explored);
         recorded.forEach((trace, events) -> check.recorded(trace, events, explored ? 1 : 0));
         schedules.forEach(schedule -> check.simulated(schedule, explored ? 1 : 0));
         if (explored) {
             check.guided(GUIDED_STEPS, seed);
+            // A conjunct that is neither reached nor explained gets further runs, each time followed by a guided search.
+            for (int round = 1; round <= FURTHER_ROUNDS && check.isOpen(); round++) {
+                long next = seed + (long) round * FURTHER_SEEDS;
+                Schedule.sweep(algorithm, MANY_COMPARED, next, FURTHER_STEPS).forEach(schedule -> check.simulated(schedule, 1));
+                check.guided(GUIDED_STEPS, next);
+            }
             check.deep(DEEP_STATES, seed);
+            check.large(seed);
         }
+        return check;
+    }
+
+    private void enabledSteps(AlgorithmProvider<?, ?> algorithm, Map<Path, Long> recorded, List<Schedule> schedules, long seed,
+            List<Row> rows, List<String> stories) {
+        StepCheck<?, ?> check = stepCheck(algorithm, folders().module(algorithm.spec()), recorded, schedules, seed, explored);
         StepCheck.Result result = check.result();
         stories.addAll(result.difference());
         if (result.unsupported().isPresent()) {
@@ -496,10 +515,20 @@ public class Audit {
                     + (result.notCompared().isEmpty() ? "" : "; not compared: " + String.join(", ", result.notCompared())),
                     Standing.GOOD, result.states(), null, null, null));
             if (explored) {
-                rows.add(new Row("conjuncts of guards", check.conjuncts(), Standing.GOOD));
+                conjuncts(check.conjuncts(), rows, stories);
                 rows.add(new Row("searches from deep states", check.deepStates(), Standing.GOOD));
+                rows.add(new Row("large numbers", check.largeNumbers(), Standing.GOOD));
             }
         }
+    }
+
+    /** A conjunct that is neither reached nor explained is a gap in the check, and no fault of the code. */
+    static void conjuncts(Conjuncts conjuncts, List<Row> rows, List<String> stories) {
+        rows.add(new Row("conjuncts of guards", (conjuncts.stale().isEmpty() ? "" : "FAILED: stale reasons; ") + conjuncts.summary(),
+                standing(conjuncts.stale().isEmpty())));
+        stories.addAll(conjuncts.stale());
+        conjuncts.explained().forEach(conjunct -> rows.add(new Row("conjunct", "explained: " + conjunct, Standing.GOOD)));
+        conjuncts.open().forEach(conjunct -> rows.add(new Row("conjunct", "NEITHER REACHED NOR EXPLAINED: " + conjunct, Standing.NOT_RUN)));
     }
 
     private void progress(AlgorithmProvider<?, ?> algorithm, long seed, List<Row> rows, List<String> stories) {

@@ -10,6 +10,7 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
 import dev.synod.explore.steps.Translation.UnsupportedException;
 import dev.synod.runtime.Ensemble;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -92,6 +94,10 @@ final class Comparison<S extends Record> {
             this.world = world;
             this.lines = lines;
         }
+
+        DifferenceException with(String line) {
+            return new DifferenceException(world, Stream.concat(lines.stream(), Stream.of(line)).toList());
+        }
     }
 
     Comparison(ResolvedSpec spec, Ensemble<S, ?> ensemble, Tally tally, @Nullable SpecCoverage<S> coverage) {
@@ -134,6 +140,11 @@ final class Comparison<S extends Record> {
      * @throws DifferenceException if they differ
      */
     List<List<World<S>>> compare(World<S> world, int node, boolean whole, Chance chance) {
+        return compare(world, node, action -> true, whole, chance);
+    }
+
+    /** Compares the steps of some of a node's actions, chosen by their names. */
+    List<List<World<S>>> compare(World<S> world, int node, Predicate<String> chosen, boolean whole, Chance chance) {
         List<List<World<S>>> next = new ArrayList<>();
         if (!world.isCorrect(node) || isCrowded(world)) {
             return next;
@@ -141,12 +152,13 @@ final class Comparison<S extends Record> {
         tally.states++;
         State state = translation.of(world);
         arriving = world.network().underWayTo(node).map(Letter::message).filter(Objects::nonNull).toList();
-        copy = guards == null ? null : Copies.record(world.states().get(node));
+        copy = guards == null ? null : Copies.EQUAL.record(world.states().get(node));
         Machine<S, ?> machine = ensemble.machines().get(node);
         for (Disjunct disjunct : disjuncts) {
             for (MachineAction<S> action : machine.actions()) {
                 // What traitors say, and whom the last messages of a crashing node reach, is the runtime's choice and not the code's.
-                if (action.name().equals(disjunct.action()) && (!action.isEnvironment() || action.parameters().size() == 1)) {
+                if (action.name().equals(disjunct.action()) && chosen.test(action.name())
+                        && (!action.isEnvironment() || action.parameters().size() == 1)) {
                     List<World<S>> reached = new Trial(world, node, state, action, whole, chance).run(disjunct);
                     if (!reached.isEmpty()) {
                         next.add(reached);
@@ -263,11 +275,27 @@ final class Comparison<S extends Record> {
                 } else if (chosen.isEmpty() && parameters.get(position).type() == Set.class) {
                     chosen.add(ArraySet.of(List.of()));
                 } else if (chosen.isEmpty() && parameters.get(position).kind() == Parameter.Kind.CHOSEN) {
-                    world.lastArguments(action.name()).ifPresent(earlier -> chosen.add(values.of(earlier.get(position))));
+                    world.lastArguments(action.name(), -1).ifPresent(earlier -> chosen.add(values.of(earlier.get(position))));
+                }
+                if (guards != null && parameters.get(position).kind() == Parameter.Kind.CHOSEN) {
+                    addEarlier(position, chosen);
                 }
                 chosen.removeIf(value -> !range.contains(value));
             }
             return List.copyOf(chosen);
+        }
+
+        /** An earlier argument of this node or another, or its union with a candidate, is often refused by one conjunct alone. */
+        private void addEarlier(int position, Set<Value> chosen) {
+            List<Value> own = List.copyOf(chosen);
+            for (int whose : List.of(node, -1)) {
+                world.lastArguments(action.name(), whose).map(earlier -> values.of(earlier.get(position))).ifPresent(earlier -> {
+                    chosen.add(earlier);
+                    if (earlier instanceof ArraySet set && !own.isEmpty() && own.get(own.size() - 1) instanceof ArraySet other) {
+                        chosen.add(Sets.union(set, other));
+                    }
+                });
+            }
         }
 
         private void sample(ArraySet all, int count, Set<Value> chosen) {
@@ -308,6 +336,9 @@ final class Comparison<S extends Record> {
                 compare(arguments, step, ways, allowed, moves);
                 if (step != null && world.network().repeats() && !isRefined()) {
                     compareAfterLoss(arguments, call, step, ways.get(0));
+                    if (guards != null && world.traitors().nodes().isEmpty()) {
+                        compareReceivers(arguments, step, ways.get(0));
+                    }
                 }
                 if (copy != null && !action.isEnvironment()) {
                     compareOnCopies(arguments, step, objects, ways.get(0));
@@ -341,10 +372,38 @@ final class Comparison<S extends Record> {
             }
         }
 
+        /**
+         * If a message is in the network already, a node that is left out this time still gets it here, but not after a loss. A step
+         * whose arguments name nodes, as an answer's do, owes the message only to those; and it may leave out a whole role.
+         */
+        private void compareReceivers(List<Value> arguments, Transition<S> step, List<Letter> taken) {
+            List<Letter> sent = ensemble.letters(node, step);
+            Receivers<S> receivers = new Receivers<>(engine, evaluator, translation, disjuncts, bodies);
+            List<Integer> named = sent.isEmpty() ? List.of() : IntStream.range(0, world.states().size()).filter(each -> arguments.stream()
+                    .skip(1).anyMatch(argument -> Receivers.holds(argument, translation.node(each)))).boxed().toList();
+            for (Record message : sent.stream().map(Letter::message).distinct().toList()) {
+                for (int other : IntStream.range(0, world.states().size()).filter(each -> world.isCorrect(each)
+                        && (named.isEmpty() || named.contains(each))
+                        && sent.stream().anyMatch(letter -> letter.message().equals(message)
+                                && world.states().get(letter.to()).getClass() == world.states().get(each).getClass())
+                        && sent.stream().noneMatch(letter -> letter.isFor(each) && letter.message().equals(message))
+                        && world.network().underWayTo(each).anyMatch(letter -> letter.message().equals(message))).toArray()) {
+                    State next = translation.after(world.after(node, step, taken), sent);
+                    ensemble.machines().get(other).actions().stream()
+                            .filter(each -> each.receives(message) && !ensemble.algorithm().refined().contains(each.name()))
+                            .flatMap(each -> receivers.receiving(next, other, each, values.ofMessage(message)).stream())
+                            .findFirst().ifPresent(name -> {
+                                throw difference(arguments, "the code sends a message again, but not to " + ensemble.nodes().get(other)
+                                        + ", which may have lost it and could take " + name, List.of()).with("  message   " + message);
+                            });
+                }
+            }
+        }
+
         private void compareOnCopies(List<Value> arguments, @Nullable Transition<S> step, List<@Nullable Object> objects,
                 List<Letter> taken) {
             List<@Nullable Object> copies = new ArrayList<>();
-            objects.forEach(object -> copies.add(Copies.of(object)));
+            objects.forEach(object -> copies.add(Copies.EQUAL.of(object)));
             Transition<S> again = attempt(Objects.requireNonNull(copy), copies, taken);
             if (!Objects.equals(step == null ? null : step.step(), again == null ? null : again.step())) {
                 DifferenceException difference = difference(arguments, "the code takes another step in an equal copy of its state: it "

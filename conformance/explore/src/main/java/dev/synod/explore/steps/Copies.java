@@ -1,5 +1,7 @@
 package dev.synod.explore.steps;
 
+import dev.synod.runtime.values.GrowingSet;
+import dev.synod.runtime.values.PersistentMap;
 import dev.synod.runtime.values.RecordShape;
 import dev.synod.runtime.values.Sets;
 import java.lang.reflect.RecordComponent;
@@ -16,13 +18,22 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes equal copies of states and messages that share no number, string or record with the original. Java shares boxed numbers up to
+ * Makes copies of states and messages that share no number, string or record with the original. Java shares boxed numbers up to
  * 127, and a simulation shares what it passes on, so that {@code ==} in the place of {@code equals} fails only in long or distributed runs.
+ *
+ * @param raise what is added to every positive number
  */
 @NullMarked
-final class Copies {
+record Copies(int raise) {
+
+    /** Makes copies that equal their originals. */
+    static final Copies EQUAL = new Copies(0);
 
     private static final Class<?> SORTED_SET = Sets.empty().getClass();
+    /** Code can know these only by their interfaces. */
+    private static final Set<Class<?>> PLAIN = Set.copyOf(Stream.of(List.of(), List.of(1), Set.of(), Set.of(1), Map.of(), Map.of(1, 1),
+            Collections.unmodifiableList(new ArrayList<>()), Collections.unmodifiableSet(new LinkedHashSet<>()),
+            Collections.unmodifiableMap(new LinkedHashMap<>())).<Class<?>>map(Object::getClass).toList());
     private static final ClassValue<List<Class<?>>> TYPES = new ClassValue<>() {
         @Override
         protected List<Class<?>> computeValue(Class<?> type) {
@@ -30,49 +41,48 @@ final class Copies {
         }
     };
 
-    private Copies() {
-    }
-
-    /** Returns a copy. Only collections declared as a Map, Set or List are copied, since code may rely on the class of others. */
-    @SuppressWarnings({"removal", "deprecation", "BoxedPrimitiveConstructor"}) // Only the constructors make a new box for a small number.
-    static @Nullable Object of(@Nullable Object value) {
-        if (value instanceof Integer number) {
-            return new Integer(number);
-        } else if (value instanceof Long number) {
-            return new Long(number);
-        } else if (value instanceof String text) {
-            return new String(text.toCharArray());
-        } else if (value instanceof Record record) {
-            return record(record);
-        }
-        return value;
+    /** Returns a copy. A collection is shared if code may rely on its class and the copy would have another one. */
+    @Nullable Object of(@Nullable Object value) {
+        return copy(value, Object.class);
     }
 
     /** Returns a copy of a record. */
     @SuppressWarnings("unchecked") // The shape makes a record of the same class.
-    static <R extends Record> R record(R record) {
+    <R extends Record> R record(R record) {
         RecordShape shape = RecordShape.of(record.getClass());
         @Nullable Object[] values = new Object[shape.size()];
         for (int i = 0; i < values.length; i++) {
-            values[i] = component(shape.value(record, i), TYPES.get(record.getClass()).get(i));
+            values[i] = copy(shape.value(record, i), TYPES.get(record.getClass()).get(i));
         }
         return (R) shape.newInstance(values);
     }
 
-    private static @Nullable Object component(@Nullable Object value, Class<?> declared) {
-        if (value instanceof Map<?, ?> map && declared == Map.class) {
+    @SuppressWarnings({"removal", "deprecation", "BoxedPrimitiveConstructor"}) // Only the constructors make a new box for a small number.
+    private @Nullable Object copy(@Nullable Object value, Class<?> declared) {
+        boolean plain = value != null && PLAIN.contains(value.getClass());
+        if (value instanceof Integer number) {
+            return new Integer(number > 0 ? Math.addExact(number, raise) : number);
+        } else if (value instanceof Long number) {
+            return new Long(number > 0 ? Math.addExact(number, raise) : number);
+        } else if (value instanceof String text) {
+            return new String(text.toCharArray());
+        } else if (value instanceof Record record) {
+            return record(record);
+        } else if (value instanceof Map<?, ?> map && (plain || declared == Map.class || map instanceof PersistentMap)) {
             Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>();
             map.forEach((key, image) -> copy.put(of(key), of(image)));
-            return Collections.unmodifiableMap(copy);
-        } else if (value instanceof Set<?> set && declared == Set.class) {
+            return map instanceof PersistentMap ? PersistentMap.copyOf(copy) : Collections.unmodifiableMap(copy);
+        } else if (value instanceof GrowingSet<?> set) {
+            return GrowingSet.copyOf(all(set));
+        } else if (value instanceof Set<?> set && (plain || declared == Set.class || SORTED_SET.isInstance(set))) {
             return SORTED_SET.isInstance(set) ? Sets.copyOf(all(set)) : Collections.unmodifiableSet(new LinkedHashSet<>(all(set)));
-        } else if (value instanceof List<?> list && declared == List.class) {
+        } else if (value instanceof List<?> list && (plain || declared == List.class)) {
             return Collections.unmodifiableList(all(list));
         }
-        return declared.isPrimitive() ? value : of(value);
+        return value;
     }
 
-    private static List<@Nullable Object> all(Collection<?> elements) {
+    private List<@Nullable Object> all(Collection<?> elements) {
         List<@Nullable Object> copies = new ArrayList<>(elements.size());
         elements.forEach(element -> copies.add(of(element)));
         return copies;

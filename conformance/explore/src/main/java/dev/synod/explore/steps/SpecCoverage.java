@@ -42,15 +42,17 @@ final class SpecCoverage<S extends Record> {
     record Place<S extends Record>(World<S> world, int node, String origin) {
     }
 
-    private record Conjunct(String action, Position position) {
+    record Conjunct(String action, Position position) {
     }
 
     private static final class Entry<S extends Record> {
+        private final Point point;
         private Place<S> place;
         private int hits;
         private int visits;
 
-        Entry(Place<S> place) {
+        Entry(Point point, Place<S> place) {
+            this.point = point;
             this.place = place;
         }
 
@@ -66,7 +68,7 @@ final class SpecCoverage<S extends Record> {
     /** Keeps a random one of the cheapest places: with the fewest nodes that have real quorums, then after roughly the fewest steps. */
     void reached(Point point, Place<S> place) {
         Entry<S> entry = points.computeIfAbsent(point, key -> {
-            entries.add(new Entry<>(place));
+            entries.add(new Entry<>(point, place));
             return entries.get(entries.size() - 1);
         });
         entry.hits++;
@@ -106,14 +108,18 @@ final class SpecCoverage<S extends Record> {
         return best.place;
     }
 
-    int conjuncts() {
-        return decided.size();
+    /** Returns a random selection of points, each with its place. */
+    Map<Point, Place<S>> sample(int count, Chance choice) {
+        Map<Point, Place<S>> some = new LinkedHashMap<>();
+        choice.shuffled(entries).stream().limit(count).forEach(entry -> some.put(entry.point, entry.place));
+        return some;
     }
 
-    /** Returns the conjuncts that were never the only false one of their guard, in the order of the source. */
-    List<String> neverDeciding() {
-        return decided.keySet().stream().filter(conjunct -> !decided.getOrDefault(conjunct, false))
-                .sorted(Comparator.comparing((Conjunct each) -> each.position().module()).thenComparing(each -> each.position().line()))
-                .map(conjunct -> conjunct.position() + " in " + conjunct.action()).toList();
+    /** Returns for each conjunct, in the order of the source, whether it was ever the only false one of its guard. */
+    Map<Conjunct, Boolean> conjuncts() {
+        Map<Conjunct, Boolean> sorted = new LinkedHashMap<>();
+        decided.entrySet().stream().sorted(Map.Entry.comparingByKey(Comparator.comparing((Conjunct each) -> each.position().module())
+                .thenComparing(each -> each.position().line()))).forEach(entry -> sorted.put(entry.getKey(), entry.getValue()));
+        return sorted;
     }
 }

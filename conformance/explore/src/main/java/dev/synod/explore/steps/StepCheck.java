@@ -5,6 +5,7 @@ import dev.synod.engine.value.LimitException;
 import dev.synod.explore.Schedule;
 import dev.synod.explore.steps.Comparison.DifferenceException;
 import dev.synod.explore.steps.SpecCoverage.Place;
+import dev.synod.explore.steps.SpecCoverage.Point;
 import dev.synod.explore.steps.Translation.UnsupportedException;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Compares the steps of an algorithm's machines with those of its specification, until the first difference. */
@@ -49,6 +51,8 @@ public final class StepCheck<S extends Record, M> {
     /** The guided search ends when one part in so many of its budget has reached no new point. */
     private static final int PATIENCE = 3;
     private static final int MOST_WALKS = 200;
+    /** At so many coverage points, besides one for each action, the counters are raised. */
+    private static final int RAISED = 150;
     private static final String A_WALK = "a random walk from step ";
 
     private final AlgorithmProvider<S, M> algorithm;
@@ -58,6 +62,7 @@ public final class StepCheck<S extends Record, M> {
     private final Map<List<Object>, Comparison<S>> comparisons = new HashMap<>();
     private final SpecCoverage<S> coverage = new SpecCoverage<>();
     private final Map<String, LocalSearch> searches = new TreeMap<>();
+    private String largeNumbers = "";
     private int followed;
     private Optional<String> unsupported = Optional.empty();
     private List<String> difference = List.of();
@@ -86,9 +91,12 @@ public final class StepCheck<S extends Record, M> {
             this.module = module;
         }
 
+        private List<Path> library() {
+            return SharedModules.library(module, List.of()).stream().filter(Files::isDirectory).toList();
+        }
+
         private ResolvedSpec withConstants(Set<String> constants) {
-            return read.computeIfAbsent(constants, names -> ResolvedReader.read(module,
-                    SharedModules.library(module, List.of()).stream().filter(Files::isDirectory).toList(),
+            return read.computeIfAbsent(constants, names -> ResolvedReader.read(module, library(),
                     new Overrides(Map.of(), names.stream().map(Overrides.Name::of).collect(Collectors.toSet())), false));
         }
     }
@@ -129,11 +137,33 @@ public final class StepCheck<S extends Record, M> {
         return attempt(() -> searchEveryAction(mostStates, seed));
     }
 
-    /** Returns how many conjuncts of guards were the only false one in some comparison, and where the others are. */
-    public String conjuncts() {
-        List<String> never = coverage.neverDeciding();
-        return coverage.conjuncts() - never.size() + " of " + coverage.conjuncts() + " alone disabled a step"
-                + (never.isEmpty() ? "" : "; not reached: " + String.join(", ", never));
+    /**
+     * Compares steps with {@link LargeCounters large counters} in states that earlier comparisons have reached, and in runs with
+     * {@link LargeOptions large options}. Returns whether no difference is known.
+     */
+    public boolean large(long seed) {
+        return attempt(() -> raiseNumbers(seed));
+    }
+
+    /** Returns how far {@link #large} has come. */
+    public String largeNumbers() {
+        return largeNumbers;
+    }
+
+    /**
+     * Returns which conjuncts of guards were the only false one in some comparison, and which of the others are explained.
+     *
+     * @throws dev.synod.tlc.UnusableInputException if the file of reasons is malformed
+     */
+    public Conjuncts conjuncts() {
+        return Conjuncts.of(coverage, Stream.concat(Stream.of(specification.module.toAbsolutePath().resolveSibling("")),
+                specification.library().stream()).toList(),
+                actions().stream().filter(action -> coverage.enabling(action).isEmpty()).toList());
+    }
+
+    /** Returns whether comparisons can go on, and some conjunct is neither reached nor explained. */
+    public boolean isOpen() {
+        return difference.isEmpty() && unsupported.isEmpty() && !conjuncts().open().isEmpty();
     }
 
     /** Returns the size of the searches from deep states, and the actions that they leave out. */
@@ -174,12 +204,34 @@ public final class StepCheck<S extends Record, M> {
     }
 
     private Comparison<S> comparison(Ensemble<S, ?> ensemble) {
-        return comparisons.computeIfAbsent(List.of(ensemble.nodes(), ensemble.options().values()), key -> {
-            Machine<S, ?> machine = ensemble.machines().get(0);
-            Set<String> constants = new HashSet<>(machine.constants().keySet());
-            Optional.ofNullable(machine.nullConstant()).ifPresent(constants::add);
-            return new Comparison<>(specification.withConstants(constants), ensemble, tally, guided ? coverage : null);
+        return comparisons.computeIfAbsent(List.of(ensemble.nodes(), ensemble.options().values()),
+                key -> new Comparison<>(resolved(ensemble), ensemble, tally, guided ? coverage : null));
+    }
+
+    private ResolvedSpec resolved(Ensemble<S, ?> ensemble) {
+        Machine<S, ?> machine = ensemble.machines().get(0);
+        Set<String> constants = new HashSet<>(machine.constants().keySet());
+        Optional.ofNullable(machine.nullConstant()).ifPresent(constants::add);
+        return specification.withConstants(constants);
+    }
+
+    private void raiseNumbers(long seed) {
+        LargeCounters<S> counters = new LargeCounters<>((ensemble, own) -> new Comparison<>(resolved(ensemble), ensemble, own, null),
+                algorithm.largestCounter());
+        Map<Point, Place<S>> places = coverage.sample(RAISED, new Chance(seed).split("large"));
+        actions().forEach(action -> coverage.enabling(action).ifPresent(place -> places.put(Point.enabled(action), place)));
+        places.forEach((point, place) -> {
+            tally.origin = place.origin();
+            counters.compare(place, point.action(), seed);
         });
+        List<String> without = actions().stream().filter(action -> !counters.agreed().contains(action)).toList();
+        int nodes = places.values().stream().mapToInt(place -> place.world().states().size()).filter(count -> count > 2).min()
+                .orElse(algorithm.smallModel().nodes());
+        List<String> options = new LargeOptions(algorithm, nodes, seed).run(schedule -> follow(schedule, 0));
+        largeNumbers = String.format(Locale.ROOT, "%d of %d actions taken with all positive numbers raised by %,d",
+                actions().size() - without.size(), actions().size(), counters.amount())
+                + (without.isEmpty() ? "" : "; without " + String.join(", ", without))
+                + (options.isEmpty() ? "" : "; runs with " + String.join(", ", options));
     }
 
     private void follow(Path trace, long events, int walks) {

@@ -9,9 +9,14 @@ import dev.synod.runtime.Traitors;
 import dev.synod.runtime.Treason;
 import dev.synod.runtime.network.Letter;
 import dev.synod.runtime.network.Network;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record World<S extends Record>(Ensemble<S, ?> ensemble, List<S> states, Network network, Traitors traitors, @Nullable Past<S> past) {
 
-    /** The last step, and those before it. */
-    record Past<S extends Record>(Transition<S> step, int count, @Nullable Past<S> before) {
+    /** The last step, the letters that its node took and sent, and the steps before it. */
+    record Past<S extends Record>(Transition<S> step, int node, List<Letter> taken, List<Letter> sent, int count,
+            @Nullable Past<S> before) {
     }
 
     static <S extends Record> World<S> initial(Ensemble<S, ?> ensemble) {
@@ -37,10 +43,10 @@ record World<S extends Record>(Ensemble<S, ?> ensemble, List<S> states, Network 
         return past == null ? "" : past.step().action().name();
     }
 
-    /** Returns the arguments of the latest step of an action; empty if it was not taken on the way here. */
-    Optional<List<@Nullable Object>> lastArguments(String action) {
+    /** Returns the arguments of the latest step of an action at a node, or at any for -1; empty if it was not taken on the way here. */
+    Optional<List<@Nullable Object>> lastArguments(String action, int node) {
         for (Past<S> step = past; step != null; step = step.before()) {
-            if (step.step().action().name().equals(action)) {
+            if ((node < 0 || step.node() == node) && step.step().action().name().equals(action)) {
                 return Optional.of(step.step().arguments());
             }
         }
@@ -98,6 +104,26 @@ record World<S extends Record>(Ensemble<S, ?> ensemble, List<S> states, Network 
         Network moved = network.step(node, taken, sent);
         boolean betrays = machine.traitorAction().equals(Optional.of(step.action()));
         return new World<>(ensemble, next, machine.crashAction().equals(Optional.of(step.action())) ? moved.crashed(node) : moved,
-                new Treason<>(ensemble).after(traitors, node, betrays, taken, sent), new Past<>(step, steps() + 1, past));
+                new Treason<>(ensemble).after(traitors, node, betrays, taken, sent),
+                new Past<>(step, node, taken, sent, steps() + 1, past));
+    }
+
+    /** Returns this world with copies of all states and messages. The network is rebuilt from the steps, so it may be of any kind. */
+    World<S> copied(Copies copies) {
+        Deque<Past<S>> steps = new ArrayDeque<>();
+        for (Past<S> step = past; step != null; step = step.before()) {
+            steps.push(step);
+        }
+        Map<Record, Record> messages = new HashMap<>();
+        UnaryOperator<Letter> copy = letter -> letter.message() == null ? letter
+                : new Letter(letter.from(), letter.to(), messages.computeIfAbsent(letter.message(), copies::record));
+        Network rebuilt = ensemble.start(true);
+        for (Past<S> step : steps) {
+            rebuilt = rebuilt.step(step.node(), step.taken().stream().map(copy).toList(), step.sent().stream().map(copy).toList());
+            if (ensemble.machines().get(step.node()).crashAction().equals(Optional.of(step.step().action()))) {
+                rebuilt = rebuilt.crashed(step.node());
+            }
+        }
+        return new World<>(ensemble, states.stream().map(copies::record).toList(), rebuilt, traitors, past);
     }
 }

@@ -85,6 +85,7 @@ class AuditTest {
                 "conjuncts of guards: 1 of 1 alone disabled a step",
                 "searches from deep states: 1 of 1 actions, each from a state of 3 nodes in which it is enabled; one node moves, as far"
                         + " as it can; 5 states",
+                "large numbers: 1 of 1 actions taken with all positive numbers raised by 1,075,536,060",
                 "explorer: ok: equal, not pinned", "what it covered: 3 nodes", "explored actions: 2 of 2");
         assertThat(report.standing()).isEqualTo(Standing.GOOD);
         assertThat(Audit.table(report)).last().asString()

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Measures the conformance checks with PIT's mutants of the machines. The properties {@code synod.seed} and {@code synod.mutants} choose
  * the sample of each algorithm, and {@code synod.algorithms} is a regular expression for their names. With {@code synod.mutant}, only
- * those of the sample are run whose names match it.
+ * those of the sample are run whose names match it, and {@code synod.skip} leaves out its first mutants.
  */
 @NullMarked
 @Isolated
@@ -53,6 +53,7 @@ class MachineMutationTest {
             // Each mutant draws its own rank, so that an edit of the machine changes little of the sample.
             for (BytecodeMutant mutant : all.stream().sorted(Comparator.comparingInt(
                     each -> new Chance(SEED).split(name + each.name()).below(Integer.MAX_VALUE))).limit(SAMPLE)
+                    .skip(Integer.getInteger("synod.skip", 0))
                     .filter(each -> each.name().matches(System.getProperty("synod.mutant", ".*"))).toList()) {
                 checks.killer(mutant).ifPresentOrElse(check -> killed.merge(check, 1, Integer::sum), () -> {
                     survivors.add(mutant.name());

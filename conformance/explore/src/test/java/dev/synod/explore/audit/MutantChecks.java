@@ -42,6 +42,7 @@ final class MutantChecks implements Closeable {
     private final Replayer replayer = Replayer.of(folders);
     private final StepCheck.Specification specification;
     private final List<Schedule> all;
+    private final Subject original;
     private final Set<ByteBuffer> validated = new HashSet<>();
     private final List<Check> checks = new ArrayList<>();
     private final List<MutantLoader.Usage> usages = new ArrayList<>();
@@ -67,17 +68,22 @@ final class MutantChecks implements Closeable {
                 .forEach(schedule -> checks.add(new Check("enabled steps", subject -> subject.steps().simulated(schedule, 1))));
         checks.add(new Check("guided search", subject -> subject.steps().guided(Audit.GUIDED_STEPS, 1)));
         checks.add(new Check("deep states", subject -> subject.steps().deep(Audit.DEEP_STATES, 1)));
+        checks.add(new Check("large numbers", subject -> subject.steps().large(1)));
         checks.add(new Check("progress", subject -> ProgressCheck.of(subject.algorithm(), 1, 1).stuck().isEmpty()));
-        Subject original = subject(MutantLoader.load(algorithm, null));
-        MutantLoader.restart(Long.MAX_VALUE);
-        for (Check check : checks) {
+        original = subject(MutantLoader.load(algorithm, null));
+    }
+
+    /** Returns what the original does in a check. It is run only when a mutant has passed the checks before it, which few do. */
+    private MutantLoader.Usage usage(int index) {
+        if (index == usages.size()) {
+            Check check = checks.get(index);
+            MutantLoader.restart(Long.MAX_VALUE);
             if (!check.passes().test(original) || original.steps().result().unsupported().isPresent()) {
                 throw new AssertionError(algorithm.name() + " fails without a mutation: " + check.name() + " " + original.steps().result());
             }
             usages.add(MutantLoader.restart(Long.MAX_VALUE));
         }
-        System.out.println(algorithm.name() + ": conjuncts: " + original.steps().conjuncts());
-        System.out.println(algorithm.name() + ": deep states: " + original.steps().deepStates());
+        return usages.get(index);
     }
 
     private Subject subject(AlgorithmProvider<?, ?> provider) {
@@ -100,7 +106,7 @@ final class MutantChecks implements Closeable {
     Optional<String> killer(BytecodeMutant mutant) {
         Subject subject = subject(MutantLoader.load(algorithm, mutant));
         for (int i = 0; i < checks.size(); i++) {
-            MutantLoader.Usage usage = usages.get(i);
+            MutantLoader.Usage usage = usage(i);
             MutantLoader.restart(SLOWER * usage.ticks() + SLACK);
             try {
                 if (usage.reaches(mutant) && !checks.get(i).passes().test(subject)) {

@@ -1,6 +1,7 @@
 package dev.synod.explore.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.algorithms.paxos.multipaxos.MultiPaxos;
 import dev.synod.explore.Schedule;
@@ -12,14 +13,22 @@ import dev.synod.runtime.Step;
 import dev.synod.runtime.Variant;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.values.NodeId;
+import dev.synod.runtime.values.RecordShape;
+import dev.synod.spec.resolved.Position;
+import dev.synod.tlc.UnusableInputException;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Bugs that trace validation cannot see, because every step that is taken is allowed. */
 class StepCheckTest {
@@ -49,7 +58,7 @@ class StepCheckTest {
     void theGuidedSearchReachesConjunctsAndActionsThatTheRunDoesNot() {
         StepCheck<?, ?> check = begun(SYNOD, 2);
         assertThat(check.deep(5, 1)).isTrue();
-        assertThat(check.conjuncts()).contains("not reached: Synod.tla:");
+        assertThat(check.conjuncts().open()).anyMatch(conjunct -> conjunct.contains("(Synod.tla:"));
         assertThat(check.deepStates()).contains("of 3 nodes", "without", "Succeed");
 
         assertThat(check.guided(150_000, 1) && check.deep(5, 1)).isTrue();
@@ -159,6 +168,79 @@ class StepCheckTest {
     void largeNumbersAreTriedThatNoRunReaches() {
         assertThat(difference(seeded(SYNOD, "TryNewBallot",
                 (step, arguments) -> (Integer) arguments.get(1) > Short.MAX_VALUE ? Step.disabled() : step), 0)).contains("refuses it");
+    }
+
+    @Test
+    void aMessageThatIsSentAgainToTooFewIsFound() {
+        AlgorithmProvider<?, ?> paxos = Algorithms.named("paxos");
+        AlgorithmProvider<?, ?> few = seeded(paxos, "Retransmit",
+                (step, arguments) -> Step.to(step.next()).send(paxos.nodes(2), step.sends().get(0).message()));
+        StepCheck<?, ?> check = new StepCheck<>(few, new StepCheck.Specification(SPECS.module(few.spec())), true);
+
+        assertThat(check.simulated(new Schedule(3, FaultPlan.NONE, few.policies().get(0), 1, 2), 0)).isFalse();
+        assertThat(String.join("\n", check.result().difference())).contains("sends a message again, but not to p3", "Retransmit(");
+    }
+
+    @Test
+    void aBugThatNeedsALargeCounterIsFoundWithinTheDeclaredBound() {
+        // The sum of two ballots overflows.
+        AlgorithmProvider<?, ?> overflows = seeded(SYNOD, "SendNextBallot", (step, arguments) -> {
+            RecordShape shape = RecordShape.of(step.next().getClass());
+            int ballot = (Integer) shape.value(step.next(), shape.names().indexOf("lastTried"));
+            return ballot > 0 && ballot + ballot < 0 ? Step.disabled() : step;
+        });
+        StepCheck<?, ?> check = begun(overflows, 2);
+        StepCheck<?, ?> bounded = begun((AlgorithmProvider<?, ?>) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {AlgorithmProvider.class}, (proxy, method, arguments) ->
+                        method.getName().equals("largestCounter") ? 200_000 : method.invoke(overflows, arguments)), 2);
+
+        assertThat(check.large(1)).isFalse();
+        assertThat(String.join("\n", check.result().difference())).contains("refuses it", "raised by 1075536060", "largestCounter()");
+        assertThat(bounded.large(1)).isTrue();
+        assertThat(bounded.largeNumbers()).contains("raised by 110,940");
+    }
+
+    @Test
+    void aBugThatNeedsTheGreatestValueOfAnOptionIsFound() {
+        AlgorithmProvider<?, ?> floodSet = Algorithms.named("flood-set");
+        StepCheck<?, ?> check = begun(failingAtTheLimit(floodSet), 2);
+
+        assertThatThrownBy(() -> check.large(1)).hasMessageContaining("integer overflow");
+    }
+
+    private static <S extends Record, M> AlgorithmProvider<S, M> failingAtTheLimit(AlgorithmProvider<S, M> algorithm) {
+        return Variant.performed(algorithm, "Round"::equals, (machine, options, action, arguments) ->
+                Math.multiplyExact(3, Integer.parseInt(options.text("f"))) < 0 ? Step.disabled() : take(action, arguments));
+    }
+
+    @Test
+    void numbersDoNotRiseWhereTheCostRisesWithThem() {
+        List<Integer> tried = new ArrayList<>();
+
+        assertThat(Magnitudes.climb(Magnitudes.RISING, number -> tried.add(IntStream.range(0, number).boxed().toList().size()))).isFalse();
+        assertThat(tried).allMatch(number -> number < 1_000_000);
+    }
+
+    @Test
+    void aReasonExplainsItsConjunctUnlessItIsStaleOrMalformed(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("M.tla"), "A == /\\ x >\n\t0\n     /\\ y = 1\n     /\\ z = 2\n");
+        SpecCoverage<Record> coverage = new SpecCoverage<>();
+        coverage.conjunct("A", new Position("M", 1, 9, 2, 9), false);
+        coverage.conjunct("A", new Position("M", 3, 9, 3, 13), true);
+        coverage.conjunct("A", new Position("M", 4, 9, 4, 13), false);
+        Path file = Files.writeString(folder.resolve("conjuncts.json"),
+                "{\"reasons\": {\"A: x > 0\": \"why\", \"A: y = 1\": \"wrong\", \"A: gone\": \"old\", \"B: w\": \"unseen\"}}");
+        Conjuncts conjuncts = Conjuncts.of(coverage, List.of(folder), List.of("B"));
+
+        assertThat(conjuncts.explained()).containsExactly("A: x > 0 (why)");
+        assertThat(conjuncts.open()).containsExactly("A: z = 2 (M.tla:4:9)");
+        assertThat(conjuncts.stale()).satisfiesExactly(line -> assertThat(line).contains("A: y = 1 alone disabled a step"),
+                line -> assertThat(line).contains("A: gone is no conjunct"));
+        for (String bad : List.of("", "[", "{}", "{\"reasons\": {\"A\": 1}}", "{\"reasons\": {\"A\": \"a\", \"A\": \"b\"}}")) {
+            Files.writeString(file, bad);
+            assertThatThrownBy(() -> ConjunctReasons.read(file)).as(bad).isInstanceOf(UnusableInputException.class)
+                    .hasMessageContaining("conjuncts.json");
+        }
     }
 
     @Test

@@ -32,6 +32,12 @@ public final class HirschbergSinclairProvider extends ElectionProvider<Member, M
         return new HirschbergSinclair(self, Ring.of(nodes, options));
     }
 
+    /** Returns a bound under which the reach can be doubled; a real one stays below twice the number of nodes. */
+    @Override
+    public int largestCounter() {
+        return Options.MOST;
+    }
+
     /** Returns the bounds; another N messages announce the outcome. */
     @Override
     public List<Bound> bounds() {

@@ -48,6 +48,12 @@ public class PaxosProvider implements AlgorithmProvider<Member, Message> {
                 Map.of("acceptors", first + "," + last, "learners", last, "values", "red,green"));
     }
 
+    /** Returns a bound under which a round can be multiplied by the number of nodes, which gives a proposal's number. */
+    @Override
+    public int largestCounter() {
+        return Integer.MAX_VALUE / 128;
+    }
+
     @Override
     public Machine<Member, Message> machine(NodeId self, List<NodeId> nodes, Options options) {
         return new Paxos(self, nodes, Roles.of(nodes, options),

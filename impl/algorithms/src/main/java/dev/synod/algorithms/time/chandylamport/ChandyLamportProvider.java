@@ -46,7 +46,19 @@ public class ChandyLamportProvider implements AlgorithmProvider<Account, Message
 
     @Override
     public Machine<Account, Message> machine(NodeId self, List<NodeId> nodes, Options options) {
-        return new ChandyLamport(self, topology(nodes, options), options.integers("money", nodes));
+        Map<NodeId, Integer> money = options.integers("money", nodes);
+        long total = money.values().stream().mapToLong(Integer::longValue).sum();
+        if (total > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException("Option money must add up to at most " + Integer.MAX_VALUE
+                    + ", since one process may get all of it; found " + total + ".");
+        }
+        return new ChandyLamport(self, topology(nodes, options), money);
+    }
+
+    /** Returns a bound under which two amounts can be added, as those of a real run can. */
+    @Override
+    public int largestCounter() {
+        return Options.MOST;
     }
 
     /** Returns the actions that may stay undone: nobody need send money, or want a snapshot. */

@@ -54,6 +54,7 @@ class ChandyLamportTest {
         "channels | p1>p9                   | p1>p9",
         "money    | 1,2                     | 3 of them",
         "money    | much                    | much",
+        "money    | 999999999               | add up to at most 2147483647",
     })
     void optionsAreCheckedAndExplained(String option, String value, String expected) {
         assertThatThrownBy(() -> Ensemble.of(new ChandyLamportProvider(), 3, Map.of(option, value)))

@@ -1,0 +1,64 @@
+package dev.synod.explore.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.explore.RecordedTraces;
+import dev.synod.explore.steps.Conjuncts;
+import dev.synod.explore.steps.StepCheck;
+import dev.synod.replay.Replayer;
+import dev.synod.replay.source.SpecFolders;
+import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.runtime.Algorithms;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** With its default seed, {@code synod audit --explore} reaches each conjunct of each guard, or finds a reason for it. */
+@NullMarked
+class EveryConjunctTest {
+
+    private static final Path SPECS = Path.of("../../specs");
+    /** These conjuncts of Zyzzyva do not follow from the others, and the searches may miss them. */
+    private static final List<String> RARE = List.of("ReceiveProof: Cardinality(P) = 2", "NoticeHole: Confirmed(p)",
+            "ReceiveCheckpoint: Confirmed(p)");
+
+    @ParameterizedTest
+    @MethodSource("dev.synod.explore.audit.MachineMutationTest#algorithms")
+    @Tag("deep")
+    void eachConjunctDecidesOrIsExplained(String name) {
+        AlgorithmProvider<?, ?> algorithm = Algorithms.named(name);
+        SpecFolders folders = new SpecFolders(List.of(SPECS));
+        Path module = folders.module(algorithm.spec());
+        Map<Path, Long> recorded = new LinkedHashMap<>();
+        try (Replayer replayer = Replayer.of(folders)) {
+            RecordedTraces.check(RecordedTraces.folder(Path.of("../../traces"), SPECS, module.getParent()), replayer).stream()
+                    .filter(Audit::isFollowed).forEach(outcome -> recorded.put(outcome.trace(), outcome.result().events()));
+        }
+        StepCheck<?, ?> check = Audit.stepCheck(algorithm, module, recorded, Audit.compared(algorithm, 1_000, 1, 500, true), 1, true);
+        System.out.println(name + ": " + check.conjuncts().summary() + "; " + check.largeNumbers());
+
+        assertThat(check.result().difference()).isEmpty();
+        assertThat(check.result().unsupported()).isEmpty();
+        assertThat(check.conjuncts().open()).allMatch(open -> name.equals("zyzzyva") && RARE.stream().anyMatch(open::startsWith));
+        assertThat(check.conjuncts().stale()).isEmpty();
+    }
+
+    @Test
+    void aStaleReasonFailsTheAuditAndAnOpenConjunctIsShown() {
+        List<Audit.Row> rows = new ArrayList<>();
+        List<String> stories = new ArrayList<>();
+
+        Audit.conjuncts(new Conjuncts(3, List.of("A: x (y)"), List.of("B: z"), List.of("C: stale")), rows, stories);
+
+        assertThat(rows).extracting(Audit.Row::standing).containsExactly(Audit.Standing.WRONG, Audit.Standing.GOOD, Audit.Standing.NOT_RUN);
+        assertThat(rows.get(2).verdict()).isEqualTo("NEITHER REACHED NOR EXPLAINED: B: z");
+        assertThat(stories).containsExactly("C: stale");
+    }
+}
