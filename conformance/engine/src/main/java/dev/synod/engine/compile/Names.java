@@ -262,7 +262,7 @@ final class Names {
             if (set.bound() > 1) {
                 frame.watch.note(new Watch.Choice(null, set, false));
             }
-            return Order.sorted(set);
+            return new Order().sort(set);
         }
     }
 }

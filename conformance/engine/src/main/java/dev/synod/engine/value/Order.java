@@ -8,15 +8,25 @@ import org.jspecify.annotations.NullMarked;
 /**
  * TLC's order of values, in which CHOOSE takes the first candidate. Strings and model values are ordered by their first occurrence. Sets
  * are ordered by size and then by elements, and functions by the size of their domain and then by each argument and its value in turn.
- * That is the order of the bundled TLC 2.18; later releases compare whole domains before any value.
+ * That is the order of the bundled TLC 2.18. Later releases compare whole domains before any value, and so does {@link #sorted}.
  */
 @NullMarked
 public final class Order implements Comparator<Value> {
+    private final boolean domainsFirst;
     private boolean guessed;
 
-    /** Returns the elements of a set in this order. */
+    /** Creates the order of CHOOSE. */
+    public Order() {
+        this(false);
+    }
+
+    private Order(boolean domainsFirst) {
+        this.domainsFirst = domainsFirst;
+    }
+
+    /** Returns the elements of a set for display and enumeration, in which records with the same fields stay together. */
     public static List<Value> sorted(SetValue set) {
-        return new Order().sort(set);
+        return new Order(true).sort(set);
     }
 
     /** Returns the elements of a set in this order. */
@@ -66,7 +76,8 @@ public final class Order implements Comparator<Value> {
                     : lists(Arrays.asList(left.values()), Arrays.asList(right.values()));
         }
         if (!a.domain().equals(b.domain())) {
-            return a.domain().isEnumerable() && b.domain().isEnumerable() ? entries(a, b) : compare(a.domain(), b.domain());
+            return !domainsFirst && a.domain().isEnumerable() && b.domain().isEnumerable() ? entries(a, b)
+                    : compare(a.domain(), b.domain());
         }
         Value first = null;
         for (Value key : a.keys().elements) {
