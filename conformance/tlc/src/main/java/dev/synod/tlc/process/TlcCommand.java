@@ -55,6 +55,10 @@ final class TlcCommand {
         command.addAll(search());
         command.addAll(metadata(work));
         command.addAll(List.of("-workers", Integer.toString(run.workers())));
+        if (run.brief() && !run.options().contains("-fpmem")) {
+            // TLC allocates and scans a table for a quarter of the heap. Its smallest one holds two million states; more go to disk.
+            command.addAll(List.of("-fpmem", "0.001"));
+        }
         if (!run.deadlock()) {
             command.add("-deadlock");
         }
