@@ -51,6 +51,27 @@ class LauncherTest {
         return Files.readAllLines(home.resolve("calls"));
     }
 
+    /** Returns the arguments of Java for a command, when one variable is all that the environment has of Java's options. */
+    private String options(String command, String variable, String value) throws IOException, InterruptedException {
+        Files.deleteIfExists(home.resolve("calls"));
+        ProcessBuilder builder = new ProcessBuilder("sh", home.resolve("bin/synod").toString(), command);
+        builder.environment().keySet().removeIf(name -> name.contains("JAVA"));
+        builder.environment().put("JAVA_HOME", home.toString());
+        builder.environment().put(variable, value);
+        assertThat(builder.start().waitFor()).isZero();
+        return Files.readString(home.resolve("calls"));
+    }
+
+    @Test
+    void aSearchGetsTheParallelCollectorUnlessTheUserMayHaveChosenOne() throws IOException, InterruptedException {
+        assertThat(options("check", "JAVA_OPTS", "-Xmx1g")).contains("UseParallelGC", "-Xmx1g");
+        assertThat(options("kv", "JAVA_OPTS", "-Xmx1g")).doesNotContain("UseParallelGC");
+        for (String variable : List.of("JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")) {
+            assertThat(options("check", variable, "-XX:+UseZGC")).as(variable).doesNotContain("UseParallelGC");
+        }
+        assertThat(options("explore", "JAVA_OPTS", "@options.txt")).doesNotContain("UseParallelGC");
+    }
+
     @Test
     void anArchiveIsMadeOnceForEachJar() throws IOException, InterruptedException {
         assertThat(replay()).hasSize(3).last().asString().contains("SharedArchiveFile");

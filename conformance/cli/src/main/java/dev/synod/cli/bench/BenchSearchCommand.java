@@ -16,9 +16,11 @@ import dev.synod.tlc.manifest.ModelFinder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -107,12 +109,14 @@ final class BenchSearchCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the time. */
+    /** Returns the time. The process has the tuning of this one, as the search of {@code synod check} would. */
     private double byEngine(Model model, int workers, long states) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseParallelGC",
-                "-Xmx" + heap + "m", "-cp", System.getProperty("java.class.path"), SearchProcess.class.getName(), model.module().toString(),
-                Integer.toString(workers)).redirectErrorStream(true).start();
+        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option.startsWith("-XX:")).forEach(command::add);
+        command.addAll(List.of("-Xmx" + heap + "m", "-cp", System.getProperty("java.class.path"), SearchProcess.class.getName(),
+                model.module().toString(), Integer.toString(workers)));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
             try (OutputStream input = process.getOutputStream()) {
                 input.write(model.config().text().getBytes(StandardCharsets.UTF_8));
