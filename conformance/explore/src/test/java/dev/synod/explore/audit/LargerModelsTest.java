@@ -45,7 +45,7 @@ class LargerModelsTest {
     }
 
     private static long explored(Explorer explorer) throws InterruptedException {
-        Exploration e = explorer.run();
+        Exploration e = explorer.tlc(false).run();
         assertThat(e.outcome()).as(e.reason()).isEqualTo(Exploration.Outcome.EQUAL);
         return e.specStates();
     }
@@ -61,7 +61,7 @@ class LargerModelsTest {
             states.put(larger.getKey(), explored(Explorer.of(algorithm, SPECS).model(larger.getValue()).progress(taken)));
         }
         if (!TOO_SMALL.contains(name)) {
-            explored(Explorer.of(algorithm, SPECS).tlc(false).depth(states.isEmpty() ? Integer.MAX_VALUE : DEPTH).progress(taken));
+            explored(Explorer.of(algorithm, SPECS).depth(states.isEmpty() ? Integer.MAX_VALUE : DEPTH).progress(taken));
         }
 
         assertThat(states).isEqualTo(STATES.getOrDefault(name, Map.of()));
@@ -103,8 +103,7 @@ class LargerModelsTest {
         AlgorithmProvider<?, ?> algorithm = Algorithms.named("ricart-agrawala");
         TakenActions taken = new TakenActions(algorithm);
 
-        explored(Explorer.of(algorithm, SPECS).model(new SmallModel(2, Map.of(), Map.of("Nat", "0..1"), List.of("Enter"))).tlc(false)
-                .progress(taken));
+        explored(Explorer.of(algorithm, SPECS).model(new SmallModel(2, Map.of(), Map.of("Nat", "0..1"), List.of("Enter"))).progress(taken));
 
         assertThat(taken.summary()).isEqualTo("3 of 5; no model takes Enter, Exit");
     }
