@@ -58,10 +58,12 @@ public final class Search {
     private static final class Task {
         private final Goal goal;
         private final List<Attempt> attempts;
+        private final List<Attempt> all;
         private @Nullable List<Task> parts;
 
         Task(Goal goal, List<Attempt> attempts) {
             this.goal = goal;
+            all = attempts;
             this.attempts = new ArrayList<>(attempts);
         }
 
@@ -72,8 +74,10 @@ public final class Search {
         boolean prove(Duration slice) {
             List<Attempt> untried = new ArrayList<>(attempts);
             if (parts == null) {
-                List<Attempt> all = List.copyOf(untried);
-                run(untried.remove(0), slice);
+                // The time may have run out between the last attempt and the split.
+                if (!untried.isEmpty()) {
+                    run(untried.remove(0), slice);
+                }
                 parts = goal.isProved() ? List.of() : goal.parts().stream().map(part -> new Task(part, all)).toList();
             }
             if (parts.isEmpty()) {

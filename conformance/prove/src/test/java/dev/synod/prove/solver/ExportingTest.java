@@ -19,7 +19,9 @@ class ExportingTest {
     void theScriptsAreUnsatisfiableOnlyIfTheInvariantIsInductive(String added, boolean inductive, @TempDir Path folder) throws IOException {
         Path module = Files.writeString(folder.resolve("Grow.tla"), """
                 ---- MODULE Grow ----
-                CONSTANTS S, T, Quorum
+                EXTENDS Naturals
+                CONSTANTS S, T, Quorum, n
+                ASSUME n \\in Nat /\\ 2^n > n * n
                 ASSUME T \\subseteq S /\\ \\A Q \\in Quorum : Q \\subseteq T
                 VARIABLE x
                 Invariant == x \\subseteq T
@@ -35,7 +37,9 @@ class ExportingTest {
                 scripts.add(Files.readString(file));
             }
         }
-        assertThat(scripts).isNotEmpty().hasSize(written).noneMatch(script -> script.contains("\\"));
+        assertThat(scripts).isNotEmpty().hasSize(written).noneMatch(script -> script.contains("\\"))
+                .noneMatch(script -> script.contains("(declare-fun ^ ") || script.contains("(declare-fun * "))
+                .anyMatch(script -> script.contains("(declare-fun ^!own "));
         assertThat(scripts.stream().allMatch(script -> Z3.refutes(script, true))).isEqualTo(inductive);
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -18,17 +19,26 @@ import org.jspecify.annotations.NullMarked;
 /** Writes the obligations of an automatic proof as SMT-LIB scripts. */
 @NullMarked
 public final class Exporting {
-    private static final Pattern STRING_OR_QUOTED_SYMBOL = Pattern.compile("\"[^\"]*+\"|\\|(?:[^|\\\\]++|\\\\.)*+\\|");
+    private static final Pattern TOKEN = Pattern.compile("\"[^\"]*+\"|\\|(?:[^|\\\\]++|\\\\.)*+\\||[^\\s()\"|]++");
+    /** The declaration of a name that some solver's theories may have, such as {@code ^} or {@code exp}. */
+    private static final Pattern DECLARED = Pattern.compile("\\(declare-fun ([a-z][a-z0-9_]*+|[^\\w\\s|]++) ");
+    /** What Z3 prints with a meaning of its own. */
+    private static final Set<String> BUILT_IN = Set.of("and", "or", "not", "xor", "ite", "distinct", "div", "mod", "select", "store", "let",
+            "forall", "exists", "lambda", "assert", "as", "is", "const", "true", "false", "+", "-", "*", "<", "<=", ">", ">=", "=", "=>");
 
     private Exporting() {
     }
 
-    /** Renames the symbols that Z3 prints with a backslash, which SMT-LIB forbids. */
+    /** Renames the symbols that Z3 prints with a backslash, which SMT-LIB forbids, and those that may be a theory's. */
     private static String standard(String script) {
         Map<String, String> renamed = new HashMap<>();
-        return STRING_OR_QUOTED_SYMBOL.matcher(script).replaceAll(found -> Matcher.quoteReplacement(
+        DECLARED.matcher(script).results().map(found -> found.group(1)).filter(name -> !BUILT_IN.contains(name))
+                .forEach(name -> renamed.put(name, name + "!own"));
+        // The encoding's opaque product is printed like the solver's own, for which it stands.
+        return TOKEN.matcher(script.replace("(declare-fun * (Int Int) Int)", "")).replaceAll(found -> Matcher.quoteReplacement(
                 found.group().startsWith("|") && found.group().contains("\\")
-                        ? renamed.computeIfAbsent(found.group(), symbol -> "renamed!" + renamed.size()) : found.group()));
+                        ? renamed.computeIfAbsent(found.group(), symbol -> "renamed!" + renamed.size())
+                        : renamed.getOrDefault(found.group(), found.group())));
     }
 
     /** Writes {@code MODULE-OBLIGATION-PART.smt2} for each part of each obligation, and returns how many files these are. */
