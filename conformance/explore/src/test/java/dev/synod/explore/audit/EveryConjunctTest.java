@@ -25,9 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EveryConjunctTest {
 
     private static final Path SPECS = Path.of("../../specs");
-    /** These conjuncts of Zyzzyva do not follow from the others, and the searches may miss them. */
-    private static final List<String> RARE = List.of("ReceiveProof: Cardinality(P) = 2", "NoticeHole: Confirmed(p)",
-            "ReceiveCheckpoint: Confirmed(p)");
 
     @ParameterizedTest
     @MethodSource("dev.synod.explore.audit.MachineMutationTest#algorithms")
@@ -46,7 +43,7 @@ class EveryConjunctTest {
 
         assertThat(check.result().difference()).isEmpty();
         assertThat(check.result().unsupported()).isEmpty();
-        assertThat(check.conjuncts().open()).allMatch(open -> name.equals("zyzzyva") && RARE.stream().anyMatch(open::startsWith));
+        assertThat(check.conjuncts().open()).isEmpty();
         assertThat(check.conjuncts().stale()).isEmpty();
     }
 

@@ -309,6 +309,9 @@ public final class ZyzzyvaRecordings extends Recordings {
         String consistent = message("Proof", "orders", set(execution("r1", 0, a), execution("r1", 0, ab)));
         written("believes-a-proof-of-two-requests", "A traitor passes two orders of a loyal primary off as a proof.",
                 noticed.betrays("r4", consistent).does("r2", "ReceiveProof", consistent));
+        String single = message("Proof", "orders", set(execution("r1", 0, a)));
+        written("believes-a-proof-of-one-order", "A traitor passes one order of a loyal primary off as a proof.",
+                retried.betrays("r4", single).does("r2", "ReceiveProof", single));
         String own = message("Proof", "orders", set(execution("r4", 0, history(B)), execution("r4", 0, ab)));
         written("believes-a-proof-against-a-backup", "A traitor passes two answers of its own off as a proof.",
                 ZyzzyvaScript.asked().betrays("r4", own).does("r2", "ReceiveProof", own));
@@ -318,6 +321,10 @@ public final class ZyzzyvaRecordings extends Recordings {
                 .each(List.of("r2", "r4"), "BeginView", newView("r2", 1, reports));
         written("orders-before-the-view-is-confirmed", "A primary orders a request when two replicas have begun its view.",
                 begun.does("r2", "ReceiveViewConfirm", viewConfirm("r4", 1, NONE)).does("r2", "Order", ask(A)));
+        written("sees-a-hole-before-the-view-is-confirmed", "A replica asks for an order when it has no confirmation but its own.",
+                ZyzzyvaScript.asked().toViewOne("r4", reports).begun("r2", "r4", "r1", newView("r2", 1, reports), 1, NONE)
+                .does("r3", "BeginView", newView("r2", 1, reports)).does("r2", "Order", ask(A)).does("r2", "Order", ask(B))
+                .does("r3", "NoticeHole", response("r2", 1, ab)));
         written("believes-a-confirmation-of-another-history", "A replica counts a confirmation of a history that it has not begun with.",
                 begun.betrays("r1", viewConfirm("r1", 1, a)).does("r2", "ReceiveViewConfirm", viewConfirm("r1", 1, a)));
     }
@@ -343,6 +350,11 @@ public final class ZyzzyvaRecordings extends Recordings {
                 one.does("r2", "ProposeCheckpoint"));
         written("collects-for-what-it-has-not-executed", "A replica collects answers for a checkpoint that is ahead of it.",
                 proposed.does("r4", "ReceiveTentative", message("Tentative", "response", execution("r1", 0, ab))));
+        String[] reports = {report("r1", 1, 0, ab), report("r2", 1, 0, ab), report("r3", 1, 0, ab)};
+        String early = message("Checkpoint", "commitment", commitment("r1", 1, ab));
+        written("counts-a-checkpoint-before-the-view-is-confirmed", "A replica counts a checkpoint of a view that it has only begun.",
+                proposed.toViewOne("r3", reports).does("r2", "BeginView", newView("r2", 1, reports)).betrays("r1", early)
+                .does("r2", "ReceiveCheckpoint", early));
         String between = message("Checkpoint", "commitment", commitment("r4", 0, a));
         written("believes-a-checkpoint-within-an-interval", "A replica counts a checkpoint after one request of two.",
                 proposed.betrays("r4", between).does("r2", "ReceiveCheckpoint", between));
