@@ -501,7 +501,7 @@ round for each proposer.  Counts are distinct states.
                     states, depth 24.
   MCPaxosLearning   p1 proposes, one value, p2 and p3 learn, all faults; the same and
                     the literal V!Spec and V!C!Spec: 4,024 states, depth 24.
-  MCPaxosExplore    p1 and p2 propose, one value, p3 learns, all faults: 393,318
+  synod explore     p1 and p2 propose, one value, p3 learns, all faults: 393,318
                     states, depth 36; the machine reaches exactly these.
   MCPaxosProgress   p1 and p2 propose, one value, nobody crashes; Progress: 9,342
                     states.
