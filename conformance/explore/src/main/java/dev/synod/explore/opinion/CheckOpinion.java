@@ -78,9 +78,11 @@ public final class CheckOpinion {
                 return noted(report, "no second opinion: postconditions are not evaluated");
             }
             Model model = ConfiguredModel.load(report.model().module(), configuration, library);
-            ModelReport compared = compared(report, tlc, model, ModelSearch.run(model, Math.max(1, tlc.workers()), limit, state -> { }));
-            // Several workers of TLC may reach a state first on a path that is not the shortest.
-            return compared.verdict() == ModelVerdict.UNDECIDED && tlc.workers() > 1 && model.asksForLevel()
+            ModelSearch.Result own = ModelSearch.run(model, Math.max(1, tlc.workers()), limit, state -> { });
+            ModelReport compared = compared(report, tlc, model, own);
+            // Several workers of TLC may reach a state first on a path that is not the shortest. An error that they miss so still counts.
+            return compared.verdict() == ModelVerdict.UNDECIDED && own.verdict() == ModelSearch.Verdict.SAFE && tlc.workers() > 1
+                    && model.asksForLevel()
                     ? noted(report, "no second opinion: the results differ, but TLCGet(\"level\") is exact only if TLC has one worker")
                     : compared;
         } catch (EvalException | LimitException | ResolutionException | UnusableInputException e) {
