@@ -66,18 +66,18 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
      *
      * @param module     the module
      * @param name       what is replaced in it
-     * @param definition what takes its place: the name of a definition, or the text of the value
-     * @param value      the value that takes its place; null if a definition does
+     * @param definition what takes its place: the name of a definition, or {@code =} and the text of a value
      */
-    public record Within(String module, String name, String definition, TlaValue value) {
-        /** Creates a substitution of a definition. */
-        public Within(String module, String name, String definition) {
-            this(module, name, definition, null);
+    public record Within(String module, String name, String definition) {
+        /** Returns the value that takes its place; null if a definition does. */
+        public TlaValue value() {
+            return definition.startsWith("=") ? TlaValue.parse(definition.substring(1)) : null;
         }
 
         /** Returns the line of a configuration that says this. */
         public String line() {
-            return name + (value == null ? " <- [" : " = [") + module + "]" + definition;
+            return definition.startsWith("=") ? name + " = [" + module + "]" + definition.substring(1)
+                    : name + " <- [" + module + "]" + definition;
         }
     }
 
@@ -139,8 +139,11 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
                         (first, more) -> first + " @@ " + more);
                 values.put(name, value(file, constant, "(" + tables.get(name) + ")"));
             } else if (!constant.module().isEmpty()) {
-                within.add(new Within(constant.module(), name, constant.valueText(),
-                        constant.replaces() ? null : value(file, constant, constant.valueText())));
+                if (!constant.replaces()) {
+                    // Rejects what is no value.
+                    value(file, constant, constant.valueText());
+                }
+                within.add(new Within(constant.module(), name, (constant.replaces() ? "" : "=") + constant.valueText()));
             } else if (constant.replaces()) {
                 substitutions.put(name, constant.valueText());
             } else {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.result.TlaValue;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,14 @@ class ConfigurationTest {
         assertThat(found.names(Keyword.CONSTRAINT)).containsExactly("Small", "Smaller");
         assertThat(found.names(Keyword.ACTION_CONSTRAINT)).containsExactly("Slow");
         assertThat(found.name(Keyword.CHECK_DEADLOCK)).isEqualTo("FALSE");
+    }
+
+    @Test
+    void aModelValueInOneModuleDiffersFromADefinitionOfThatName() {
+        List<Configuration.Within> within = Configuration.parse("M.cfg", "CONSTANTS A = [Inner] nil  B <- [Inner] nil").within();
+
+        assertThat(within).extracting(Configuration.Within::value).containsExactly(new TlaValue.Model("nil"), null);
+        assertThat(within).extracting(Configuration.Within::line).containsExactly("A = [Inner]nil", "B <- [Inner]nil");
     }
 
     @ParameterizedTest
