@@ -12,6 +12,12 @@ EXTENDS MCSynod
 \* the first ballot that is begun has decree d1.
 FirstIsD1 == begun # {} => \E B \in begun : B.dec = d1
 
+\* A CONSTRAINT for mistakes that one priest makes between two ballots: the
+\* ballots have different decrees, and only p3 is in both quorums.
+MeetInP3 ==
+  \A B \in begun : IF B.bal = 0 THEN B.dec = d1 /\ B.qrm = {p1, p3}
+                                ELSE B.dec = d2 /\ B.qrm = {p2, p3}
+
 \* Any decree is put to the vote, whatever those who answered had voted for.
 picksAnyDecree_StartPollingMajoritySet(p, Q, d) ==
   /\ status[p] = "trying"
