@@ -13,6 +13,8 @@
   <description>Compares machines in Java with their TLA+ specifications, state by state.</description>
   <properties>
     <tests.forks>2</tests.forks>
+    <!-- Runs EveryAlgorithmTest last. It uses both cores, so none is idle at the end. -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-replay</artifactId></dependency>

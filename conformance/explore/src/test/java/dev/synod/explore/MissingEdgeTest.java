@@ -66,7 +66,7 @@ class MissingEdgeTest {
         Path module = astray(network, along, against);
         Path config = Files.writeString(module.resolveSibling("Astray.cfg"), "INIT Init\nNEXT Next\n");
         CheckResult checked = new Tlc(TlaTools.bundled())
-                .run(ModelRun.of(module, config).build(), folder.resolve("log"), new ProgressListener() {});
+                .run(ModelRun.of(module, config).brief(true).build(), folder.resolve("log"), new ProgressListener() {});
         assertThat(checked).isInstanceOf(CheckResult.SafetyViolation.class);
         assertThat(((CheckResult.SafetyViolation) checked).kind()).isEqualTo(CheckResult.PropertyKind.ASSERTION);
         assertThat(((CheckResult.SafetyViolation) checked).property()).contains("No edge leads");

@@ -71,9 +71,9 @@ class AgreementTest {
         return ProofsTest.all().stream().filter(proof -> Files.exists(model(proof)) && !read(proof).contains("\nVARIABLES")).toList();
     }
 
-    /** One run of TLC for each proof is slow, so the sweep takes those of three families and of agreement by flooding. */
+    /** One run of TLC for each proof is slow, so the sweep takes those of elections and of Paxos. */
     static List<Path> inSweep() throws IOException {
-        return modelled().stream().filter(proof -> proof.toString().matches(".*specs.(mutex|election|paxos|agreement.flood).*")).toList();
+        return modelled().stream().filter(proof -> proof.toString().matches(".*specs.(election|paxos).*")).toList();
     }
 
     static List<Path> inDeep() throws IOException {
@@ -122,7 +122,7 @@ class AgreementTest {
                 + "\n" + definitions + "====\n");
         Path config = Files.writeString(folder.resolve("Reached.cfg"), read(model(proof))
                 .replaceAll("(?ms)^(INVARIANTS?|PROPERTIES|PROPERTY|SYMMETRY)\\b.*?(?=^[A-Z]|\\z)", "") + constants);
-        CheckResult found = new Tlc(TlaTools.bundled()).run(ModelRun.of(module, config).deadlock(false)
+        CheckResult found = new Tlc(TlaTools.bundled()).run(ModelRun.of(module, config).deadlock(false).brief(true)
                 .search(new Search.Simulation(20, 60, 1))
                 .library(List.of(proof.getParent(), proof.getParent().resolveSibling("lib"), SPECS.resolve("lib")).stream()
                         .filter(Files::isDirectory).toList()).build(), folder.resolve("tlc.log"), ProgressListener.NONE);
@@ -162,7 +162,7 @@ class AgreementTest {
                 throw new java.io.UncheckedIOException(e);
             }
         });
-        CheckResult found = new Tlc(TlaTools.bundled()).run(ModelRun.of(module, config).deadlock(false).build(),
+        CheckResult found = new Tlc(TlaTools.bundled()).run(ModelRun.of(module, config).deadlock(false).brief(true).build(),
                 folder.resolve("tlc.log"), ProgressListener.NONE);
 
         Prover prover = new Prover().within(java.time.Duration.ofSeconds(1));

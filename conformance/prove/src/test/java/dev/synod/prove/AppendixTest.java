@@ -39,7 +39,7 @@ class AppendixTest {
     /** {@code synod check specs/paxos/synod/MCSynodB3.tla}. */
     @Test
     void b3IsFalseInAReachableState() throws IOException, InterruptedException {
-        CheckResult found = new Tlc(TlaTools.bundled()).run(ModelRun.of(SYNOD.resolve("MCSynodB3.tla"), SYNOD.resolve("MCSynodB3.cfg"))
+        CheckResult found = new Tlc(TlaTools.bundled()).run(ModelRun.of(SYNOD.resolve("MCSynodB3.tla"), SYNOD.resolve("MCSynodB3.cfg")).brief(true)
                 .library(List.of(SYNOD.resolveSibling("lib"), SYNOD.resolve("../../lib").normalize())).build(),
                 folder.resolve("tlc.log"), ProgressListener.NONE);
 

@@ -131,7 +131,7 @@ class SiblingsTest {
             throws IOException, InterruptedException {
         Path written = Files.writeString(broken.resolveSibling("Broken.cfg"), config + "\nINVARIANTS Invariant "
                 + model.expectation().violates().orElseThrow() + "\n");
-        CheckResult found = new Tlc(TlaTools.bundled()).run(ModelRun.of(broken, written).deadlock(false).library(folders).build(),
+        CheckResult found = new Tlc(TlaTools.bundled()).run(ModelRun.of(broken, written).deadlock(false).brief(true).library(folders).build(),
                 broken.resolveSibling("tlc.log"), ProgressListener.NONE);
         return found instanceof CheckResult.SafetyViolation violation && violation.behaviour().size() > 1;
     }

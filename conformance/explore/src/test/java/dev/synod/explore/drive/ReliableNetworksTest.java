@@ -177,7 +177,7 @@ class ReliableNetworksTest {
     private SpecBehaviour counterexample(Sibling sibling) throws Exception {
         Model model = ModelFinder.filter(ModelFinder.models(SPECS.folder(sibling.algorithm).orElseThrow()),
                 List.of(sibling.mistake)).get(0);
-        ModelRun run = ModelRun.of(model.module(), model.config().file(folder))
+        ModelRun run = ModelRun.of(model.module(), model.config().file(folder)).brief(true)
                 .timeLimit(Duration.ofMinutes(5)).build();
         return SpecBehaviour.of(new Tlc(TlaTools.bundled()).run(run, folder.resolve("log"), new ProgressListener() {}));
     }

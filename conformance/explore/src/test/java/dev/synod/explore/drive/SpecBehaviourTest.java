@@ -119,7 +119,7 @@ class SpecBehaviourTest {
 
     private SpecBehaviour counterexample(Sibling sibling) throws Exception {
         Model model = ModelFinder.filter(ModelFinder.models(SPECS), List.of(sibling.name())).get(0);
-        ModelRun run = ModelRun.of(model.module(), model.config().file(folder))
+        ModelRun run = ModelRun.of(model.module(), model.config().file(folder)).brief(true)
                 .timeLimit(Duration.ofMinutes(5)).build();
         CheckResult result = new Tlc(TlaTools.bundled()).run(run, folder.resolve("log"), new ProgressListener() {});
         return SpecBehaviour.of(result);

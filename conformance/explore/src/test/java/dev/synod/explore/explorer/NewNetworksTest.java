@@ -337,7 +337,7 @@ class NewNetworksTest {
         Path config = Files.writeString(module.resolveSibling("MC.cfg"),
                 "CONSTANT Node = " + nodes + "\nSPECIFICATION Spec\nINVARIANT Never\nCHECK_DEADLOCK FALSE\n");
         SpecBehaviour behaviour = SpecBehaviour.of(new Tlc(TlaTools.bundled()).run(
-                ModelRun.of(root, config).timeLimit(Duration.ofMinutes(2)).build(), folder.resolve("log"),
+                ModelRun.of(root, config).brief(true).timeLimit(Duration.ofMinutes(2)).build(), folder.resolve("log"),
                 new ProgressListener() {}));
 
         Drive drive = Driver.drive(behaviour, Ensemble.of(algorithm, name.equals("gossip") ? 3 : 2, Map.of()));

@@ -317,7 +317,7 @@ class RolesTest {
         Path config = Files.writeString(folder.resolve("counting/MC.cfg"), "CONSTANTS Server = {\"p1\"} Client = {\"p2\", \"p3\"}"
                 + " Most = 2 NONE = NONE\nSPECIFICATION Spec\nINVARIANT Never\nCHECK_DEADLOCK FALSE\n");
         SpecBehaviour behaviour = SpecBehaviour.of(new Tlc(TlaTools.bundled()).run(
-                ModelRun.of(module, config).timeLimit(Duration.ofMinutes(2)).build(), folder.resolve("log"),
+                ModelRun.of(module, config).brief(true).timeLimit(Duration.ofMinutes(2)).build(), folder.resolve("log"),
                 new ProgressListener() {}));
 
         Drive drive = Driver.drive(behaviour, Ensemble.of(new Provider(), 3, Map.of()));

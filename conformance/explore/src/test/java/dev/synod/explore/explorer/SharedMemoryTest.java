@@ -322,7 +322,7 @@ class SharedMemoryTest {
     }
 
     private CheckResult checked(Path module, Path config) throws Exception {
-        return new Tlc(TlaTools.bundled()).run(ModelRun.of(module, config).timeLimit(Duration.ofMinutes(2)).build(),
+        return new Tlc(TlaTools.bundled()).run(ModelRun.of(module, config).brief(true).timeLimit(Duration.ofMinutes(2)).build(),
                 folder.resolve("log"), new ProgressListener() {});
     }
 

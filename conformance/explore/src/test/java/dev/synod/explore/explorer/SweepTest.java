@@ -262,7 +262,7 @@ class SweepTest {
 
     private CheckResult judged(Path root) throws Exception {
         Path config = Files.writeString(root.resolveSibling("Families.cfg"), "");
-        return new Tlc(TlaTools.bundled()).run(ModelRun.of(root, config).timeLimit(Duration.ofMinutes(2)).build(),
+        return new Tlc(TlaTools.bundled()).run(ModelRun.of(root, config).brief(true).timeLimit(Duration.ofMinutes(2)).build(),
                 folder.resolve("log"), new ProgressListener() {});
     }
 

@@ -191,7 +191,7 @@ class TraitorsTest {
                 CHECK_DEADLOCK FALSE
                 """);
         SpecBehaviour behaviour = SpecBehaviour.of(new Tlc(TlaTools.bundled()).run(
-                ModelRun.of(module, config).timeLimit(Duration.ofMinutes(2)).build(), folder.resolve("log"),
+                ModelRun.of(module, config).brief(true).timeLimit(Duration.ofMinutes(2)).build(), folder.resolve("log"),
                 new ProgressListener() {}));
 
         Drive drive = Driver.drive(behaviour, Ensemble.of(new EchoBroadcast.Provider(NetworkKind.RELIABLE), 3, Map.of()));

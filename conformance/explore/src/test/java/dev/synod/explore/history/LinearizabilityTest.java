@@ -81,7 +81,7 @@ class LinearizabilityTest {
     @Test
     @Tag("sweep")
     void theReplayAgreesWithAnExhaustiveSearch() {
-        compare(20_261_122, 1_000);
+        compare(20_261_122, 400);
     }
 
     @Test

@@ -67,7 +67,7 @@ class TlaConverterTest {
 
     private List<Integer> explained(Path spec, SpecTrace... traces) {
         TlaModule module = TlaConverter.of(spec, List.of()).convert("T", List.of(traces));
-        StockTlc.Run run = new StockTlc(spec, Duration.ofMinutes(1)).run(module);
+        StockTlc.Run run = new StockTlc(spec, Duration.ofMinutes(1)).brief().run(module);
         assertThat(run.exit()).as(String.join("\n", run.output())).isZero();
         return Explained.of(run.output(), traces.length).all();
     }
@@ -207,7 +207,7 @@ class TlaConverterTest {
         for (int i = 0; i < all.size(); i++) {
             all.set(i, new SpecTrace("t" + i, all.get(i).header(), all.get(i).events()));
         }
-        List<StockTlc.Answer> answers = new StockTlc(spec, Duration.ofMinutes(1)).judge(all);
+        List<StockTlc.Answer> answers = new StockTlc(spec, Duration.ofMinutes(1)).brief().judge(all);
         Map<String, Integer> verdicts = new TreeMap<>();
         try (Replayer replayer = Replayer.ofModule(spec)) {
             for (int i = 0; i < all.size(); i++) {

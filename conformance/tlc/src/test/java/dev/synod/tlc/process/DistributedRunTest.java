@@ -56,6 +56,7 @@ class DistributedRunTest {
     }
 
     @Test
+    @Tag("deep")
     void aKilledWorkerDoesNotLoseTheRun() throws Exception {
         Killer killer = new Killer();
         CheckResult result = check(Specs.run("Grid", "GridLarge").distribution(TWO), killer);

@@ -304,7 +304,7 @@ class TlcTest {
     @Tag("sweep")
     void memoryLimitIsReportedFromAnError() {
         CheckResult.LimitReached limit = expect(CheckResult.LimitReached.class,
-                alone(Specs.run("Large", "Large").heapMegabytes(32).timeLimit(Duration.ofMinutes(10))));
+                alone(Specs.run("Large", "Large").heapMegabytes(32).brief(true).timeLimit(Duration.ofMinutes(10))));
         assertThat(limit.limit()).isEqualTo(CheckResult.Limit.MEMORY);
         assertThat(limit.message()).contains("32 MiB");
     }
