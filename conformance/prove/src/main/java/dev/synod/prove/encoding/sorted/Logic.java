@@ -7,9 +7,13 @@ import com.microsoft.z3.Context;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.FuncDecl;
 import com.microsoft.z3.IntSort;
+import com.microsoft.z3.Params;
 import com.microsoft.z3.Pattern;
 import com.microsoft.z3.Quantifier;
 import com.microsoft.z3.Sort;
+import com.microsoft.z3.Z3Exception;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.spec.Origin;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +38,8 @@ import java.util.stream.Stream;
  * no quantifiers left and always answers.
  */
 public final class Logic {
+    private static final int MOST_REWRITES = 1_000_000;
+    private static final int MOST_MEGABYTES = 2048;
     private static final int FAR = 1000;
 
     public final Context z3;
@@ -41,6 +47,7 @@ public final class Logic {
     public final BoolExpr no;
     /** The finite world, or null. */
     public final Universe universe;
+    private Params bounded;
 
     private final Map<String, FuncDecl<?>> functions = new LinkedHashMap<>();
     private final Map<String, String> texts = new LinkedHashMap<>();
@@ -362,7 +369,7 @@ public final class Logic {
             if (free.contains(term)) {
                 List<BoolExpr> cases = new ArrayList<>();
                 for (Expr<?> value : values(term.getSort())) {
-                    cases.add((BoolExpr) result.substitute(term, value).simplify());
+                    cases.add(simplified(result.substitute(term, value)));
                 }
                 result = all ? and(cases) : or(cases);
             }
@@ -370,7 +377,23 @@ public final class Logic {
         return result;
     }
 
+    /** Nested quantifiers that are written out grow exponentially, and the solver's memory is outside the Java heap. */
+    private BoolExpr simplified(Expr<?> formula) {
+        Deadline.checkNow();
+        if (bounded == null) {
+            bounded = z3.mkParams();
+            bounded.add("max_steps", MOST_REWRITES);
+            bounded.add("max_memory", MOST_MEGABYTES);
+        }
+        try {
+            return (BoolExpr) formula.simplify(bounded);
+        } catch (Z3Exception e) {
+            throw new UntranslatableException("is too large to write out for a finite instance", Origin.NONE);
+        }
+    }
+
     private void constants(Expr<?> term, Set<Expr<?>> seen, Set<Expr<?>> found) {
+        Deadline.check();
         if (!seen.add(term)) {
             return;
         } else if (term.isQuantifier()) {
