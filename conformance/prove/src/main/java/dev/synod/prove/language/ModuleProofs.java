@@ -192,8 +192,21 @@ final class ModuleProofs {
         }
     }
 
-    /** Returns whether some assumptions are seen at once to contradict each other. */
-    boolean contradict(Leaf any, List<Fact> assumptions) {
+    /** Returns as few of some assumptions as are seen at once to contradict each other; empty if no contradiction is seen. */
+    List<Fact> contradictory(List<Fact> assumptions) {
+        if (!contradict(assumptions)) {
+            return List.of();
+        }
+        List<Fact> needed = assumptions;
+        for (Fact each : assumptions) {
+            List<Fact> others = needed.stream().filter(other -> !other.equals(each)).toList();
+            needed = !others.isEmpty() && contradict(others) ? others : needed;
+        }
+        return needed;
+    }
+
+    private boolean contradict(List<Fact> assumptions) {
+        Leaf any = theorems.values().iterator().next().leaves().get(0);
         Set<Name> definitions = new HashSet<>();
         assumptions.stream().map(Fact::formula).filter(Objects::nonNull).forEach(formula -> Leaf.expand(formula,
                 name -> name.symbol() instanceof Definition definition && !definition.source().builtIn()

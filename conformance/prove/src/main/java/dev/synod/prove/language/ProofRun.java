@@ -85,12 +85,18 @@ final class ProofRun {
                 .forEach(theorem -> all.add(unchecked(theorem.named().orElse(syntax.root() + ":" + theorem.origin().beginLine()),
                         theorem.origin(), INNER)));
         assumptions.forEach((module, facts) -> {
-            if (module.contradict(module.theorems().values().iterator().next().leaves().get(0), List.copyOf(facts))) {
-                all.add(unchecked("The consistency of the assumptions", ModuleProofs.origin(facts.iterator().next().position()),
-                        "The assumptions that the proofs use contradict each other, so anything would follow from them"));
+            List<Fact> contradictory = module.contradictory(List.copyOf(facts));
+            if (!contradictory.isEmpty()) {
+                all.add(unchecked("The consistency of the assumptions", ModuleProofs.origin(contradictory.get(0).position()),
+                        "The assumptions that the proofs use contradict each other, so anything would follow from them: "
+                                + String.join(", ", contradictory.stream().map(ProofRun::named).toList())));
             }
         });
         return new CheckedProof(syntax.root(), all, List.copyOf(rests));
+    }
+
+    private static String named(Fact assumption) {
+        return assumption.label().isEmpty() ? assumption.position().toString() : assumption.label();
     }
 
     /** Returns a theorem with one more leaf if it is a proved invariant that a small instance violates. */

@@ -69,16 +69,18 @@ class WrittenProofsTest {
     void nothingIsProvedByAssumptionsThatContradictEachOther() throws IOException {
         String text = """
                 CONSTANT N
+                ASSUME Whole == N \\in Int
                 ASSUME Many == N \\in Nat /\\ N > 5
                 ASSUME Few == N \\in Nat /\\ N < %s
                 THEOREM Same == N = 7
-                BY Many, Few
+                BY Whole, Many, Few
                 """;
 
         CheckedProof impossible = check(text.formatted("3"));
         assertThat(impossible.verdict()).isEqualTo(ProofVerdict.UNKNOWN);
         assertThat(impossible.theorems()).last()
-                .satisfies(t -> assertThat(t.leaves().get(0).story().get(0)).contains("contradict each other"));
+                .satisfies(t -> assertThat(t.leaves().get(0).story().get(0)).contains("contradict each other")
+                        .endsWith(": Many, Few"));
         assertThat(check(text.formatted("8").replace("N = 7", "N \\in {6, 7}")).verdict()).isEqualTo(ProofVerdict.PROVED);
     }
 
