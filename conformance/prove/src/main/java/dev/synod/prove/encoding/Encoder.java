@@ -3,7 +3,6 @@ package dev.synod.prove.encoding;
 import static dev.synod.prove.logic.Terms.all;
 import static dev.synod.prove.logic.Terms.and;
 import static dev.synod.prove.logic.Terms.apply;
-import static dev.synod.prove.logic.Terms.call;
 import static dev.synod.prove.logic.Terms.eq;
 import static dev.synod.prove.logic.Terms.implies;
 import static dev.synod.prove.logic.Terms.in;
@@ -49,7 +48,7 @@ public final class Encoder {
             Map.entry(Op.APPEND, "append"), Map.entry(Op.CONCAT, "cat"), Map.entry(Op.TAIL, "tail"), Map.entry(Op.SUB_SEQ, "subseq"),
             Map.entry(Op.RANGE, "range"), Map.entry(Op.STRING, "strings"));
     private static final Map<Op, String> ARITHMETIC = Map.of(Op.PLUS, "+", Op.MINUS, "-", Op.TIMES, "*", Op.DIV, "div", Op.MOD, "mod");
-    private static final int PAIRS = 12;
+    private static final int CHOICES = 6;
 
     private final Style style;
     private final Script script = new Script();
@@ -61,7 +60,7 @@ public final class Encoder {
     private final Set<Term> sorted = new HashSet<>();
     private final Set<Term> constructors = new LinkedHashSet<>();
     private final Deque<Term> undefined = new ArrayDeque<>();
-    private final Set<Term> calls = new LinkedHashSet<>();
+    private final Comparisons comparisons = new Comparisons();
     private int variables;
     private boolean extensional;
 
@@ -87,8 +86,11 @@ public final class Encoder {
         encoder.extensional = style.has(Option.EXTENSIONAL);
         encoder.compareChoices();
         encoder.defineAll();
-        encoder.compareArguments();
-        encoder.defineAll();
+        encoder.comparisons.triggers(!style.has(Option.INLINE)).forEach(encoder.script::add);
+        if (style.has(Option.INTEGERS)) {
+            // Candidate models need two values to choose from.
+            encoder.script.add(form("distinct", "tt", "ff"));
+        }
         if (encoder.strings.size() > 1) {
             encoder.script.add(Script.form("distinct", List.copyOf(encoder.strings)));
         }
@@ -123,7 +125,7 @@ public final class Encoder {
             case IS_FUNCTION -> form("isfcn", term(t.arg(0)));
             case IS_SEQUENCE -> form("isseq", term(t.arg(0)));
             case ALL, EXISTS -> style.has(Option.NAMED) && polarity != 0
-                    ? form(polarity > 0 ? "and" : "or", proposition(t), quantified(t, polarity)) : quantified(t, polarity);
+                    ? form(polarity > 0 ? "and" : "or", proposition(t), withEmptySet(t, polarity)) : quantified(t, polarity);
             default -> form("=", term(t), "tt");
         };
     }
@@ -217,6 +219,14 @@ public final class Encoder {
         Term shape = Terms.lift(t, part -> !part.op().isBoolean(), parts);
         String function = script.function(List.of("proposition", shape), "holds", parts.size());
         return form("=", Script.form(function, parts.stream().map(this::term).toList()), "tt");
+    }
+
+    /** Adds the instance for the empty set to a quantifier over subsets. No trigger finds a set without elements. */
+    private String withEmptySet(Term t, int polarity) {
+        Term guard = t.body().is(t.is(Op.ALL) ? Op.IMPLIES : Op.AND) && !t.body().args().isEmpty() ? t.body().arg(0) : t;
+        return t.is(Op.ALL) == polarity > 0 && guard.is(Op.IN) && guard.arg(1).has(part -> part.is(Op.SUBSETS))
+                ? form(t.is(Op.ALL) ? "and" : "or", formula(Terms.open(t, Terms.of(Op.SET)), polarity), quantified(t, polarity))
+                : quantified(t, polarity);
     }
 
     private String quantified(Term t, int polarity) {
@@ -336,11 +346,16 @@ public final class Encoder {
         Term shape = Terms.lift(t, part -> true, parts);
         if (!t.is(Op.CALL)) {
             construct(t);
-        } else if (t.args().stream().noneMatch(arg -> arg.is(Op.LAMBDA))) {
-            calls.add(t);
         }
         String name = t.is(Op.CALL) ? t.name().toString() : t.op().name().toLowerCase(Locale.ROOT);
-        return Script.form(script.function(List.of("function", shape), name, parts.size()), parts.stream().map(this::term).toList());
+        String function = script.function(List.of("function", shape), name, parts.size());
+        List<String> arguments = parts.stream().map(this::term).toList();
+        if (t.is(Op.CALL) && style.has(Option.EXTENSIONAL)) {
+            comparisons.note(function, parts, arguments);
+        } else if (t.is(Op.FUNCTION) && t.isGround() && style.has(Option.EXTENSIONAL)) {
+            comparisons.noteFunction(t.arg(0), Script.form(function, arguments));
+        }
+        return Script.form(function, arguments);
     }
 
     // Axioms for the constructors that occur
@@ -420,7 +435,10 @@ public final class Encoder {
         List<String> patterns = new ArrayList<>(List.of(member));
         int sources = c.is(Op.CUP) ? 2 : c.is(Op.CAP) || c.is(Op.DIFFERENCE) || c.is(Op.FILTER) ? 1 : 0;
         c.args().subList(0, sources).stream().filter(this::isTrigger).forEach(set -> patterns.add(form("mem", term(x), term(set))));
-        if (c.is(Op.INT)) {
+        if (c.is(Op.SEQ) && style.has(Option.EXTENSIONAL)) {
+            // Lemmas about the elements of Seq(S) then apply to constructed sequences too.
+            patterns.add(form("isseq", term(x)));
+        } else if (c.is(Op.INT)) {
             axiom(c, List.of(x), form("=", member, form("isint", term(x))), patterns);
             return;
         }
@@ -445,43 +463,9 @@ public final class Encoder {
         return !set.op().isSet() || !style.has(Option.INLINE);
     }
 
-    /** Makes the solver compare the constructed values that are passed to the same operator. */
-    private void compareArguments() {
-        Set<String> axioms = new LinkedHashSet<>();
-        for (Term t : style.has(Option.EXTENSIONAL) ? List.copyOf(calls) : List.<Term>of()) {
-            for (int i = 0; i < t.args().size(); i++) {
-                List<Term> bound = IntStream.range(0, t.args().size()).mapToObj(k -> Terms.leaf(Op.VAR, "p" + k)).toList();
-                if (t.arg(i).isGround() && isConstructed(t.arg(i)) && axioms.size() < 4 * PAIRS) {
-                    String same = form("equal2", term(t.arg(i)), "p" + i);
-                    axioms.add(form("forall", declared(bound),
-                            "(! " + form("=>", same, form("=", term(t.arg(i)), "p" + i)) + " :pattern (" + term(call(t.name(), bound))
-                                    + "))"));
-                }
-            }
-        }
-        for (Term t : style.has(Option.EXTENSIONAL) && !style.has(Option.INLINE) ? List.copyOf(calls) : List.<Term>of()) {
-            for (int i = 0; i < t.args().size(); i++) {
-                if (!t.arg(i).isGround() && isConstructed(t.arg(i))) {
-                    List<Term> one = IntStream.range(0, t.args().size()).mapToObj(k -> Terms.leaf(Op.VAR, "p" + k)).toList();
-                    List<Term> other = new ArrayList<>(one);
-                    other.set(i, Terms.leaf(Op.VAR, "q"));
-                    axioms.add(form("forall", declared(Stream.concat(one.stream(), other.stream()).distinct().toList()),
-                            "(! (=> (equal2 q p" + i + ") (= q p" + i + ")) :pattern (" + term(call(t.name(), one)) + " "
-                                    + term(call(t.name(), other)) + "))"));
-                }
-            }
-        }
-        axioms.forEach(script::add);
-    }
-
-    private static boolean isConstructed(Term t) {
-        return t.op().isSet() || t.is(Op.FUNCTION) || t.is(Op.EXCEPT) || t.is(Op.TUPLE) || t.is(Op.DOMAIN) || t.is(Op.APPEND)
-                || t.is(Op.CONCAT) || t.is(Op.TAIL) || t.is(Op.SUB_SEQ);
-    }
-
     /** States that CHOOSE gives the same value for equivalent conditions. */
     private void compareChoices() {
-        List<Term> choices = ground.keySet().stream().filter(t -> t.is(Op.CHOOSE)).limit(style.has(Option.EXTENSIONAL) ? PAIRS / 2 : 0)
+        List<Term> choices = ground.keySet().stream().filter(t -> t.is(Op.CHOOSE)).limit(style.has(Option.EXTENSIONAL) ? CHOICES : 0)
                 .toList();
         for (int i = 0; i < choices.size(); i++) {
             Term one = choices.get(i);

@@ -94,7 +94,7 @@ record Sequent(List<Term> facts, Term goal) {
         }
     }
 
-    /** Returns sequents that together imply this one, by the goal's conjuncts or a fact's disjuncts; empty if there are none. */
+    /** Returns sequents that together imply this one: by conjuncts, a function's values, or a fact's disjuncts; else none. */
     List<Sequent> split() {
         if (goal.is(Op.AND)) {
             List<Term> parts = Terms.conjuncts(goal);
@@ -103,6 +103,11 @@ record Sequent(List<Term> facts, Term goal) {
                     parts.size() > LEMMAS ? parts.get(i) : implies(Terms.of(Op.AND, parts.subList(0, i)), parts.get(i))).opened()).toList();
         } else if (goal.is(Op.IFF)) {
             return new Sequent(facts, and(implies(goal.arg(0), goal.arg(1)), implies(goal.arg(1), goal.arg(0)))).split();
+        } else if (goal.is(Op.EQ) && goal.args().stream().allMatch(side -> side.is(Op.FUNCTION))
+                && goal.arg(0).arg(0).equals(goal.arg(1).arg(0))) {
+            Term x = Terms.fresh(goal.arg(0).hint());
+            Term same = Terms.eq(Terms.open(goal.arg(0), x), Terms.open(goal.arg(1), x));
+            return List.of(new Sequent(facts, implies(Terms.in(x, goal.arg(0).arg(0)), same)).opened());
         }
         for (int i = facts.size() - 1; i >= 0; i--) {
             Term fact = facts.get(i);

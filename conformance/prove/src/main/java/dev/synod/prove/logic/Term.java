@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** An immutable TLA+ expression with de Bruijn indices, so that terms which differ only in bound names are equal. */
 @NullMarked
 public final class Term {
+    /** The hint of an operation such as {@code SUBSET A \cup B}, which SANY and TLAPS parenthesise differently. */
+    public static final String AMBIGUOUS = "(ambiguous)";
+
     private final Op op;
     private final Object label;
     private final List<Term> args;

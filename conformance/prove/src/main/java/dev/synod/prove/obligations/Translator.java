@@ -12,11 +12,13 @@ import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.logic.UnsupportedException;
+import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import java.math.BigInteger;
@@ -138,9 +140,14 @@ final class Translator {
 
     private Term term(Expr expr, @Nullable Environment env) {
         if (expr instanceof Expr.Call call) {
-            return called(call.symbol(), terms(call.arguments(), env), env);
+            Term term = called(call.symbol(), terms(call.arguments(), env), env);
+            // SANY binds SUBSET tighter than "..", against the table of precedences in Specifying Systems.
+            return term.is(Op.RANGE) && call.symbol().name().endsWith("..") && startsWithSubset(expr)
+                    ? Terms.of(Op.SUBSETS, Terms.of(Op.RANGE, term.arg(0).arg(0), term.arg(1))) : term;
         } else if (expr instanceof Expr.Op op) {
-            return Operators.term(op.operator(), terms(op.operands(), env));
+            Term term = Operators.term(op.operator(), terms(op.operands(), env));
+            return (term.is(Op.CUP) || term.is(Op.CAP) || term.is(Op.DIFFERENCE)) && startsWithSubset(expr)
+                    ? new Term(term.op(), term.label(), term.args(), Term.AMBIGUOUS) : term;
         } else if (expr instanceof Expr.Literal literal) {
             if (!(literal.value() instanceof BigInteger || literal.value() instanceof String)) {
                 throw new UnsupportedException("A decimal number");
@@ -177,6 +184,13 @@ final class Translator {
                     term(instance.body(), env));
         }
         return sequent((Expr.Sequent) expr, 0, env);
+    }
+
+    /** Returns whether an infix operator's left operand is SUBSET, written there without parentheses around it. */
+    private boolean startsWithSubset(Expr infix) {
+        Position whole = infix.position();
+        Expr left = infix.parts().get(0);
+        return left.is(Builtin.SUBSETS) && whole.contains(left.position()) && spec.text(whole).matches("(?s)SUBSET\\b.*");
     }
 
     private Term called(Symbol symbol, List<Term> args, @Nullable Environment env) {

@@ -6,6 +6,7 @@ import dev.synod.prove.entailment.Formulas;
 import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Name;
+import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.prove.obligations.Fact;
@@ -85,6 +86,10 @@ public final class Diagnosis {
         }
         if (known.isEmpty()) {
             lines.add("known     nothing: no fact is cited, and none is usable without citation");
+        }
+        if (Stream.concat(Stream.of(leaf.goal()), leaf.facts().stream().map(Fact::formula).filter(Objects::nonNull))
+                .anyMatch(formula -> leaf.expand(formula).has(part -> part.op().isSet() && part.hint().equals(Term.AMBIGUOUS)))) {
+            lines.add("SUBSET A \\cup B is read as (SUBSET A) \\cup B, and \\cap and \\ likewise. TLAPS reads SUBSET (A \\cup B); add parentheses");
         }
         String names = missing.stream().map(this::called).collect(Collectors.joining(", "));
         if (counterexample != null) {
@@ -181,8 +186,10 @@ public final class Diagnosis {
     }
 
     private String text(Fact fact) {
-        return fact.source() != null && !fact.label().isEmpty() && (fact.formula() == null || fact.source().kind() == Fact.Kind.LIBRARY)
-                ? fact.label() : text(fact.formula(), fact.source() == null ? fact.position() : Position.NONE);
+        Term formula = fact.formula();
+        return fact.source() != null && !fact.label().isEmpty()
+                && (formula == null || fact.source().kind() == Fact.Kind.LIBRARY || formula.has(part -> part.is(Op.SCHEMA)))
+                ? fact.label() : text(formula, fact.source() == null ? fact.position() : Position.NONE);
     }
 
     private String text(@Nullable Term term, Position written) {

@@ -7,6 +7,7 @@ import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +45,33 @@ final class Schemas {
     /** Returns instances of a {@link Schema#isModal modal} schema that have parts in common with some formulas. */
     static List<Schema.Instance> modalInstances(Term schema, List<Term> formulas) {
         return new Schemas(schema).findModal(formulas);
+    }
+
+    /**
+     * Returns instances of a first-order lemma whose conclusion is a goal, or whose hypotheses are among the facts. Triggers often fail
+     * to find these where declarations and hypotheses alternate.
+     */
+    static List<Schema.Instance> lemmaInstances(Term lemma, List<Term> facts, List<Term> goals) {
+        return new Schemas(lemma).findForLemma(facts, goals);
+    }
+
+    private List<Schema.Instance> findForLemma(List<Term> facts, List<Term> goals) {
+        if (unknowns.size() < 2) {
+            return List.of();
+        }
+        List<Map<Name, Term>> partial = Stream.concat(Stream.concat(Stream.of(body), Terms.conjuncts(body).stream())
+                .flatMap(part -> goals.stream().flatMap(goal -> match(part, goal, Map.of(), List.of()).stream())),
+                Stream.of(Map.<Name, Term>of())).distinct().toList();
+        // A membership says least about which value is meant.
+        for (Term part : hypotheses.stream().flatMap(each -> Terms.conjuncts(each).stream())
+                .sorted(Comparator.comparing(each -> each.is(Op.IN))).toList()) {
+            partial = partial.stream().flatMap(values -> {
+                List<Map<Name, Term>> more = facts.stream().flatMap(fact -> match(part, fact, values, List.of()).stream()).toList();
+                return more.isEmpty() ? Stream.of(values) : more.stream();
+            }).distinct().limit(PARTIAL).toList();
+        }
+        return partial.stream().filter(values -> values.keySet().containsAll(unknowns)).map(schema::instance).flatMap(Optional::stream)
+                .limit(MOST).toList();
     }
 
     private List<Schema.Instance> findModal(List<Term> formulas) {
@@ -85,6 +113,9 @@ final class Schemas {
         for (Term anchor : anchors) {
             inside.forEach(target -> found.addAll(match(anchor, target, Map.of(), List.of())));
         }
+        for (Term anchor : anchors) {
+            inside.forEach(target -> found.addAll(matchOperators(anchor, target)));
+        }
         List<Map<Name, Term>> complete = new ArrayList<>();
         for (Map<Name, Term> partial : found.stream().distinct().limit(PARTIAL).toList()) {
             complete.addAll(partial.keySet().containsAll(operators) ? List.of(partial) : anchors.stream()
@@ -93,6 +124,20 @@ final class Schemas {
         }
         return complete.stream().map(values -> refined(values, known)).map(schema::instance).flatMap(Optional::stream).distinct()
                 .limit(MOST).toList();
+    }
+
+    /** Matches only the operator arguments of an application. The solver may find the others equal although they are written otherwise. */
+    private List<Map<Name, Term>> matchOperators(Term pattern, Term target) {
+        if (!pattern.is(Op.CALL) || !target.is(Op.CALL) || !pattern.label().equals(target.label())) {
+            return List.of();
+        }
+        List<Map<Name, Term>> all = List.of(Map.of());
+        for (int i = 0; i < pattern.args().size(); i++) {
+            Term ours = pattern.arg(i);
+            Term theirs = target.arg(i);
+            all = ours.is(Op.LAMBDA) ? all.stream().flatMap(each -> match(ours, theirs, each, List.of()).stream()).toList() : all;
+        }
+        return all.stream().filter(values -> !values.isEmpty()).toList();
     }
 
     /** Adds the values of constants that the facts suggest. */

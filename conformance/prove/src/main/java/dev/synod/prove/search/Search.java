@@ -141,6 +141,12 @@ public final class Search {
         for (int count : most > 1 ? List.of(1, most) : List.of(most)) {
             alternatives.add(new Task(form.with(instances.stream().flatMap(some -> some.stream().limit(count)).toList()), attempts));
         }
+        List<Schema.Instance> ofLemmas = plain.stream().filter(fact -> fact.is(Op.ALL) || fact.is(Op.IMPLIES))
+                .flatMap(lemma -> Schemas.lemmaInstances(lemma, plain, goals).stream()).toList();
+        if (!ofLemmas.isEmpty()) {
+            alternatives.add(new Task(form.with(Stream.concat(ofLemmas.stream(), instances.stream().flatMap(List::stream)).toList()),
+                    attempts));
+        }
     }
 
     /** Searches until it succeeds, has nothing left to try, or the current {@link Deadline} ends it. It can be resumed. */

@@ -49,6 +49,18 @@
 (declare-fun modulo (U U) U)
 (assert (forall ((x U) (y U))
   (! (=> (and (isint x) (isint y) (> (num y) 0)) (= (modulo x y) (int (mod (num x) (num y))))) :pattern ((modulo x y)))))
+; Linear consequences, for a divisor that is no literal, such as the size of a ring.
+(assert (forall ((x U) (y U))
+  (! (=> (and (isint x) (isint y) (> (num y) 0))
+         (and (<= 0 (num (modulo x y))) (< (num (modulo x y)) (num y))
+              (=> (and (<= (- (num y)) (num x)) (< (num x) (* 2 (num y))))
+                  (= (num (modulo x y)) (ite (< (num x) 0) (+ (num x) (num y)) (ite (< (num x) (num y)) (num x) (- (num x) (num y))))))))
+     :pattern ((modulo x y)))))
+(assert (forall ((a U) (b U) (y U))
+  (! (=> (and (isint a) (isint b) (isint y) (<= 0 (- (num a) (num b))) (<= (- (num a) (num b)) (num y)) (> (num y) 0))
+         (or (= (- (num (modulo a y)) (num (modulo b y))) (- (num a) (num b)))
+             (= (- (num (modulo a y)) (num (modulo b y))) (- (num a) (num b) (num y)))))
+     :pattern ((modulo a y) (modulo b y)))))
 
 ;; power
 (declare-fun power (U U) U)
@@ -137,6 +149,11 @@
   (! (=> (and (isint m) (isint n) (isint i) (<= 1 (num i)) (<= (num i) (+ 1 (- (num n) (num m)))))
          (= (app (subseq s m n) i) (app s (int (+ (num i) (num m) (- 1))))))
      :pattern ((app (subseq s m n) i)))))
+(assert (forall ((s U) (n U) (i U))
+  (! (=> (and (isint n) (isint i) (<= 1 (num i)) (<= (num i) (num n))) (= (app (subseq s (int 1) n) i) (app s i)))
+     :pattern ((subseq s (int 1) n) (app s i)) :weight 5)))
+(assert (forall ((s U) (n U))
+  (! (=> (and (isseq s) (= n (len s))) (= (subseq s (int 1) n) s)) :pattern ((subseq s (int 1) n)))))
 
 ; Extensionality. Both predicates are equality; each makes the solver look for an element or argument that tells the values apart.
 ;; equal2
