@@ -89,7 +89,8 @@ public final class Diagnosis {
         }
         if (Stream.concat(Stream.of(leaf.goal()), leaf.facts().stream().map(Fact::formula).filter(Objects::nonNull))
                 .anyMatch(formula -> leaf.expand(formula).has(part -> part.op().isSet() && part.hint().equals(Term.AMBIGUOUS)))) {
-            lines.add("SUBSET A \\cup B is read as (SUBSET A) \\cup B, and \\cap and \\ likewise. TLAPS reads SUBSET (A \\cup B); add parentheses");
+            lines.add("SUBSET A \\cup B is read as (SUBSET A) \\cup B, and likewise with \\cap and \\. "
+                    + "TLAPS reads SUBSET (A \\cup B); add parentheses");
         }
         String names = missing.stream().map(this::called).collect(Collectors.joining(", "));
         if (counterexample != null) {

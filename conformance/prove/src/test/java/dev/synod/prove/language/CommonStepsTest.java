@@ -54,7 +54,8 @@ class CommonStepsTest {
         "ASSUME Good(S), Good(T), x \\in S.node, S.node \\cap T.node = {}, Edge(x, N) PROVE "
                 + "Good([node |-> S.node \\cup T.node, edge |-> S.edge \\cup T.edge \\cup {<<x, N>>}]) BY Join; Edge(x, N); Edge(N, x)",
         "(\\A i \\in S : Twice(i) = T[i]) => [i \\in S |-> Twice(i)][x] = [i \\in S |-> T[i]][x] OBVIOUS; A i \\in S; E i \\in S",
-        "[i \\in S |-> Twice({j \\in {k \\in T : Good(k)} : j = i})] = [i \\in S |-> Twice({j \\in T : Good(j) /\\ j = i})] OBVIOUS; /\\; \\/",
+        "[i \\in S |-> Twice({j \\in {k \\in T : Good(k)} : j = i})] "
+                + "= [i \\in S |-> Twice({j \\in T : Good(j) /\\ j = i})] OBVIOUS; /\\; \\/",
         "\\E A \\in SUBSET S : \\A a, b \\in A : a = b OBVIOUS; SUBSET S; (SUBSET S) \\ {{}}",
         "\\E a, b : a # b OBVIOUS; \\E; \\A",
         "{1} \\in SUBSET 0..2 OBVIOUS; SUBSET 0; (SUBSET 0)"})
