@@ -58,6 +58,8 @@ public final class Encoder {
     private final Set<Term> integers = new HashSet<>();
     /** The variables of sort Int. */
     private final Set<Term> sorted = new HashSet<>();
+    /** The variables that the solver replaces by Skolem functions. */
+    private final Set<Term> witnesses = new HashSet<>();
     private final Set<Term> constructors = new LinkedHashSet<>();
     private final Deque<Term> undefined = new ArrayDeque<>();
     private final Comparisons comparisons = new Comparisons();
@@ -239,6 +241,7 @@ public final class Encoder {
         List<String> declared = new ArrayList<>();
         List<String> guards = new ArrayList<>();
         StringBuilder attributes = new StringBuilder();
+        String trigger = "";
         Term body = t;
         do {
             Term x = variable(body.hint());
@@ -254,6 +257,13 @@ public final class Encoder {
                 }
             }
             declared.add("(" + x.label() + (sorted.contains(x) ? " Int)" : " U)"));
+            if (polarity != (universal ? 1 : -1)) {
+                witnesses.add(x);
+            }
+            if (style.has(Option.GUARDED) && instantiated && declared.size() == 1 && guard != null && guard.arg(0).equals(x)
+                    && isPath(guard.arg(1)) && guard.arg(1).has(witnesses::contains)) {
+                trigger = " :pattern (" + form("mem", term(x), term(guard.arg(1))) + ")";
+            }
             if (style.has(Option.SPARSE) && instantiated && !sorted.contains(x)) {
                 Stream.of("isfcn", "dom").filter(test -> guard != null && guard.arg(1).is(Op.FUNCTIONS))
                         .forEach(test -> attributes.append(" :no-pattern ").append(form(test, term(x))));
@@ -268,8 +278,14 @@ public final class Encoder {
         } while (body.op() == t.op() && (guards.isEmpty() || style.has(Option.MERGED))
                 && !(style.has(Option.INLINE) && SetTheory.distributed(body) != null));
         String matrix = form(universal ? "=>" : "and", junction(true, guards), formula(body, polarity));
+        String hints = style.has(Option.MERGED) ? attributes.toString() : trigger;
         return form(universal ? "forall" : "exists", "(" + String.join(" ", declared) + ")",
-                attributes.isEmpty() || !style.has(Option.MERGED) ? matrix : "(! " + matrix + attributes + ")");
+                hints.isEmpty() ? matrix : "(! " + matrix + hints + ")");
+    }
+
+    /** Returns whether a term consists of names and applications only, as a trigger must. */
+    private static boolean isPath(Term t) {
+        return !t.has(part -> !(part.is(Op.VAR) || part.is(Op.CALL) || part.is(Op.APPLY) || part.is(Op.DOMAIN) || part.is(Op.TEXT)));
     }
 
     // Terms

@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 public record Style(Set<Option> options) {
     /** The styles in the order in which they are tried. */
     public static final List<Style> PORTFOLIO = List.of(with(Option.INLINE, Option.MERGED), with(Option.MERGED, Option.SPARSE),
-            with(Option.SYMBOLIC), with(Option.INLINE, Option.INTEGERS),
+            with(Option.INLINE, Option.GUARDED), with(Option.SYMBOLIC), with(Option.INLINE, Option.INTEGERS),
                     with(Option.INLINE, Option.MERGED, Option.SPARSE, Option.EXTENSIONAL),
             with(Option.NAMED), with(Option.INLINE, Option.EXTENSIONAL), with(Option.MERGED, Option.EXTENSIONAL));
 
@@ -21,6 +21,8 @@ public record Style(Set<Option> options) {
         MERGED,
         /** The bound of a quantifier is no trigger if there is another. */
         SPARSE,
+        /** A bound that depends on a witness is the trigger. The solver itself never chooses a trigger that contains a witness. */
+        GUARDED,
         /** A variable that ranges over integers has sort Int. */
         INTEGERS,
         /** Extensionality is also tried for the equations in facts and for the arguments of operators. */

@@ -24,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -192,7 +193,7 @@ final class ModuleProofs {
         }
     }
 
-    /** Returns as few of some assumptions as are seen at once to contradict each other; empty if no contradiction is seen. */
+    /** Returns as few of some assumptions as a short search finds to contradict each other; empty if it finds no contradiction. */
     List<Fact> contradictory(List<Fact> assumptions) {
         if (!contradict(assumptions)) {
             return List.of();
@@ -213,7 +214,8 @@ final class ModuleProofs {
                         && (definitions.add(name) || definitions.contains(name))));
         Leaf leaf = new Leaf("", "", any.position(), any.scope(), assumptions, List.of(), definitions, Set.of(), Terms.FALSE, "", false);
         try {
-            return new Backends(sorted, refuter, null, GLANCE, settings.portfolio()).prove(leaf, null) != Backends.Basis.NONE;
+            Duration limit = Collections.max(List.of(GLANCE, settings.limit().dividedBy(10)));
+            return new Backends(sorted, refuter, null, limit, settings.portfolio()).prove(leaf, null) != Backends.Basis.NONE;
         } catch (UnsupportedException e) {
             return false;
         }

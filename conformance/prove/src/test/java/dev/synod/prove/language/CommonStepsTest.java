@@ -57,6 +57,8 @@ class CommonStepsTest {
         "[i \\in S |-> Twice({j \\in {k \\in T : Good(k)} : j = i})] "
                 + "= [i \\in S |-> Twice({j \\in T : Good(j) /\\ j = i})] OBVIOUS; /\\; \\/",
         "\\E A \\in SUBSET S : \\A a, b \\in A : a = b OBVIOUS; SUBSET S; (SUBSET S) \\ {{}}",
+        "LET Safe(M) == \\A c \\in 0..N : \\E Q \\in T : \\A a \\in Q : \\E m \\in M : m.bal = c /\\ m.from = a "
+                + "IN Safe(S) => Safe(S \\cup {x}) OBVIOUS; \\cup; \\cap",
         "\\E a, b : a # b OBVIOUS; \\E; \\A",
         "{1} \\in SUBSET 0..2 OBVIOUS; SUBSET 0; (SUBSET 0)"})
     void aTrueStepIsProvedAndItsVariantIsNot(String theorem, String right, String wrong) throws IOException {
