@@ -42,7 +42,7 @@ public class MultiPaxosProvider implements AlgorithmProvider<Replica, Message> {
     @Override
     public List<Map<String, String>> settings(List<NodeId> nodes) {
         return List.of(Map.of("clients", "1", "window", "1"), Map.of("clients", "2", "commands", "3"),
-                Map.of("clients", "5", "window", "16"), Map.of("lifetime", "6"));
+                Map.of("clients", "5", "window", "16"), Map.of("lifetime", "6"), Map.of("clients", "5", "lifetime", "3"));
     }
 
     @Override
