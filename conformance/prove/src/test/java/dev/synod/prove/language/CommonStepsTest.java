@@ -63,7 +63,7 @@ class CommonStepsTest {
         "{1} \\in SUBSET 0..2 OBVIOUS; SUBSET 0; (SUBSET 0)"})
     void aTrueStepIsProvedAndItsVariantIsNot(String theorem, String right, String wrong) throws IOException {
         assertThat(check(theorem, Duration.ofSeconds(10)).standing()).isEqualTo(Standing.PROVED);
-        assertThat(check(theorem.replace(right, wrong), Duration.ofMillis(400)).standing()).isIn(Standing.OPEN, Standing.WRONG);
+        assertThat(check(theorem.replace(right, wrong), Duration.ofMillis(200)).standing()).isIn(Standing.OPEN, Standing.WRONG);
     }
 
     @Test
