@@ -11,7 +11,7 @@ final class Extensions {
     private static final String OURS = "tlc2/tool/extension/";
     private static final List<String> CLASSES = List.of("Aliases", "Call", "CollectionOperators", "Effects", "Environment",
             "GraphOperators", "JsonOperators", "Launch", "Levels", "LogLines", "Members", "NumericOperators", "Operator",
-            "Overrides", "Postconditions", "Registers", "SearchFacts", "Steps", "SystemOperators", "TemporalFormulas");
+            "Overrides", "Postconditions", "Registers", "SearchFacts", "Steps", "Suspension", "SystemOperators", "TemporalFormulas");
 
     private static final String TOOL = "tlc2/tool/impl/Tool";
     private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor";
@@ -34,7 +34,12 @@ final class Extensions {
     }
 
     static List<Change> changes() {
-        return Stream.of(operators(), steps(), levels(), temporalFormulas(), results()).flatMap(List::stream).toList();
+        return Stream.of(operators(), steps(), levels(), temporalFormulas(), results(), suspension()).flatMap(List::stream).toList();
+    }
+
+    private static List<Change> suspension() {
+        return List.of(new Redirect("tlc2/tool/queue/StateQueue", "suspendAll", "wait", "()V", "java/lang/Object", OURS + "Suspension",
+                "await"));
     }
 
     private static List<Change> operators() {
