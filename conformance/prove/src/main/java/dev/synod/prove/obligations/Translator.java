@@ -141,8 +141,10 @@ final class Translator {
     private Term term(Expr expr, @Nullable Environment env) {
         if (expr instanceof Expr.Call call) {
             Term term = called(call.symbol(), terms(call.arguments(), env), env);
-            // SANY binds SUBSET tighter than "..", against the table of precedences in Specifying Systems.
+            // SANY binds SUBSET tighter than "..", against the table of precedences in Specifying Systems. A second prefix operator,
+            // as in SUBSET SUBSET a..b, would have to move too, so that keeps SANY's reading.
             return term.is(Op.RANGE) && call.symbol().name().endsWith("..") && startsWithSubset(expr)
+                    && !(expr.parts().get(0).parts().get(0) instanceof Expr.Op)
                     ? Terms.of(Op.SUBSETS, Terms.of(Op.RANGE, term.arg(0).arg(0), term.arg(1))) : term;
         } else if (expr instanceof Expr.Op op) {
             Term term = Operators.term(op.operator(), terms(op.operands(), env));

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kinds of steps that TLAPS proves and that need more than the solver's triggers. Each has a false variant. */
 class CommonStepsTest {
@@ -64,6 +65,14 @@ class CommonStepsTest {
     void aTrueStepIsProvedAndItsVariantIsNot(String theorem, String right, String wrong) throws IOException {
         assertThat(check(theorem, Duration.ofSeconds(10)).standing()).isEqualTo(Standing.PROVED);
         assertThat(check(theorem.replace(right, wrong), Duration.ofMillis(200)).standing()).isIn(Standing.OPEN, Standing.WRONG);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SUBSET", "UNION", "DOMAIN"})
+    void aSecondPrefixOperatorIsNotHalfRegrouped(String prefix) throws IOException {
+        String theorem = "SUBSET " + prefix + " S..2 = SUBSET ((" + prefix + " S)..2) OBVIOUS";
+
+        assertThat(check(theorem, Duration.ofMillis(200)).standing()).isIn(Standing.OPEN, Standing.WRONG);
     }
 
     @Test
