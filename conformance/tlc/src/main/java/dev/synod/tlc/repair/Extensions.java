@@ -10,8 +10,8 @@ import org.jspecify.annotations.NullMarked;
 final class Extensions {
     private static final String OURS = "tlc2/tool/extension/";
     private static final List<String> CLASSES = List.of("Aliases", "Call", "CollectionOperators", "Effects", "Environment",
-            "GraphOperators", "JsonOperators", "Launch", "Levels", "LogLines", "Members", "NumericOperators", "Operator",
-            "Overrides", "Postconditions", "Registers", "SearchFacts", "Steps", "Suspension", "SystemOperators", "TemporalFormulas");
+            "GraphOperators", "JsonOperators", "Launch", "Levels", "LogLines", "Members", "Notifications", "NumericOperators",
+            "Operator", "Overrides", "Postconditions", "Registers", "SearchFacts", "Steps", "SystemOperators", "TemporalFormulas");
 
     private static final String TOOL = "tlc2/tool/impl/Tool";
     private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor";
@@ -34,12 +34,14 @@ final class Extensions {
     }
 
     static List<Change> changes() {
-        return Stream.of(operators(), steps(), levels(), temporalFormulas(), results(), suspension()).flatMap(List::stream).toList();
+        return Stream.of(operators(), steps(), levels(), temporalFormulas(), results(), notifications()).flatMap(List::stream).toList();
     }
 
-    private static List<Change> suspension() {
-        return List.of(new Redirect("tlc2/tool/queue/StateQueue", "suspendAll", "wait", "()V", "java/lang/Object", OURS + "Suspension",
-                "await"));
+    private static List<Change> notifications() {
+        String ours = OURS + "Notifications";
+        return List.of(
+                new Redirect("tlc2/tool/queue/StateQueue", "suspendAll", "wait", "()V", "java/lang/Object", ours, "await"),
+                new Redirect("tlc2/tool/Simulator", "simulate", "start", "()V", "java/lang/Thread", ours, "start"));
     }
 
     private static List<Change> operators() {
