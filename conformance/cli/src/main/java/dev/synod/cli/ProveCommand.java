@@ -30,6 +30,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -81,6 +82,10 @@ final class ProveCommand implements Callable<Integer> {
             description = "The solver's time limit per formula. Default: ${DEFAULT-VALUE}")
     private int seconds;
 
+    @Option(names = "--kernel-only", description = "Count as proved only what the kernel has checked, so that less code is trusted. "
+            + "This is slower and proves less.")
+    private boolean kernelOnly;
+
     @Option(names = "--export-smt", paramLabel = "DIR",
             description = "Write the obligations to this folder as SMT-LIB scripts, for other solvers.")
     private Path export;
@@ -91,8 +96,12 @@ final class ProveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Prover prover = new Prover().within(Duration.ofSeconds(seconds)).without(without).bounded(bounds).of(invariant)
-                .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
+        if (kernelOnly && (needed || refute || suggest || !bounds.isEmpty())) {
+            throw new ParameterException(spec.commandLine(), "--kernel-only checks the module as it is written, so it cannot be combined "
+                    + "with --needed, --refute, --suggest or --bound. Run it separately");
+        }
+        Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).within(Duration.ofSeconds(seconds)).without(without)
+                .bounded(bounds).of(invariant).remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
         PrintWriter out = spec.commandLine().getOut();
         ProofVerdict worst = ProofVerdict.PROVED;
         for (Path module : modules()) {
@@ -104,7 +113,7 @@ final class ProveCommand implements Callable<Integer> {
             }
             ProofResults.Attempt attempt = new ProofResults(WorkFiles.defaultFolder(specs.named())).begin(module, library);
             if (ProofChecker.isFor(module, library)) {
-                ProofChecker checker = new ProofChecker().within(Duration.ofSeconds(seconds))
+                ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).within(Duration.ofSeconds(seconds))
                         .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
                 ProofVerdict verdict = WrittenProofs.check(export == null ? checker : checker.exporting(export), module, library, tlapm, out);
                 attempt.record(ProofResults.Result.valueOf(verdict.name()));

@@ -77,6 +77,9 @@ class InstrumentPageTest {
         String said = proved.lines().filter(line -> line.contains("obligations proved")).findFirst().orElseThrow().strip();
         assertThat(page).anyMatch(line -> line.contains("`" + said.substring(0, said.indexOf('.')) + "`"));
 
+        assertThat(synod(0, "prove", commit, "--specs", specs.toString(), "--kernel-only")).contains("; the kernel");
+        synod(2, "prove", commit, "--specs", specs.toString(), "--kernel-only", "--suggest");
+
         String refuted = synod(1, "prove", commit, "--specs", specs.toString(), "--without", "DecisionBinds");
         assertThat(page.stream().dropWhile(line -> !line.contains("--without DecisionBinds")).skip(2).limit(2).map(String::strip))
                 .isNotEmpty().allMatch(refuted::contains);

@@ -33,6 +33,10 @@ public final class ProveMojo extends AbstractModulesMojo {
     @Parameter(property = "synod.tlapm", defaultValue = "tlapm")
     private String tlapm;
 
+    /** Whether to count as proved only what the kernel has checked, so that less code is trusted. */
+    @Parameter(property = "synod.kernelOnly", defaultValue = "false")
+    private boolean kernelOnly;
+
     /** Whether to skip this goal. */
     @Parameter(property = "synod.prove.skip", defaultValue = "false")
     private boolean skipProve;
@@ -69,13 +73,13 @@ public final class ProveMojo extends AbstractModulesMojo {
         }
         Path known = work().resolve("proofs");
         if (ProofChecker.isFor(module, library())) {
-            ProofChecker checker = new ProofChecker().remembering(known);
+            ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).remembering(known);
             CheckedProof proof = timeLimit().map(checker::within).orElse(checker).check(module, library(), each -> { });
             List<CheckedLeaf> leaves = proof.theorems().stream().flatMap(t -> t.leaves().stream()).toList();
             return report(module, proof.verdict(), leaves.size() + " leaves", Stream.concat(leaves.stream().flatMap(ProveMojo::lines),
                     proof.theorems().stream().flatMap(ProveMojo::lines)));
         }
-        Prover prover = new Prover().remembering(known);
+        Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).remembering(known);
         ProofResult result = timeLimit().map(prover::within).orElse(prover).prove(module, library(), each -> { });
         return report(module, result.verdict(), result.proved() + " obligations", result.obligations().stream()
                 .flatMap(o -> o.story().stream()));

@@ -71,6 +71,23 @@ class ProveMojoTest {
                 .anySatisfy(line -> assertThat(line).contains("The proof is OMITTED"));
     }
 
+    @Test
+    void aProofThatTheKernelCannotConfirmFailsTheBuildOnRequest() throws Exception {
+        Files.writeString(folder.resolve("Up_proof.tla"), """
+                ---- MODULE Up_proof ----
+                EXTENDS Integers
+                CONSTANT Untyped
+                VARIABLE x
+                Invariant == x >= Untyped
+                THEOREM x = Untyped /\\ [][x' = x + 1]_x => []Invariant
+                ====
+                """);
+        mojo.execute();
+        GoalKit.set(mojo, "kernelOnly", true);
+        assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
+        assertThat(log.lines).anySatisfy(line -> assertThat(line).contains("unknown: the kernel confirms that Invariant holds initially"));
+    }
+
     /** A module whose theorem has no proof defines an invariant, and the goal does the induction. */
     @Test
     void theInductionIsDoneWhereNobodyWroteIt() throws Exception {

@@ -48,9 +48,11 @@ public final class Prover {
     private final Map<String, Integer> sizes;
     private final boolean whole;
     private final String invariant;
+    private final boolean kernelOnly;
 
     private Prover(Path cache, Duration limit, Map<String, String> replaced, Set<String> without, Map<String, Integer> sizes,
-            boolean whole, String invariant) {
+            boolean whole, String invariant, boolean kernelOnly) {
+        this.kernelOnly = kernelOnly;
         this.whole = whole;
         this.invariant = invariant;
         this.without = Set.copyOf(without);
@@ -62,17 +64,17 @@ public final class Prover {
 
     /** Creates a prover that spends up to ten seconds on each formula and keeps no cache. */
     public Prover() {
-        this(null, Duration.ofSeconds(10), Map.of(), Set.of(), Map.of(), true, ProofModule.INVARIANT);
+        this(null, Duration.ofSeconds(10), Map.of(), Set.of(), Map.of(), true, ProofModule.INVARIANT, false);
     }
 
     /** Returns a prover like this one that keeps its proofs in a folder and does not repeat them. */
     public Prover remembering(Path folder) {
-        return new Prover(folder, limit, replaced, without, sizes, whole, invariant);
+        return new Prover(folder, limit, replaced, without, sizes, whole, invariant, kernelOnly);
     }
 
     /** Returns a prover like this one with another time limit for each formula. */
     public Prover within(Duration each) {
-        return new Prover(cache, each, replaced, without, sizes, whole, invariant);
+        return new Prover(cache, each, replaced, without, sizes, whole, invariant, kernelOnly);
     }
 
     /**
@@ -81,7 +83,7 @@ public final class Prover {
      * @param definitions names, each with that of the definition that takes its place
      */
     public Prover replacing(Map<String, String> definitions) {
-        return new Prover(cache, limit, definitions, without, sizes, whole, invariant);
+        return new Prover(cache, limit, definitions, without, sizes, whole, invariant, kernelOnly);
     }
 
     /**
@@ -90,7 +92,7 @@ public final class Prover {
      * @param conjuncts their names
      */
     public Prover without(Set<String> conjuncts) {
-        return new Prover(cache, limit, replaced, conjuncts, sizes, whole, invariant);
+        return new Prover(cache, limit, replaced, conjuncts, sizes, whole, invariant, kernelOnly);
     }
 
     /**
@@ -99,7 +101,7 @@ public final class Prover {
      * @param elements constants that are sets, each with how many elements it has
      */
     public Prover bounded(Map<String, Integer> elements) {
-        return new Prover(cache, limit, replaced, without, elements, whole, invariant);
+        return new Prover(cache, limit, replaced, without, elements, whole, invariant, kernelOnly);
     }
 
     /**
@@ -108,12 +110,20 @@ public final class Prover {
      * @param name its name
      */
     public Prover of(String name) {
-        return new Prover(cache, limit, replaced, without, sizes, whole, name);
+        return new Prover(cache, limit, replaced, without, sizes, whole, name, kernelOnly);
     }
 
     /** Returns a prover like this one that stops at the first obligation that is not proved. Its result has the obligations up to that one. */
     public Prover untilFailure() {
-        return new Prover(cache, limit, replaced, without, sizes, false, invariant);
+        return new Prover(cache, limit, replaced, without, sizes, false, invariant, kernelOnly);
+    }
+
+    /**
+     * Returns a prover like this one for which {@link #prove} succeeds only if the kernel that checks written proofs proves the theorems
+     * too. That is slower and succeeds less often, but far less code has to be trusted.
+     */
+    public Prover kernelOnly() {
+        return new Prover(cache, limit, replaced, without, sizes, whole, invariant, true);
     }
 
     /**
@@ -134,7 +144,8 @@ public final class Prover {
         Induction induction = new Induction(specification, invariant, without, sizes);
         try (Proving proof = new Proving(specification, module, library, induction, cache, (int) limit.toMillis(), refuting)) {
             ProofResult result = proof.prove(whole, each);
-            return refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
+            result = refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
+            return kernelOnly ? Confirmation.confirmed(result, induction, invariant, cache, limit, each) : result;
         } catch (UntranslatableException e) {
             ProofResult.Judged judged = new ProofResult.Judged("the specification has a translation", "", "", ProofVerdict.UNKNOWN,
                     e.place() + " " + e.getMessage(), Optional.empty());

@@ -8,8 +8,10 @@ import dev.synod.prove.logic.Term;
 import dev.synod.prove.obligations.Coalescing;
 import dev.synod.prove.solver.Z3;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Goal {
     private final Sequent sequent;
+    /** This goal with fewer facts. */
+    private final List<Goal> stronger = new ArrayList<>();
     private @Nullable List<Goal> parts;
     private @Nullable List<String> scripts;
 
@@ -31,7 +35,24 @@ public final class Goal {
     }
 
     public boolean isProved() {
-        return scripts != null || parts != null && !parts.isEmpty() && parts.stream().allMatch(Goal::isProved);
+        return scripts != null || parts != null && !parts.isEmpty() && parts.stream().allMatch(Goal::isProved)
+                || stronger.stream().anyMatch(Goal::isProved);
+    }
+
+    public List<Term> facts() {
+        return sequent.facts();
+    }
+
+    /** Returns what is to follow from the facts. */
+    public Term conclusion() {
+        return sequent.goal();
+    }
+
+    /** Returns a goal that implies this one, because it has only some of its facts. */
+    public Goal keeping(Predicate<Term> fact) {
+        Goal goal = new Goal(new Sequent(facts().stream().filter(fact).toList(), conclusion()));
+        stronger.add(goal);
+        return goal;
     }
 
     /** Returns goals that together imply this one; empty if it cannot be split. */

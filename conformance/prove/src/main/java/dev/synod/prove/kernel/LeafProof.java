@@ -42,10 +42,17 @@ public final class LeafProof {
     public final class FirstOrder {
         private final Term whole;
         private final Sequent opened;
+        private final Coalescing coalescing;
 
-        private FirstOrder(List<Term> facts, Term goal) {
+        private FirstOrder(List<Term> facts, Term goal, Coalescing coalescing) {
+            this.coalescing = coalescing;
             whole = goal;
             opened = new Sequent(facts, goal).opened();
+        }
+
+        /** Returns how a formula is written in this form. */
+        public Term translation(Term formula) {
+            return coalescing.formula(leaf.expand(formula));
         }
 
         /** Returns the goal as it is written. */
@@ -176,7 +183,7 @@ public final class LeafProof {
                 // Leaving out a fact is sound.
             }
         }
-        return new FirstOrder(usable, coalescing.formula(goal));
+        return new FirstOrder(usable, coalescing.formula(goal), coalescing);
     }
 
     /** Returns the encodings of the first-order goals. An entry for it in the cache says that one of them is valid. */

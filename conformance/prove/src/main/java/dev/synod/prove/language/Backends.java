@@ -86,7 +86,8 @@ final class Backends {
             return false;
         }
         // The sorted encoding reads definitions that the fingerprint leaves opaque, so its results hold only for the same sources.
-        Path exact = cache == null ? null : ProofCache.entryOfText(cache, proof.fingerprint() + leaf.position() + sorted.sources());
+        Path exact = cache == null || !portfolio.sorted() ? null
+                : ProofCache.entryOfText(cache, proof.fingerprint() + leaf.position() + sorted.sources());
         if (exact != null && scripts == null && Files.exists(exact)) {
             return true;
         }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
@@ -16,9 +15,6 @@ import java.util.function.Consumer;
  * counts as far as those are proved.
  */
 public final class ProofChecker {
-    /** Terms are traversed recursively. */
-    private static final long STACK = 64L << 20;
-
     private final ModuleProofs.Settings settings;
 
     ProofChecker(ModuleProofs.Settings settings) {
@@ -32,17 +28,25 @@ public final class ProofChecker {
 
     /** Returns a checker like this one that keeps its proofs in a folder and does not repeat them. */
     public ProofChecker remembering(Path folder) {
-        return new ProofChecker(new ModuleProofs.Settings(folder, settings.limit(), settings.diagnosis(), settings.export()));
+        return new ProofChecker(new ModuleProofs.Settings(folder, settings.limit(), settings.diagnosis(), settings.export(),
+                settings.portfolio()));
     }
 
     /** Returns a checker like this one with another limit on the processor time for proving a leaf, and again for explaining a failure. */
     public ProofChecker within(Duration each) {
-        return new ProofChecker(new ModuleProofs.Settings(settings.cache(), each, each, settings.export()));
+        return new ProofChecker(new ModuleProofs.Settings(settings.cache(), each, each, settings.export(), settings.portfolio()));
     }
 
     /** Returns a checker like this one that writes the obligations of the one-sorted encoding to a folder, as SMT-LIB scripts. */
     public ProofChecker exporting(Path folder) {
-        return new ProofChecker(new ModuleProofs.Settings(settings.cache(), settings.limit(), settings.diagnosis(), folder));
+        return new ProofChecker(new ModuleProofs.Settings(settings.cache(), settings.limit(), settings.diagnosis(), folder,
+                settings.portfolio()));
+    }
+
+    /** Returns a checker like this one that counts as proved only what the kernel has checked, and does not trust the sorted encoding. */
+    public ProofChecker kernelOnly() {
+        return new ProofChecker(new ModuleProofs.Settings(settings.cache(), settings.limit(), settings.diagnosis(), settings.export(),
+                new Backends.Portfolio(Search.Attempt.ALL, false)));
     }
 
     /**
@@ -66,10 +70,7 @@ public final class ProofChecker {
      * @throws dev.synod.tlc.UnusableInputException if the module does not parse
      */
     public CheckedProof check(Path module, List<Path> library, Consumer<CheckedLeaf> each) {
-        // Loading the solver must not count against the first leaf.
-        Search.warmUp();
-        ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors(),
-                task -> new Thread(null, task, "synod-prover", STACK));
+        ExecutorService pool = Search.pool();
         try {
             return new ProofRun(module, library, settings, pool, each).check();
         } finally {

@@ -168,7 +168,7 @@ final class ProofRun {
     }
 
     private boolean induction(Path file) {
-        Prover prover = new Prover().within(settings.limit()).untilFailure();
+        Prover prover = (settings.portfolio().sorted() ? new Prover() : new Prover().kernelOnly()).within(settings.limit()).untilFailure();
         Path cache = settings.cache();
         try {
             ProofResult result = (cache == null ? prover : prover.remembering(cache)).prove(file, folders, obligation -> { });

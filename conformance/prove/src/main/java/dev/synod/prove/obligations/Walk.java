@@ -12,6 +12,7 @@ import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -39,6 +40,10 @@ public final class Walk {
     public record Theorem(Fact.Source source, List<Leaf> leaves) {
     }
 
+    /** The scope at the end of a module, and a defined name. */
+    public record Statements(Scope scope, Term defined) {
+    }
+
     /** What is known, and what is to be shown. */
     private record Now(Scope scope, Term goal) {
     }
@@ -50,8 +55,18 @@ public final class Walk {
 
     /** Returns the root module's own theorems, in order. */
     public static List<Theorem> theorems(ResolvedSpec spec) {
-        Walk walk = new Walk(spec);
         List<Theorem> theorems = new ArrayList<>();
+        new Walk(spec).units(spec, theorems);
+        return theorems;
+    }
+
+    /** Returns what a module and those that it extends state, with one of its definitions. */
+    public static Statements statements(ResolvedSpec spec, Definition definition) {
+        Walk walk = new Walk(spec);
+        return new Statements(walk.units(spec, new ArrayList<>()), call(walk.translator.name(definition)));
+    }
+
+    private Scope units(ResolvedSpec spec, List<Theorem> theorems) {
         Scope scope = Scope.EMPTY;
         for (Step unit : spec.statements()) {
             boolean own = unit.position().module().equals(spec.name());
@@ -59,13 +74,13 @@ public final class Walk {
             Fact.Source source = unit.name() != null ? Citations.source(unit.name())
                     : new Fact.Source(unit.claim() instanceof Step.Assume ? Fact.Kind.ASSUMPTION
                             : Fact.Kind.THEOREM, name, unit.position());
-            scope = walk.unit(unit, source, own, scope);
-            if (!walk.leaves.isEmpty()) {
-                theorems.add(new Theorem(source, List.copyOf(walk.leaves)));
-                walk.leaves.clear();
+            scope = unit(unit, source, own, scope);
+            if (!leaves.isEmpty()) {
+                theorems.add(new Theorem(source, List.copyOf(leaves)));
+                leaves.clear();
             }
         }
-        return theorems;
+        return scope;
     }
 
     private Scope unit(Step unit, Fact.Source source, boolean own, Scope scope) {

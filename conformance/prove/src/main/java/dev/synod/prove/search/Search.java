@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class Search {
     private static final Duration FIRST = Duration.ofMillis(80);
     private static final int GROWTH = 4;
+    /** Terms are traversed recursively. */
+    private static final long STACK = 64L << 20;
     private static boolean warm;
 
     private final LeafProof proof;
@@ -114,6 +118,13 @@ public final class Search {
         Set<Op> asked = Map.of("ExpandENABLED", Op.ENABLED, "ExpandCdot", Op.COMPOSITION).entrySet().stream()
                 .filter(entry -> proof.leaf().pragmas().contains(entry.getKey())).map(Map.Entry::getValue).collect(Collectors.toSet());
         proof.firstOrder(List.of(asked, asked.isEmpty() ? Set.of(Op.ENABLED) : Set.of())).forEach(this::add);
+    }
+
+    /** Returns a pool for searches, with a thread for each processor. Loading the solver will not count against the first search. */
+    public static ExecutorService pool() {
+        warmUp();
+        return Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors(),
+                task -> new Thread(null, task, "synod-prover", STACK));
     }
 
     /** Loads the solver and the encoder, which takes longer than most leaves do. */

@@ -1,0 +1,63 @@
+package dev.synod.prove.obligations;
+
+import dev.synod.prove.logic.Name;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The temporal theorems of a module for automatic induction, as one leaf. Its facts are the module's assumptions and some bundled theorems.
+ *
+ * @param invariant the name of the module's invariant, which the leaf may unfold
+ */
+@NullMarked
+public record InvarianceClaim(Leaf leaf, Term invariant) {
+    private static final Set<String> FINITE_SETS = Set.of("FS_CardinalityType", "FS_EmptySet", "FS_Singleton", "FS_AddElement",
+            "FS_RemoveElement", "FS_Subset", "FS_MajoritiesIntersect");
+
+    /** Returns the claim of a module. Of the modules that it extends, only the theorems {@code Spec => []P} count. */
+    public static InvarianceClaim of(ResolvedSpec spec, Definition invariant) {
+        Walk.Statements statements = Walk.statements(spec, invariant);
+        List<Fact> facts = new ArrayList<>();
+        List<Term> theorems = new ArrayList<>();
+        Set<Name> definitions = new HashSet<>();
+        collect(statements.defined(), definitions);
+        for (Fact fact : statements.scope().facts()) {
+            Fact.Kind kind = fact.source() == null ? Fact.Kind.THEOREM : fact.source().kind();
+            Term formula = fact.formula();
+            if (kind == Fact.Kind.THEOREM && (formula == null || isInvariance(formula)
+                    || formula.level() == Level.TEMPORAL && fact.position().module().equals(spec.name()))) {
+                theorems.add(formula == null ? Terms.FALSE : formula);
+            } else if (kind == Fact.Kind.ASSUMPTION && formula != null) {
+                facts.add(fact);
+                collect(formula, definitions);
+            } else if (kind == Fact.Kind.LIBRARY && formula != null && FINITE_SETS.contains(fact.label())) {
+                facts.add(fact);
+            }
+        }
+        Term goal = theorems.isEmpty() ? Terms.FALSE : Terms.of(Op.AND, theorems);
+        collect(goal, definitions);
+        return new InvarianceClaim(new Leaf("", "", Position.NONE, statements.scope(), facts, List.of(), definitions, Set.of(), goal, "",
+                false), statements.defined());
+    }
+
+    private static boolean isInvariance(Term formula) {
+        return formula.is(Op.IMPLIES) && formula.level() == Level.TEMPORAL
+                && Terms.conjuncts(formula.arg(1)).stream().allMatch(part -> part.is(Op.ALWAYS) || part.isRigid());
+    }
+
+    /** Adds the definitions that a formula depends on. The solver cannot use those of {@code FiniteSets}. */
+    private static void collect(Term formula, Set<Name> definitions) {
+        Leaf.expand(formula, name -> name.symbol() instanceof Definition definition && !definition.source().module().equals("FiniteSets")
+                && (definitions.add(name) || definitions.contains(name)));
+    }
+}

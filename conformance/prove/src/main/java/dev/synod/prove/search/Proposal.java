@@ -1,0 +1,38 @@
+package dev.synod.prove.search;
+
+import dev.synod.prove.encoding.sorted.Kind;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.ProofModule;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What automatic induction has used, as advice for an {@link InductionSearch}.
+ *
+ * @param conjuncts those of the invariant by their names, in order
+ * @param hints     for some conjuncts and properties, sets of names from which they may follow
+ * @param kinds     of the variables
+ */
+@NullMarked
+public record Proposal(Map<String, Term> conjuncts, Map<String, List<Set<String>>> hints, Map<String, Kind> kinds) {
+    /** Returns the advice of an induction that has been translated, for the invariant of a name. */
+    public static Proposal of(Term invariant, Induction induction, String name) {
+        List<Term> parts = Terms.conjuncts(Objects.requireNonNullElse(Terms.unfold(invariant), invariant));
+        List<ProofModule.Conjunct> written = ProofModule.of(induction.specification(), name).conjuncts();
+        Map<String, Term> conjuncts = new LinkedHashMap<>();
+        for (int i = 0; i < parts.size(); i++) {
+            // A conjunct may turn into several when its LET is unfolded.
+            String label = parts.size() == written.size() ? written.get(i).name() : "conjunct " + (i + 1);
+            if (parts.size() != written.size() || induction.proof().conjuncts().stream().anyMatch(used -> used.name().equals(label))) {
+                conjuncts.put(label, parts.get(i));
+            }
+        }
+        return new Proposal(conjuncts, induction.proof().hints(), induction.variables());
+    }
+}

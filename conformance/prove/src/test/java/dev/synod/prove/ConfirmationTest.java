@@ -1,0 +1,146 @@
+package dev.synod.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.encoding.sorted.Kind;
+import dev.synod.prove.kernel.LeafProof;
+import dev.synod.prove.language.CheckedProof;
+import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.obligations.InvarianceClaim;
+import dev.synod.prove.search.InductionSearch;
+import dev.synod.prove.search.Proposal;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.ResolvedSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** With {@code kernelOnly}, no verdict rests on the sorted encoding. */
+class ConfirmationTest {
+    /** The invariant gives neither the domain nor the type of {@code count}. */
+    private static final String LOCK = """
+            EXTENDS Integers, TLAPS, FiniteSetTheorems
+            CONSTANT Process
+            VARIABLES holders, count
+            vars == <<holders, count>>
+            Init == holders = {} /\\ count = [p \\in Process |-> 0]
+            Enter(p) == holders = {} /\\ holders' = {p} /\\ count' = [count EXCEPT ![p] = @ + 1]
+            Leave(p) == holders' = holders \\ {p} /\\ UNCHANGED count
+            Spec == Init /\\ [][\\E p \\in Process : Enter(p) \\/ Leave(p)]_vars /\\ WF_vars(\\E p \\in Process : Leave(p))
+            Exclusion == \\A p, q \\in holders : p = q
+            Counted == \\A p \\in Process : count[p] >= 0 /\\ (p \\in holders => count[p] > 0)
+            """;
+    /** Nothing says that {@code Start} is a number, and the sorted encoding takes that for granted. */
+    private static final String COUNTER = """
+            EXTENDS Integers
+            CONSTANT Start
+            VARIABLE x
+            Spec == x = Start /\\ [][x' = x + 1]_x
+            Invariant == x >= Start
+            THEOREM Grows == Spec => []Invariant
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private Path module(String name, String body) throws IOException {
+        return Files.writeString(folder.resolve(name + ".tla"), "---- MODULE " + name + " ----\n" + body + "\n====\n");
+    }
+
+    private static ProofResult prove(Prover prover, Path module) {
+        return prover.prove(module, List.of(), each -> { });
+    }
+
+    @Test
+    void theKernelProvesAnInvariantThatLeavesTypesImplicit() throws IOException {
+        ProofResult result = prove(new Prover().kernelOnly(), module("Lock_proof", LOCK + """
+                Invariant == Exclusion /\\ Counted
+                Positive == \\A p \\in holders \\cap Process : count[p] >= 1
+                LEMMA Invariant => Counted' BY Exclusion
+                THEOREM Spec => []Exclusion /\\ []Positive
+                """));
+
+        assertThat(result.verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(result.obligations()).extracting(ProofResult.Judged::name).contains(
+                "the kernel confirms that every step preserves Counted", "the kernel confirms that the invariant implies Positive",
+                "the kernel confirms that the theorems hold");
+    }
+
+    @Test
+    void aTypeThatIsNotAssumedIsNotUsed() throws IOException {
+        Path module = module("Counter_proof", COUNTER);
+        Prover prover = new Prover().remembering(folder.resolve("cache"));
+
+        assertThat(prove(prover, module).verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(prove(prover.kernelOnly().within(Duration.ofSeconds(1)), module).verdict()).isEqualTo(ProofVerdict.UNKNOWN);
+        assertThat(prove(prover.kernelOnly(), module("Counter_proof", COUNTER + "ASSUME Number == Start \\in Int")))
+                .satisfies(result -> assertThat(result.verdict()).isEqualTo(ProofVerdict.PROVED))
+                .satisfies(result -> assertThat(result.rests()).endsWith("the kernel", "Number"));
+    }
+
+    /** The search runs as if an unsound sorted encoding had proved the module, and had inferred a wrong type. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            true; Exclusion; THEOREM Spec => []Exclusion
+            false; FALSE; THEOREM Spec => []Exclusion
+            false; holders = {}; THEOREM Spec => [](holders = {})
+            false; Exclusion; THEOREM Spec => []Exclusion /\\ [](holders = {})
+            false; Exclusion; THEOREM Spec => []Exclusion THEOREM Spec => [][holders' = {}]_vars
+            false; Exclusion; THEOREM Spec => []Exclusion THEOREM Spec => <>(holders # {})
+            false; Exclusion; THEOREM Spec => []Exclusion THEOREM Init /\\ [][TRUE]_vars => []Exclusion
+            false; Exclusion; THEOREM Spec => []Exclusion THEOREM Spec => [](1.5 = 2)
+            false; Exclusion; LEMMA Spec => []FALSE THEOREM Spec => [](holders = {})
+            false; Exclusion; LEMMA Wrong == FALSE USE Wrong THEOREM Spec => [](holders = {})
+            false; Exclusion; THEOREM Spec => [](\\A p \\in Process : count[p] \\in BOOLEAN)
+            """)
+    void aFaultyFirstProofIsNotConfirmed(boolean valid, String invariant, String theorems) throws IOException {
+        ResolvedSpec spec = FlatModule.read(module("Lock_proof", LOCK + "Invariant == " + invariant + "\n" + theorems), List.of(), Map.of())
+                .resolved();
+        InvarianceClaim claim = InvarianceClaim.of(spec, (Definition) spec.names().get("Invariant"));
+        LeafProof proof = new LeafProof(claim.leaf());
+        Map<String, Kind> wrong = Map.of("count", new Kind.Fun(new Kind.Thing(0), Kind.Simple.BOOL));
+
+        InductionSearch.prove(proof, new Proposal(Map.of("Invariant", claim.invariant()), Map.of(), wrong), null,
+                Duration.ofMillis(valid ? 4000 : 200), (lemma, proved) -> { });
+
+        assertThat(proof.isProved()).isEqualTo(valid);
+    }
+
+    @Test
+    void aWrittenProofDoesNotUseTheSortedEncodingOrItsCache() throws IOException {
+        Path module = module("Sizes", """
+                EXTENDS Integers, FiniteSets
+                THEOREM Cardinality({1, 2}) = 2 OBVIOUS
+                """);
+        ProofChecker checker = new ProofChecker().remembering(folder.resolve("cache"));
+
+        CheckedProof both = checker.check(module, List.of(), leaf -> { });
+        CheckedProof kernel = checker.kernelOnly().within(Duration.ofMillis(500)).check(module, List.of(), leaf -> { });
+
+        assertThat(both.verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(both.rests()).singleElement().asString().contains("the sorted encoding");
+        assertThat(kernel.verdict()).isEqualTo(ProofVerdict.UNKNOWN);
+    }
+
+    @Test
+    void aCitedAutomaticProofIsConfirmedToo() throws IOException {
+        module("Counter_proof", COUNTER);
+        Path user = module("User", """
+                EXTENDS Counter_proof, TLAPS
+                THEOREM Spec => <>Invariant
+                <1> QED BY Grows, PTL
+                """);
+        ProofChecker checker = new ProofChecker().within(Duration.ofSeconds(1));
+
+        assertThat(checker.check(user, List.of(), leaf -> { }).theorems().get(0).upTo()).isEmpty();
+        assertThat(checker.kernelOnly().check(user, List.of(), leaf -> { }).theorems().get(0).upTo()).isNotEmpty();
+    }
+}
