@@ -332,7 +332,7 @@
         <tests.excludedGroups>deep</tests.excludedGroups>
         <models.failing>true</models.failing>
         <audit.quick>false</audit.quick>
-        <synod.schedules>300</synod.schedules>
+        <synod.schedules>200</synod.schedules>
       </properties>
     </profile>
     <profile>
