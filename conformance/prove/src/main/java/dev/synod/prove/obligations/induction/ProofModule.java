@@ -132,7 +132,7 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
         Formula step = next;
         List<Formula> boxes = parts.stream().filter(p -> isApplied(p, Builtin.ALWAYS)).map(p -> p.parts().get(0))
                 .filter(p -> isApplied(p, Builtin.BOX_ACTION) && p.parts().get(0).equals(step)).toList();
-        theorems.stream().filter(t -> t.own() && premises.containsKey(t) && !isHint(premises.get(t), name, step, boxes))
+        theorems.stream().filter(t -> t.own() && premises.containsKey(t) && !isHint(premises.get(t), name, step, boxes, constraints))
                 .forEach(others::add);
         for (Formula constraint : constraints) {
             init = and(init, constraint);
@@ -200,12 +200,14 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
 
     /**
      * Returns whether the induction covers a theorem {@code premise => Conjunct'}: its premise is the invariant, either alone, which is the
-     * notation for a hint, or together with the next-state relation.
+     * notation for a hint, or together with the next-state relation. The latter is a formula in its own right, which does not follow from
+     * an induction with another invariant or with state constraints.
      */
-    private static boolean isHint(Formula premise, String invariant, Formula next, List<Formula> boxes) {
+    private static boolean isHint(Formula premise, String invariant, Formula next, List<Formula> boxes, List<Formula> constraints) {
         List<Formula> parts = conjuncts(premise).toList();
-        return parts.stream().map(ProofModule::name).anyMatch(n -> n.equals(invariant) || n.equals(INVARIANT)) && (parts.size() == 1
-                || parts.stream().anyMatch(p -> p.equals(next) || boxes.contains(p)));
+        List<String> names = parts.stream().map(ProofModule::name).toList();
+        return parts.size() == 1 ? names.contains(invariant) || names.contains(INVARIANT)
+                : names.contains(invariant) && constraints.isEmpty() && parts.stream().anyMatch(p -> p.equals(next) || boxes.contains(p));
     }
 
     private static boolean isApplied(Formula formula, Builtin operator) {
