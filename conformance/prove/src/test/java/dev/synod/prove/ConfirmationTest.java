@@ -66,6 +66,7 @@ class ConfirmationTest {
                 Positive == \\A p \\in holders \\cap Process : count[p] >= 1
                 LEMMA Invariant => Counted' BY Exclusion
                 THEOREM Spec => []Exclusion /\\ []Positive
+                THEOREM Spec => [](Process \\cap Process = Process)
                 """));
 
         assertThat(result.verdict()).isEqualTo(ProofVerdict.PROVED);

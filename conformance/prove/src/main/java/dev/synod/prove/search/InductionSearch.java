@@ -66,7 +66,9 @@ public final class InductionSearch {
         initial.addAll(constraints);
         constraints.stream().map(Terms::prime).forEach(steps::add);
         steps.addAll(boxed(behavior, Level.ACTION));
-        properties = boxed(theorems.stream().flatMap(each -> Terms.conjuncts(each.arg(1)).stream()).toList(), Level.STATE);
+        List<Term> claimed = theorems.stream().flatMap(each -> Terms.conjuncts(each.arg(1)).stream()).toList();
+        // A formula about constants has lost its box.
+        properties = Stream.concat(boxed(claimed, Level.STATE).stream(), claimed.stream().filter(Term::isRigid)).toList();
     }
 
     private static List<Term> boxed(List<Term> formulas, Level highest) {
