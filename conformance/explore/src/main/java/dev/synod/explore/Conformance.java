@@ -33,6 +33,7 @@ public final class Conformance {
     private final AlgorithmProvider<?, ?> algorithm;
     private final SpecFolders specs;
     private final Replayer replayer;
+    private volatile Map<String, Value> sweepConstants;
 
     /** @param specs where the algorithm's specification is */
     public Conformance(AlgorithmProvider<?, ?> algorithm, SpecFolders specs) {
@@ -152,7 +153,10 @@ public final class Conformance {
     private Map<String, Value> commonOf(SmallModel model, Set<Map<String, String>> instances) {
         model.instances().forEach(instance -> instances.add(new TreeMap<>(instance.options())));
         try {
-            return SweepConstants.of(algorithm, model);
+            if (sweepConstants == null) {
+                sweepConstants = SweepConstants.of(algorithm, model);
+            }
+            return sweepConstants;
         } catch (FailedMachineException | InvalidMachineException e) {
             return Map.of();
         }

@@ -9,7 +9,6 @@ import dev.synod.runtime.values.RecordShape;
 import dev.synod.runtime.values.Sets;
 import dev.synod.runtime.values.Stable;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -119,10 +118,7 @@ public abstract class Machine<S extends Record, M> {
     private List<MachineAction<S>> actions(MachineType type) {
         List<MachineAction<S>> own = new ArrayList<>();
         for (MachineType.Declared declared : type.actions()) {
-            MethodHandle handle = declared.handle().bindTo(this)
-                    .asSpreader(Object[].class, declared.parameters().size())
-                    .asType(MethodType.methodType(Object.class, Object[].class));
-            own.add(new MachineAction<>(self, declared.name(), declared.parameters(), false, call(handle), this::candidates));
+            own.add(new MachineAction<>(self, declared.name(), declared.parameters(), false, call(declared.handle()), this::candidates));
         }
         if (type.crash() != null) {
             own.add(environment(type.state(), type.crash(), Parameter.Kind.REACHED, Set.class));
@@ -135,10 +131,10 @@ public abstract class Machine<S extends Record, M> {
     }
 
     @SuppressWarnings("unchecked") // The action's method returns a Step of the machine's state.
-    private static <S extends Record> MachineAction.Body<S> call(MethodHandle handle) {
+    private MachineAction.Body<S> call(MethodHandle handle) {
         return arguments -> {
             try {
-                return (Step<S>) (Object) handle.invokeExact(arguments);
+                return (Step<S>) (Object) handle.invokeExact((Object) this, arguments);
             } catch (Throwable e) {
                 throw RecordShape.unchecked(e);
             }

@@ -26,7 +26,7 @@ final class MachineType {
     private static final Pattern ENVIRONMENT =
             Pattern.compile("\\s*(\\w+)\\s*\\(\\s*(\\w+)\\s*(?:,\\s*(\\w+)\\s*)?\\)\\s*");
 
-    /** An action's name, parameters and method. */
+    /** An action's name, parameters and method. The handle takes the machine and an array of arguments, and serves all machines. */
     record Declared(String name, List<Parameter> parameters, MethodHandle handle) {
     }
 
@@ -191,7 +191,8 @@ final class MachineType {
         try {
             MethodHandle handle = MethodHandles.privateLookupIn(method.getDeclaringClass(), MethodHandles.lookup())
                     .unreflect(method);
-            handle = handle.asType(handle.type().changeParameterType(0, Object.class));
+            handle = handle.asSpreader(Object[].class, parameters.size())
+                    .asType(MethodType.methodType(Object.class, Object.class, Object[].class));
             return new Declared(name, parameters, handle);
         } catch (IllegalAccessException e) {
             throw invalid("has the action " + where + ", which cannot be called: " + e.getMessage() + ".");

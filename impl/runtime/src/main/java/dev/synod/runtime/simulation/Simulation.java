@@ -145,10 +145,10 @@ public final class Simulation<S extends Record, M> {
 
     /** Returns the header of the run's trace. */
     public TraceHeader header() {
-        return header(faults, notes);
+        return header(ensemble(), faults, notes);
     }
 
-    private TraceHeader header(FaultPlan plan, Map<String, String> more) {
+    private TraceHeader header(Ensemble<S, M> ensemble, FaultPlan plan, Map<String, String> more) {
         Map<String, Value> source = new LinkedHashMap<>();
         source.put("runtime", Value.of("simulation"));
         source.put("seed", Value.of(seed));
@@ -163,7 +163,7 @@ public final class Simulation<S extends Record, M> {
             source.put("options", Value.rec(chosen));
         }
         more.forEach((name, value) -> source.put(name, Value.of(value)));
-        TraceHeader header = TraceSink.header(ensemble(), source);
+        TraceHeader header = TraceSink.header(ensemble, source);
         return constants.isEmpty() ? header : header.withConstants(constants);
     }
 
@@ -222,7 +222,7 @@ public final class Simulation<S extends Record, M> {
     public SimulationResult<S> record(OutputStream out) {
         Ensemble<S, M> ensemble = ensemble();
         // Not closed: the stream is the caller's.
-        TraceWriter writer = new TraceWriter(out, header());
+        TraceWriter writer = new TraceWriter(out, header(ensemble, faults, notes));
         SimulationResult<S> result = record(TraceSink.to(ensemble, writer));
         writer.finish(result.traceEnding());
         return result;
@@ -260,7 +260,7 @@ public final class Simulation<S extends Record, M> {
         Map<String, String> more = new LinkedHashMap<>(notes);
         more.put("synchronizer", synchronizer.name());
         Ensemble<S, M> ensemble = ensemble();
-        TraceWriter writer = new TraceWriter(out, header(possible, more));
+        TraceWriter writer = new TraceWriter(out, header(ensemble, possible, more));
         SynchronizedRounds<S, M, T, N> rounds =
                 new SynchronizedRounds<>(ensemble, synchronizer, TraceSink.to(ensemble, writer));
         Simulation<T, N> beneath = Simulation.of(rounds).nodes(nodes).faults(possible).seed(seed).steps(steps)
