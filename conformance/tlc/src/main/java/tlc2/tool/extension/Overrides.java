@@ -43,10 +43,19 @@ public final class Overrides {
     /** Replaces TLC's look-up of a class. It looks for the index of overrides just before it applies the configuration. */
     public static @Nullable Class<?> load(TLAClass classes, String name, SpecProcessor specification) {
         if (!name.equals(INDEX)) {
-            return classes.loadClass(name);
+            return ofModule(classes, name);
         }
         install(specification);
         return isOfCommunityModules() ? null : classes.loadClass(name);
+    }
+
+    /** Looks on TLC's class path first. TLC itself asks the system class loader, which in a shared JVM knows neither TLC nor the libraries. */
+    private static @Nullable Class<?> ofModule(TLAClass classes, String name) {
+        try {
+            return Class.forName(name, false, Overrides.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            return classes.loadClass(name);
+        }
     }
 
     /** The Java code of the CommunityModules needs a newer TLC. Its modules get the implementations in this package. */

@@ -11,7 +11,8 @@ final class Extensions {
     private static final String OURS = "tlc2/tool/extension/";
     private static final List<String> CLASSES = List.of("Aliases", "Call", "CollectionOperators", "Effects", "Environment",
             "GraphOperators", "JsonOperators", "Launch", "Levels", "LogLines", "Members", "Notifications", "NumericOperators",
-            "Operator", "Overrides", "Postconditions", "Registers", "SearchFacts", "Steps", "SystemOperators", "TemporalFormulas");
+            "Operator", "Overrides", "Postconditions", "Registers", "SearchFacts", "Startup", "Steps", "SystemOperators",
+            "TemporalFormulas");
 
     private static final String TOOL = "tlc2/tool/impl/Tool";
     private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor";
@@ -34,7 +35,18 @@ final class Extensions {
     }
 
     static List<Change> changes() {
-        return Stream.of(operators(), steps(), levels(), temporalFormulas(), results(), notifications()).flatMap(List::stream).toList();
+        return Stream.of(operators(), steps(), levels(), temporalFormulas(), results(), notifications(), startup())
+                .flatMap(List::stream).toList();
+    }
+
+    private static List<Change> startup() {
+        String ours = OURS + "Startup";
+        String recorder = "util/TLAFlightRecorder";
+        return List.of(
+                new Prologue(recorder, "message", "(Ljava/lang/String;)Ljava/lang/String;", 1, ours, "message"),
+                new Prologue(recorder, "progress", "(ZIJJJJJ)V", 0, ours, "progress"),
+                new Redirect("tlc2/tool/liveness/LiveWorker", "printTrace", "newFixedThreadPool",
+                        "(I)Ljava/util/concurrent/ExecutorService;", "", ours, "pool"));
     }
 
     private static List<Change> notifications() {

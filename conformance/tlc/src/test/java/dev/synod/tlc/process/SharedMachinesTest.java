@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,13 +143,38 @@ class SharedMachinesTest {
         children.awaitNone();
     }
 
-    /** TLC leaves a pool of threads behind where it finds an infinite behaviour; they hold its classes. */
+    /** A Java operator from a library starts a thread, which holds the model's classes. */
     @Test
     void aMachineInWhichThreadsGoOnGetsNoOtherModel() throws IOException, InterruptedException {
+        Path source = Files.writeString(folder.resolve("Lingering.java"), """
+                public class Lingering {
+                    public static tlc2.value.impl.Value Start() {
+                        new java.util.Timer().schedule(new java.util.TimerTask() { public void run() { } }, 600_000);
+                        return tlc2.value.impl.BoolValue.ValTrue;
+                    }
+                }
+                """);
+        Path classes = folder.resolve("classes");
+        Path jar = folder.resolve("operators.jar");
+        assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, "-proc:none", "-d", classes.toString(),
+                "-cp", TlaTools.bundled().classPath().toString(), source.toString())).isZero();
+        assertThat(ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "-cf", jar.toString(),
+                "-C", classes.toString(), ".")).isZero();
+        Path module = Files.writeString(folder.resolve("Lingering.tla"), "---- MODULE Lingering ----\nStart == FALSE\nASSUME Start\n====\n");
+        Path config = Files.writeString(folder.resolve("Lingering.cfg"), "");
+
         try (SharedMachines machines = new SharedMachines(TlaTools.bundled())) {
-            assertThat(check(machines, brief("Counter", "CounterLasso")))
-                    .isInstanceOf(CheckResult.LivenessViolation.class);
+            assertThat(check(machines, ModelRun.of(module, config).brief(true).library(List.of(jar)))).isInstanceOf(CheckResult.Success.class);
             assertThat(machines.count()).isZero();
+        }
+    }
+
+    /** Unrepaired, TLC leaves a thread behind when it prints an infinite behaviour. */
+    @Test
+    void aMachineIsReusedAfterALivenessViolation() throws IOException, InterruptedException {
+        try (SharedMachines machines = new SharedMachines(TlaTools.bundled())) {
+            assertThat(check(machines, brief("Counter", "CounterLasso"))).isInstanceOf(CheckResult.LivenessViolation.class);
+            assertThat(machines.count()).isEqualTo(1);
         }
     }
 
