@@ -22,6 +22,8 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
+import dev.synod.tlc.ModuleScan;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.reader.TraceReader;
@@ -287,29 +289,42 @@ public class OracleTest {
     /** Were the engine more liberal than the specification, this would show. */
     @Test
     void anEngineThatReceivesWhatNobodySentIsNoticed(@TempDir Path folder) throws IOException {
-        String text = Files.readString(SPEC);
-        String liberal = text.replace("\\E m \\in msgs :", "\\E m \\in Message :");
-        assertThat(liberal).isNotEqualTo(text);
-        Path spec = Files.writeString(folder.resolve("Synod.tla"), liberal);
+        Path spec = planted(folder, "\\E m \\in msgs :", "\\E m \\in Message :");
         Tally tally = new Tally().planted();
-        compare(7, 40, 40, spec, tally);
-        assertThat(tally.disagreements).isNotEmpty();
+        compare(7, 12, 12, spec, SPEC, (i, random) -> without("SendNextBallot", simulated(SYNOD, 7, 7 * i + 1, random)), tally);
+        System.out.println(tally);
+        assertThat(tally.disagreements).anyMatch(story -> story.contains("the engine says ok"));
+    }
+
+    private static SpecTrace without(String action, SpecTrace trace) {
+        List<TraceEvent> events = new ArrayList<>();
+        trace.events().stream().filter(e -> !action.equals(e.action()))
+                .forEach(e -> events.add(new TraceEvent(events.size() + 1, e.node(), null, e.action(), e.args(), e.state())));
+        return new SpecTrace(trace.name(), trace.header(), events);
+    }
+
+    /** Copies the specification with the modules that it needs, and changes it. */
+    private static Path planted(Path folder, String right, String wrong) throws IOException {
+        for (Path module : ModuleScan.files(SPEC, List.of())) {
+            Files.copy(module, folder.resolve(module.getFileName()));
+        }
+        String text = Files.readString(SPEC);
+        assertThat(text).contains(right);
+        return Files.writeString(folder.resolve(SPEC.getFileName()), text.replace(right, wrong));
     }
 
     /** Were the engine stricter than the specification, this would show. */
     @Test
     void anEngineThatForbidsToPromiseTwiceIsNoticed(@TempDir Path folder) throws IOException {
-        String text = Files.readString(SPEC);
-        String strict = text.replace("m.bal >= nextBal[p]", "m.bal > nextBal[p]");
-        assertThat(strict).isNotEqualTo(text);
-        Path spec = Files.writeString(folder.resolve("Synod.tla"), strict);
+        Path spec = planted(folder, "m.bal >= nextBal[p]", "m.bal > nextBal[p]");
         Tally tally = new Tally().planted();
-        compare(8, 40, 40, spec, tally);
-        assertThat(tally.disagreements).isNotEmpty();
+        compare(8, 12, 12, spec, SPEC, (i, random) -> simulated(SYNOD, 8, 7 * i + 1, random), tally);
+        System.out.println(tally);
+        assertThat(tally.disagreements).anyMatch(story -> story.contains("the engine says diverged"));
         // The few traces that every build compares of each algorithm show it, too.
         try (Replayer forbidding = Replayer.ofModule(spec)) {
             assertThatThrownBy(() -> agreeOnAFew(SYNOD, Path.of("../../traces/paxos/synod"), forbidding))
-                    .isInstanceOf(AssertionError.class).hasMessageContaining("the engine says");
+                    .isInstanceOf(AssertionError.class).hasMessageContaining("the engine says diverged");
         }
     }
 
