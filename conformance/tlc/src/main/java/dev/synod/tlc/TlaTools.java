@@ -35,6 +35,7 @@ public final class TlaTools {
             + "|tool/(repair|extension)/.*|tool/liveness/(RepairedLiveness|FairBehaviors|package-info))(\\$.*)?\\.class");
 
     private static byte[] libraryJar;
+    private static String bundledFingerprint;
 
     private final Path jar;
     private final boolean bundled;
@@ -208,9 +209,16 @@ public final class TlaTools {
      */
     public synchronized String fingerprint() {
         if (fingerprint == null) {
-            fingerprint = bundled ? ContentHash.ofClasses(jar, TlaTools::isOfTheTools) : ContentHash.ofFile(jar);
+            fingerprint = bundled ? bundledFingerprint(jar) : ContentHash.ofFile(jar);
         }
         return fingerprint;
+    }
+
+    private static synchronized String bundledFingerprint(Path jar) {
+        if (bundledFingerprint == null) {
+            bundledFingerprint = ContentHash.ofClasses(jar, TlaTools::isOfTheTools);
+        }
+        return bundledFingerprint;
     }
 
     /** Returns whether a file in a jar is one of the tools' classes or modules. */

@@ -83,6 +83,7 @@ public final class SiblingsReader {
     private final Map<String, Model> models = new LinkedHashMap<>();
     private final Map<Model, ConfigStatements> configurations = new HashMap<>();
     private final Map<Path, Set<String>> definitions = new HashMap<>();
+    private final Map<Path, Set<String>> ownNames = new HashMap<>();
 
     private SiblingsReader(Manifest manifest, Path file) {
         this.manifest = manifest;
@@ -430,29 +431,37 @@ public final class SiblingsReader {
         }
 
         private Set<String> names() {
-            return definitions.computeIfAbsent(module, SiblingsReader::namesIn);
+            return definitions.computeIfAbsent(module, SiblingsReader.this::namesIn);
         }
     }
 
     /** Returns the names that a module and those that it reaches define or declare, read with little understanding. */
-    private static Set<String> namesIn(Path module) {
+    private Set<String> namesIn(Path module) {
         Set<String> names = new HashSet<>();
         try {
             for (Path reached : ModuleScan.files(module, List.of())) {
-                String code = TlaSource.ofModule(SourceText.read(reached));
-                Matcher defined = DEFINED.matcher(code);
-                while (defined.find()) {
-                    names.add(defined.group(1));
+                if (!ownNames.containsKey(reached)) {
+                    ownNames.put(reached, namesOf(TlaSource.ofModule(SourceText.read(reached))));
                 }
-                Matcher declared = DECLARED.matcher(code);
-                while (declared.find()) {
-                    for (String name : declared.group(1).replaceAll("\\([^)]*\\)", "").split(",")) {
-                        names.add(name.strip());
-                    }
-                }
+                names.addAll(ownNames.get(reached));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+        return names;
+    }
+
+    private static Set<String> namesOf(String code) {
+        Set<String> names = new HashSet<>();
+        Matcher defined = DEFINED.matcher(code);
+        while (defined.find()) {
+            names.add(defined.group(1));
+        }
+        Matcher declared = DECLARED.matcher(code);
+        while (declared.find()) {
+            for (String name : declared.group(1).replaceAll("\\([^)]*\\)", "").split(",")) {
+                names.add(name.strip());
+            }
         }
         return names;
     }
