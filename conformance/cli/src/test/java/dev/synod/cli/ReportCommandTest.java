@@ -28,9 +28,11 @@ class ReportCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
+    private String specs = SPECS;
+
     private int report(String... arguments) {
         // No algorithm has a trace or a result in that folder.
-        List<String> all = new ArrayList<>(List.of("report", "--specs", SPECS, "--out", folder.toString(), "--work", folder.toString(),
+        List<String> all = new ArrayList<>(List.of("report", "--specs", specs, "--out", folder.toString(), "--work", folder.toString(),
                 "--traces", folder.toString()));
         all.addAll(List.of(arguments));
         return CommandRun.of(out, err, all).status();
@@ -127,7 +129,11 @@ class ReportCommandTest {
     /** A trace that lies among the others and that no algorithm knows is part of all that is known. */
     @Test
     @Tag("sweep")
-    void withoutArgumentsItShowsEveryTraceThereIs() throws IOException {
+    void withoutArgumentsItShowsEveryTraceThereIs(@TempDir Path few) throws IOException {
+        for (String part : List.of("lib", "paxos/lib", "paxos/synod", "election/lib", "election/chang-roberts")) {
+            ForeignAlgorithm.copy(Path.of(SPECS, part), few.resolve(part));
+        }
+        specs = few.toString();
         Path mine = Files.createDirectories(folder.resolve("paxos").resolve("mine"));
         Files.copy(Path.of(TRACES, "paxos", "synod", "forged-message.ndjson"), mine.resolve("first.ndjson"));
         Files.copy(Path.of(TRACES, "paxos", "synod", "calm.ndjson"), folder.resolve("second.ndjson"));

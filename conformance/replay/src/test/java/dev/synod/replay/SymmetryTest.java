@@ -103,10 +103,19 @@ class SymmetryTest {
     }
 
     /** The managers' fates differ and nothing says whose is whose: as many as 37 thousand million states. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @Test
     @Tag("sweep")
-    void manyFatesInAnyOrder(long seed) {
+    void manyFatesInAnyOrder() {
+        manyFates(1);
+    }
+
+    @Test
+    @Tag("deep")
+    void manyFatesInAnotherOrder() {
+        manyFates(2);
+    }
+
+    private void manyFates(long seed) {
         List<String> actions = new ArrayList<>(Collections.nCopies(12, "RMPrepare"));
         actions.addAll(Collections.nCopies(3, "RMChooseToAbort"));
         actions.addAll(Collections.nCopies(40, "TMRcvPrepared"));
