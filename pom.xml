@@ -325,14 +325,16 @@
       </properties>
     </profile>
     <profile>
-      <!-- What CI runs after mvn verify: the wide tests alone, the models that are meant to fail, and the whole audit. -->
+      <!-- What CI runs after mvn verify: the wide tests alone, the models that are meant to fail, and the audit with longer schedules. -->
       <id>sweep</id>
       <properties>
         <tests.groups>sweep</tests.groups>
         <tests.excludedGroups>deep</tests.excludedGroups>
         <models.failing>true</models.failing>
         <audit.quick>false</audit.quick>
-        <synod.schedules>200</synod.schedules>
+        <!-- mvn verify has run seeds 1 to 200. -->
+        <synod.seed>201</synod.seed>
+        <synod.schedules>50</synod.schedules>
       </properties>
     </profile>
     <profile>
