@@ -49,7 +49,7 @@ public final class Overrides {
         return isOfCommunityModules() ? null : classes.loadClass(name);
     }
 
-    /** Looks on TLC's class path first. TLC itself asks the system class loader, which in a shared JVM knows neither TLC nor the libraries. */
+    /** Looks on TLC's class path first. TLC asks the system class loader, which in a shared JVM has neither TLC nor the libraries. */
     private static @Nullable Class<?> ofModule(TLAClass classes, String name) {
         try {
             return Class.forName(name, false, Overrides.class.getClassLoader());
