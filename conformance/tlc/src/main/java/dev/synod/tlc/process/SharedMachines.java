@@ -2,6 +2,7 @@ package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
 import dev.synod.tlc.Folders;
+import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.TlaTools;
@@ -77,7 +78,7 @@ public final class SharedMachines implements AutoCloseable {
 
     /**
      * Returns whether a run may share a machine: an exhaustive search by the tools that come with the kit, brief, with one
-     * worker, and with no folder, checkpoints or graph of its own.
+     * worker, and with no folder, checkpoints or graph of its own. TLC cannot load the classes of a library folder there.
      *
      * @param run the run
      * @return whether it may
@@ -85,7 +86,8 @@ public final class SharedMachines implements AutoCloseable {
     public boolean accept(ModelRun run) {
         return tools.isBundled() && run.brief() && run.workers() == 1 && run.search() instanceof Search.Exhaustive
                 && run.distribution().isEmpty() && run.checkpoints().isEmpty() && run.graph().isEmpty()
-                && run.folder().isEmpty() && !run.composition();
+                && run.folder().isEmpty() && !run.composition()
+                && run.library().stream().allMatch(entry -> ForeignFiles.classes(entry).isEmpty());
     }
 
     /**

@@ -190,6 +190,10 @@ class SharedMachinesTest {
                 assertThatThrownBy(() -> check(machines, other)).isInstanceOf(IllegalArgumentException.class);
             }
             assertThat(machines.accept(brief("Counter", "Counter").build().in(folder))).isFalse();
+            ModelRun withLibrary = brief("Counter", "Counter").library(List.of(folder)).build();
+            assertThat(machines.accept(withLibrary)).isTrue();
+            Files.createFile(folder.resolve("Counter.class"));
+            assertThat(machines.accept(withLibrary)).isFalse();
         }
         Path jar = Files.copy(TlaTools.bundled().classPath(), folder.resolve("users.jar"));
         try (SharedMachines machines = new SharedMachines(TlaTools.of(jar))) {
