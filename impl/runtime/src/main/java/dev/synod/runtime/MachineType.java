@@ -191,7 +191,7 @@ final class MachineType {
         try {
             MethodHandle handle = MethodHandles.privateLookupIn(method.getDeclaringClass(), MethodHandles.lookup())
                     .unreflect(method);
-            handle = handle.asSpreader(Object[].class, parameters.size())
+            handle = handle.asFixedArity().asSpreader(Object[].class, parameters.size())
                     .asType(MethodType.methodType(Object.class, Object.class, Object[].class));
             return new Declared(name, parameters, handle);
         } catch (IllegalAccessException e) {

@@ -121,6 +121,27 @@ class MachineTest {
         }
     }
 
+    static class Summing extends Counting {
+        Summing(NodeId self, List<NodeId> nodes) {
+            super(self, nodes);
+        }
+
+        @Action
+        Step<Count> add(Count c, @In("pairs") int... terms) {
+            return to(new Count(terms[0] + terms[1], c.mood(), c.highest(), c.from()));
+        }
+
+        List<int[]> pairs() {
+            return List.of(new int[] {2, 3});
+        }
+    }
+
+    @Test
+    void anActionWithVariableArityGetsItsArray() {
+        assertThat(new Summing(N1, List.of(N1, N2)).action("Add").enabled(zero)).singleElement()
+                .satisfies(taken -> assertThat(taken.step().next().own()).isEqualTo(5));
+    }
+
     @Test
     void aMessageGoesToTheActionsThatReceiveIt() {
         List<Transition<Count>> ways = machine.receive(zero, N2, new Said(4));
