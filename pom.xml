@@ -112,8 +112,9 @@
     <tests.timeout>15m</tests.timeout>
     <tests.skipCompile>false</tests.skipCompile>
     <tests.excludedGroups>sweep,deep</tests.excludedGroups>
-    <!-- Whether to check the models that are meant to fail, and whether the audit is the short one. -->
+    <!-- Whether to check the models that are meant to fail, when the audit runs, and whether it is the short one. -->
     <models.failing>false</models.failing>
+    <audit.phase>verify</audit.phase>
     <audit.quick>true</audit.quick>
     <!-- Virtual machines for the tests of a module; two where they take minutes. -->
     <tests.forks>1</tests.forks>
@@ -325,16 +326,13 @@
       </properties>
     </profile>
     <profile>
-      <!-- What CI runs after mvn verify: the wide tests alone, the models that are meant to fail, and the audit with longer schedules. -->
+      <!-- What CI runs after mvn verify: the wide tests alone, and the models that are meant to fail. -->
       <id>sweep</id>
       <properties>
         <tests.groups>sweep</tests.groups>
         <tests.excludedGroups>deep</tests.excludedGroups>
         <models.failing>true</models.failing>
-        <audit.quick>false</audit.quick>
-        <!-- mvn verify has run seeds 1 to 200. -->
-        <synod.seed>201</synod.seed>
-        <synod.schedules>50</synod.schedules>
+        <audit.phase>none</audit.phase>
       </properties>
     </profile>
     <profile>
@@ -343,6 +341,7 @@
       <properties>
         <tests.excludedGroups/>
         <models.failing>true</models.failing>
+        <audit.phase>verify</audit.phase>
         <audit.quick>false</audit.quick>
         <synod.deep>true</synod.deep>
         <synod.explore>true</synod.explore>

@@ -28,7 +28,7 @@
         <executions>
           <execution>
             <id>audit</id>
-            <phase>verify</phase>
+            <phase>${audit.phase}</phase>
             <goals><goal>audit</goal></goals>
             <configuration>
               <specs>${project.basedir}/../specs</specs>

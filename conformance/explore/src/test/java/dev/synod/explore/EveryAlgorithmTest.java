@@ -203,6 +203,18 @@ class EveryAlgorithmTest {
         }
     }
 
+    /** The audit of {@code mvn verify} runs shorter schedules, with the seeds 1 to 200. */
+    @Test
+    @Execution(SAME_THREAD)
+    void longSchedulesConform() {
+        Conformance.Report report = new Conformance(subject.algorithm, subject.replayer())
+                .check(Schedule.sweep(subject.algorithm, 50, 201, STEPS), done -> { });
+
+        assertThat(report.failures()).extracting(failure -> failure.schedule().arguments() + "\n"
+                + String.join("\n", ReplayStory.of(failure.result(), ""))).isEmpty();
+        assertThat(report.events()).isGreaterThan(report.schedules());
+    }
+
     // -- the explorer ------------------------------------------------------------------------------------------------
 
     private boolean isDeep() {
