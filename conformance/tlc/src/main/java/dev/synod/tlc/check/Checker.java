@@ -176,15 +176,14 @@ public final class Checker {
 
     private ModelReport get(Future<ModelReport> future, Model model) throws InterruptedException {
         try {
-            while (true) {
+            while (!(stopped && threads.isTerminated()) || future.isDone()) {
                 try {
                     return future.get(STOP_MILLIS, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
-                    if (stopped && threads.isTerminated() && !future.isDone()) {
-                        return stoppedReport(model);
-                    }
+                    // A model that is still queued when the check stops never ends, so look again.
                 }
             }
+            return stoppedReport(model);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException failure) {
                 throw new UncheckedIOException(failure);

@@ -6,6 +6,7 @@ import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.manifest.ModelFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +72,21 @@ class CollectionTest {
     /** A stopped check still reports: what is done, and that the rest is undecided. */
     @Test
     void stoppedCheckReportsWhatThereIs() throws Exception {
+        CheckReport report = stoppedAfterTheFirst(1);
+        assertThat(report.models()).hasSize(13);
+        assertThat(report.models().get(0).verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
+        assertThat(report.models().subList(1, 13)).extracting(ModelReport::verdict).containsOnly(ModelVerdict.UNDECIDED);
+        assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+    }
+
+    /** The timeout only ends a hang: waiting for each queued model in turn would take over four minutes. */
+    @Test
+    @Timeout(180)
+    void stoppedCheckDoesNotWaitForQueuedModels() throws Exception {
+        assertThat(stoppedAfterTheFirst(100).count(ModelVerdict.UNDECIDED)).isEqualTo(13 * 100 - 1);
+    }
+
+    private CheckReport stoppedAfterTheFirst(int copies) throws Exception {
         Path collection = Path.of(CollectionTest.class.getResource("/collection").toURI());
         CheckSettings settings = new CheckSettings(TlaTools.bundled(), List.of(), true, false, Optional.empty(),
                 OptionalInt.empty(), OptionalInt.of(256), 1, folder)
@@ -81,10 +98,6 @@ class CollectionTest {
                 checker[0].stop();
             }
         });
-        CheckReport report = checker[0].check(ModelFinder.models(collection));
-        assertThat(report.models()).hasSize(13);
-        assertThat(report.models().get(0).verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
-        assertThat(report.models().subList(1, 13)).extracting(ModelReport::verdict).containsOnly(ModelVerdict.UNDECIDED);
-        assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+        return checker[0].check(Collections.nCopies(copies, ModelFinder.models(collection)).stream().flatMap(List::stream).toList());
     }
 }
