@@ -11,6 +11,9 @@
   <artifactId>synod-course</artifactId>
   <name>Synod :: Conformance :: Coursework</name>
   <description>Coursework on distributed algorithms, and its judge.</description>
+  <properties>
+    <tests.forks>2</tests.forks>
+  </properties>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-explore</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-report</artifactId></dependency>
