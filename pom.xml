@@ -326,12 +326,11 @@
       </properties>
     </profile>
     <profile>
-      <!-- What CI runs after mvn verify: the wide tests alone, and the models that are meant to fail. -->
+      <!-- What CI runs after mvn verify: the wide tests alone. FailingModelsTest checks the models that are meant to fail. -->
       <id>sweep</id>
       <properties>
         <tests.groups>sweep</tests.groups>
         <tests.excludedGroups>deep</tests.excludedGroups>
-        <models.failing>true</models.failing>
         <audit.phase>none</audit.phase>
       </properties>
     </profile>
