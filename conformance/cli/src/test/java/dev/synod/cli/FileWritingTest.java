@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Files are written through {@code OutputFile} alone. */
@@ -41,6 +42,7 @@ class FileWritingTest {
             .because("OutputFile keeps the old file on failure, with its permissions and links");
 
     @Test
+    @Tag("sweep")
     void noModuleWritesAFileDirectly() throws IOException {
         List<Path> classes;
         try (Stream<Path> all = Files.find(Path.of("../.."), 2, (path, attributes) -> Files.isDirectory(path.resolve("target/classes")))) {

@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayDeque;
@@ -30,6 +31,7 @@ import java.util.TreeSet;
  * uses it. So a reader can begin below, and never has to know first what comes later.
  */
 @AnalyzeClasses(packages = {"dev.synod", "tlc2"}, importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
+@ArchTag("sweep")
 class FloorsTest {
 
     /** Leaves out the mutants and recordings, which come in a jar of tests that the other option does not know for one, and TLC. */

@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,9 +21,10 @@ import org.apiguardian.api.API.Status;
 
 /**
  * Every package with public types says how stable it is, by itself or by the package around it, and {@code api.md} lists them. Run
- * with {@code -Dsynod.write=true} to write that page anew.
+ * with {@code -Psweep -Dsynod.write=true} to write that page anew.
  */
 @AnalyzeClasses(packages = "dev.synod", importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
+@ArchTag("sweep")
 class StabilityTest {
     private static final Path PAGE = Path.of("..", "docs", "api.md");
 

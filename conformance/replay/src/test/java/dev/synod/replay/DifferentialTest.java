@@ -227,6 +227,7 @@ class DifferentialTest {
     }
 
     @Test
+    @Tag("sweep")
     void theEngineAgreesOnRandomFormulas() throws IOException {
         Both both = compared(1, 3_000, StandardOperators.DEFINED);
         assertThat(both.disagreements).isEmpty();

@@ -163,6 +163,7 @@ class HostileSubmissionTest {
     }
 
     @Test
+    @Tag("sweep")
     void aCorrectVariantThatPrintsLosesOnlyPointsForConformance(@TempDir Path folder) throws Exception {
         Grade grade = grader.grade(new Submission("variant", Map.of(FILE, entering("System.out.println(\"now\" + p);")
                 .replace("p.withMode(Mode.IDLE)", "p.withMode(Mode.IDLE).withOurNumber(0)")

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class CommonStepsTest {
                 + "IN Safe(S) => Safe(S \\cup {x}) OBVIOUS; \\cup; \\cap",
         "\\E a, b : a # b OBVIOUS; \\E; \\A",
         "{1} \\in SUBSET 0..2 OBVIOUS; SUBSET 0; (SUBSET 0)"})
+    @Tag("sweep")
     void aTrueStepIsProvedAndItsVariantIsNot(String theorem, String right, String wrong) throws IOException {
         assertThat(check(theorem, Duration.ofSeconds(10)).standing()).isEqualTo(Standing.PROVED);
         assertThat(check(theorem.replace(right, wrong), Duration.ofMillis(200)).standing()).isIn(Standing.OPEN, Standing.WRONG);

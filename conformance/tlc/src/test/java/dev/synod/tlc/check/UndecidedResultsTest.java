@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,7 @@ class UndecidedResultsTest {
             Inv == SelectSeq(<<1>>, LAMBDA e : F(1000000 + x) > 0) # <<>>   Next == Turn
             ASSUME F(1000000) > 0   Inv == TRUE   Next == Turn
             """)
+    @Tag("sweep")
     void stackOverflowIsUndecided(String definitions) throws IOException, InterruptedException {
         ModelReport report = check(WHEEL + "RECURSIVE F(_)\nF(n) == IF n = 0 THEN 0 ELSE 1 + F(n - 1)\n" + definitions,
                 "INIT Init NEXT Next INVARIANT Inv");

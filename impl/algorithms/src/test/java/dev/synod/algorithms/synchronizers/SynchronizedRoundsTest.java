@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -59,6 +60,7 @@ class SynchronizedRoundsTest {
     /** Its processes take the same steps as in rounds that nobody has to make, with the same clocks, and then stop. */
     @ParameterizedTest
     @MethodSource("pairs")
+    @Tag("sweep")
     void anAlgorithmDoesNotNoticeTheSynchronizer(String algorithm, String synchronizer) {
         for (int nodes = 1; nodes <= 5; nodes++) {
             for (long seed = 1; seed <= 3; seed++) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ class PbftTest {
     @ParameterizedTest
     @EnumSource(ByzantineMessages.Kind.class)
     @NullSource
+    @Tag("sweep")
     void aTraitorCannotMakeTheOthersDisagree(ByzantineMessages.Kind kind) {
         Simulation<Record, Message> simulation = Simulation.of(Variant.ofRole(new PbftProvider(), Replica.class,
                 right -> new Replica(right) {

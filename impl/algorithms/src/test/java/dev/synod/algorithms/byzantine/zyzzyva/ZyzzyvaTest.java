@@ -56,6 +56,7 @@ class ZyzzyvaTest {
     }
 
     @Test
+    @Tag("sweep")
     void withLossAndNoTraitorNoClientIsLeftWaiting() {
         assertEveryRequestCompletes("loss=0.1,delay=1..20", 50);
     }

@@ -76,6 +76,7 @@ class TokenRegenerationTest {
     /** From the exit of one to the entry of the next the privilege goes around the ring at most once. */
     @ParameterizedTest
     @ValueSource(ints = {2, 5})
+    @Tag("sweep")
     void theNextEntersAfterOneRoundAtMost(int processes) {
         for (long seed = 0; seed < 10; seed++) {
             Watch seen = new Watch();
