@@ -61,7 +61,7 @@
       <activation><property><name>skipTests</name><value>true</value></property></activation>
       <properties>
         <synod.oneModel>${audit.quick}</synod.oneModel>
-        <synod.schedules>50</synod.schedules>
+        <synod.schedules>20</synod.schedules>
       </properties>
     </profile>
   </profiles>
