@@ -144,6 +144,8 @@ public final class Prover {
         Induction induction = new Induction(specification, invariant, without, sizes);
         try (Proving proof = new Proving(specification, module, library, induction, cache, (int) limit.toMillis(), refuting)) {
             ProofResult result = proof.prove(whole, each);
+            result = Retesting.consistent(result, induction, module, library, each);
+            result = new StepLemmas(induction, limit, cache, kernelOnly).added(result, invariant, each);
             result = refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
             return kernelOnly ? Confirmation.confirmed(result, induction, invariant, cache, limit, each) : result;
         } catch (UntranslatableException e) {

@@ -15,6 +15,7 @@ import dev.synod.prove.inference.Inference;
 import dev.synod.prove.inference.Lemma;
 import dev.synod.prove.instance.FiniteInstance;
 import dev.synod.prove.instance.Instances;
+import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
@@ -123,7 +124,7 @@ final class Suggesting {
         }).toList();
         Optional<Expr> behaviour = SafetyClaim.of(spec).stream().map(SafetyClaim::behaviour).findFirst();
         behaviour.ifPresent(formulas::add);
-        List<Sample> reached = behaviour.map(formula -> Inference.reachable(new Instances(spec, formula, Retesting.admissible(alone)),
+        List<Sample> reached = behaviour.map(formula -> Inference.reachable(new Instances(spec, formula, Kinds.admissible(alone)),
                 module,
                 folders, limit.dividedBy(2))).orElse(List.of());
         if (reached.isEmpty()) {

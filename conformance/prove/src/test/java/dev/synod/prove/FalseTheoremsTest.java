@@ -3,12 +3,14 @@ package dev.synod.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.language.ProofChecker;
+import dev.synod.tlc.library.BundledModules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,10 @@ class FalseTheoremsTest {
             Unit; EXTENDS Shared; LOCAL P == z = 1; Ones == []P
             Mover; VARIABLE v; x[i \\in {1}] == v; Move == x' = [i \\in {1} |-> 0]
             Stepper; VARIABLE v; x == v + 0; Move == x' = 0
+            Equal; CONSTANTS F(_), A, B; THEOREM Congruent == A = B => F(A) = F(B) OBVIOUS
+            Outer; CONSTANTS G(_), C; H(e) == G(e); I == INSTANCE Equal WITH F <- H, A <- C, B <- 1
+            Start_proof; CONSTANT First; VARIABLE x; Spec == x = First /\\ [][x < 5 /\\ x' = x]_x; Invariant == x \\in Int; \
+            THEOREM Typed == Spec => []Invariant
             """;
 
     private static final String FALSE = """
@@ -268,6 +274,68 @@ class FalseTheoremsTest {
             induction: a theorem of an inner module
             COUNTER(3); Invariant == x \\in 0 .. 3; THEOREM Spec => []Invariant; ---- MODULE A ----; THEOREM 3 = 4; ====
 
+            an instance whose operator primes its argument through a LET
+            VARIABLE x; Op(e) == LET v == e IN «v' = 2|v = 2»; I == INSTANCE Equal WITH F <- Op, A <- x, B <- 1
+            THEOREM x = 1 => Op(x) = Op(1) BY I!Congruent
+
+            an instance whose operator primes its argument through a parameter
+            VARIABLE x; Later(v) == LET w == v IN «w'|w»; Try(T(_), e) == T(e); Op(e) == Try(Later, e)
+            I == INSTANCE Equal WITH F <- Op, A <- x, B <- 1; THEOREM x = 1 => Op(x) = Op(1) BY I!Congruent
+
+            a nested instance whose operator looks ahead
+            VARIABLE x; Op(e) == LET v == e IN «ENABLED (v' = 2)|v + x»; O == INSTANCE Outer WITH G <- Op, C <- x
+            THEOREM x = 1 => Op(x) = Op(1) BY O!I!Congruent DEF O!H
+
+            an instance whose parameter is an operator that looks ahead
+            VARIABLE x; Op(e) == LET v == e IN «v'|v»; I(G(_)) == INSTANCE Equal WITH F <- G, A <- x, B <- 1
+            THEOREM x = 1 => Op(x) = Op(1) BY I(Op)!Congruent
+
+            an assumption that contradicts an inferred kind
+            EXTENDS Start_proof; ASSUME «First \\notin Int|First > 1000»; THEOREM Spec => []Invariant; <1> QED BY Typed
+
+            an assumption without a translation that contradicts an inferred kind
+            EXTENDS Start_proof; ASSUME «\\A n : n = First => n \\notin Int|First = 3»; THEOREM Spec => []Invariant; <1> QED BY Typed
+
+            induction: an assumption without a translation that contradicts an inferred kind
+            CONSTANT N; ASSUME N > 0 /\\ «N = "none"|(N = 2 \\/ N = "none")»; COUNTER(N); Invariant == x \\in Nat; THEOREM Spec => []Invariant
+
+            induction: a function with an undefined value in a dead branch
+            EXTENDS Sequences; CONSTANT S; ASSUME S # {}; VARIABLES x, v; Next == (x < 0 => [m \\in S |-> Head(<<>>)] \\in v) /\\ x' = x + 1 /\\ v' = v
+            Spec == x = 0 /\\ v = {[m \\in S |-> 0]} /\\ [][Next]_<<x, v>>; Invariant == x >= 0 /\\ «x < 500|TRUE»; THEOREM Spec => []Invariant
+
+            induction: a set with an undefined element in a dead branch
+            EXTENDS Sequences; VARIABLES x, v; Next == (x < 0 => {x, Head(<<>>)} \\in v) /\\ x' = x + 1 /\\ v' = v
+            Spec == x = 0 /\\ v = {{0}} /\\ [][Next]_<<x, v>>; Invariant == x >= 0 /\\ «x < 500|TRUE»; THEOREM Spec => []Invariant
+
+            induction: a sequence of records with a missing field in a dead branch
+            EXTENDS Sequences; VARIABLES x, v; Next == (x < 0 => Append(<<>>, [a |-> [b |-> 1].c]) \\in v) /\\ x' = x + 1 /\\ v' = v
+            Spec == x = 0 /\\ v = {Append(<<>>, [a |-> 0])} /\\ [][Next]_<<x, v>>; Invariant == x >= 0 /\\ «x < 500|TRUE»; THEOREM Spec => []Invariant
+
+            induction: sets whose conditions apply a function outside its domain in a dead branch
+            VARIABLES x, v; One == {g \\in {[i \\in {1} |-> i + 1]} : g[3] = 4}; Two == {g \\in {[i \\in {1} |-> 2 * i]} : g[3] = 6}
+            Next == (x < 0 => One \\in v /\\ Two \\in v) /\\ x' = x + 1 /\\ v' = v
+            Spec == x = 0 /\\ v = {{[i \\in {1} |-> 0]}} /\\ [][Next]_<<x, v>>; Invariant == x >= 0 /\\ «x < 500|TRUE»; THEOREM Spec => []Invariant
+
+            induction: the initial predicate is defined only by the invariant
+            CONSTANT x_max; ASSUME x_max \\in «Int|Nat \\ {0}»; VARIABLE x; Spec == (CASE x_max > 0 -> x = 1) /\\ [][x' = x]_x
+            Invariant == x_max > 0 /\\ x = 1; THEOREM Spec => []Invariant
+
+            induction: the same with a chosen value
+            CONSTANT c; ASSUME c \\in «Int|Nat \\ {0}»; VARIABLE x; Spec == (\\E k \\in Nat : CASE k + c > 0 -> x = 1) /\\ [][x' = x]_x
+            Invariant == c > 0 /\\ x = 1; THEOREM Spec => []Invariant
+
+            induction: an assumption is defined only by itself
+            CONSTANT c; ASSUME c \\in Int /\\ (CASE c > 0 -> c > 0«| [] OTHER -> FALSE»); COUNTER(3); Invariant == x \\in Nat /\\ c > 0
+            THEOREM Spec => []Invariant
+
+            induction: a bound name that the encoding uses too
+            CONSTANT S; VARIABLE f; Next == \\E any \\in S : f' = [p \\in S |-> IF p = any THEN 0 ELSE f[p] «+|*» 1]
+            Spec == f = [p \\in S |-> 0] /\\ [][Next]_f; Invariant == \\A p \\in S : f[p] < 500; THEOREM Spec => []Invariant
+
+            induction: a lemma that needs the inferred kind of a variable
+            VARIABLES m, x; Next == m' = m /\\ x' = IF m = "safe" THEN 0 ELSE 1; Spec == m = "safe" /\\ x = 0 /\\ [][Next]_<<m, x>>
+            Zero == x = 0; Invariant == «TRUE|m = "safe"» /\\ Zero; THEOREM Spec => []Zero; LEMMA Invariant /\\ [Next]_<<m, x>> => Zero'
+
             induction: further conjuncts of the specification
             COUNTER(9); Invariant == x \\in 0 .. 3; THEOREM Spec /\\ [](x < «5|4») => []Invariant
 
@@ -370,6 +438,33 @@ class FalseTheoremsTest {
     @MethodSource("validProofs")
     void aValidProofIsNotRefuted(Entry entry) throws IOException {
         expect(entry, Duration.ofMillis(300), ProofVerdict.PROVED, ProofVerdict.UNKNOWN);
+    }
+
+    @Test
+    void aBundledTheoremIsAnAxiomOnlyAboutTheBundledDefinitions() throws IOException {
+        Path root = module("Root", "EXTENDS QuorumTheorems; THEOREM ASSUME NEW S, NEW Q \\in QuorumSystem(S), NEW A \\in Q "
+                + "PROVE A \\cap A # {} BY QuorumsIntersect");
+        Supplier<ProofVerdict> verdict = () -> new ProofChecker().check(root, List.of(), leaf -> { }).verdict();
+        assertThat(verdict.get()).isEqualTo(ProofVerdict.PROVED);
+
+        Files.write(folder.resolve("Quorum.tla"), BundledModules.bytes("Quorum.tla").orElseThrow());
+        assertThat(verdict.get()).as("with a copy").isEqualTo(ProofVerdict.PROVED);
+
+        module("Quorum", "QuorumSystem(S) == SUBSET (SUBSET S)");
+        assertThat(verdict.get()).as("with another definition").isEqualTo(ProofVerdict.UNKNOWN);
+
+        module("Quorum", "CONSTANT QuorumSystem(_)");
+        assertThat(verdict.get()).as("with a constant").isEqualTo(ProofVerdict.UNKNOWN);
+    }
+
+    @Test
+    void allThatIsTakenForGrantedAboutConstantsIsListed() throws IOException {
+        Path root = module("Root", "EXTENDS Sequences, FiniteSets; CONSTANTS Cost, Rows, S; ASSUME Some == 1 \\in DOMAIN Cost /\\ Len(Rows) > 0; "
+                + "ASSUME Large == Cardinality(S) > 1; COUNTER(Cost[1] + Len(Rows[1])); Invariant == x \\in Nat; THEOREM Spec => []Invariant");
+
+        assertThat(new Prover().prove(root, List.of(), each -> { }).rests()).contains(
+                "Cost is a function, each of whose values is a whole number", "Rows is a sequence, each of whose elements is a sequence",
+                "the sets that Large counts are finite");
     }
 
     @Test

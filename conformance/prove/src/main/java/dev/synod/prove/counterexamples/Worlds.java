@@ -82,6 +82,12 @@ public final class Worlds implements AutoCloseable {
         return worlds.get(number);
     }
 
+    /** Returns values of the constants that the solver finds for the assumptions, with so many values of each sort. Nothing has checked them. */
+    public static Optional<Map<String, Value>> constants(Induction induction, int size) {
+        return Optional.ofNullable(World.constants(induction, new Universe(size, -1, size + 1, induction.specification().texts())))
+                .map(Candidate::constants);
+    }
+
     private Universe universe(int number) {
         int[] size = sizes.get(number);
         Universe universe = new Universe(1, -1, size[size.length - 1], specification.texts());

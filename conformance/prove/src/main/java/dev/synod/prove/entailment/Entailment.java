@@ -9,6 +9,7 @@ import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.Formula;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -45,8 +46,13 @@ public final class Entailment {
 
     /** Tries to prove a claim. */
     public Answer prove(Claim claim) {
+        return prove(claim, translation -> true);
+    }
+
+    /** Tries to prove a claim. Each translation in which that succeeds must also pass a test. */
+    public Answer prove(Claim claim, Predicate<Translation> test) {
         for (Claim part : new Opening(settings.specification()).of(claim)) {
-            Answer answer = proved(part);
+            Answer answer = proved(part, test);
             if (!answer.proved()) {
                 return answer;
             }
@@ -54,14 +60,15 @@ public final class Entailment {
         return new Answer(true, "");
     }
 
-    private Answer proved(Claim claim) {
+    private Answer proved(Claim claim, Predicate<Translation> test) {
         Knowledge known = new Knowledge(true);
         Set<Formula> meant = new HashSet<>();
         for (int i = 0; i < MOST; i++) {
             Deadline.checkNow();
             try (Context z3 = Z3Library.open()) {
-                return new Translation(settings, z3, null, known, meant, claim).failure().map(reason -> new Answer(false, reason))
-                        .orElse(new Answer(true, ""));
+                Translation translation = new Translation(settings, z3, null, known, meant, claim);
+                return translation.failure().map(reason -> new Answer(false, reason)).orElseGet(() -> test.test(translation)
+                        ? new Answer(true, "") : new Answer(false, "The encoding has added a fact that is false"));
             } catch (Knowledge.Again e) {
                 // More is known of the kinds now, so the translation starts again.
             } catch (UntranslatableException e) {

@@ -1,6 +1,8 @@
 package dev.synod.prove.entailment;
 
 import dev.synod.prove.Claim;
+import dev.synod.prove.encoding.sorted.Evaluator;
+import dev.synod.prove.encoding.sorted.Val;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
@@ -14,6 +16,7 @@ import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +37,14 @@ public final class Sorted {
         return spec.sources().toString();
     }
 
-    /** Returns whether a leaf follows from those of its facts that this encoding can express. */
-    public boolean proves(Leaf leaf) {
+    /**
+     * Returns whether a leaf follows from those of its facts that this encoding can express.
+     *
+     * @param test what each translation must pass; it is given the values of the constants and variables
+     */
+    public boolean proves(Leaf leaf, BiPredicate<Evaluator, List<Val>> test) {
         Claim claim = claim(leaf, new Formulas(spec, leaf.position(), leaf::isUsable, true), false);
-        return claim != null && entailment.prove(claim).proved();
+        return claim != null && entailment.prove(claim, translation -> test.test(translation.evaluator, translation.symbols())).proved();
     }
 
     /** Returns a term as a formula; null if it has none. */

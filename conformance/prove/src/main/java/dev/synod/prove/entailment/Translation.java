@@ -122,6 +122,19 @@ public final class Translation {
         }
     }
 
+    /** Returns the values of the module's constants and variables, of the primed variables, and of the claim's own constants. */
+    List<Val> symbols() {
+        List<Val> all = new ArrayList<>(constants.values());
+        all.addAll(evaluator.state.values());
+        all.addAll(evaluator.unsaid.values());
+        known.constants().forEach((name, kind) -> {
+            if (specification.isConstant(name)) {
+                all.add(values.symbol(kind, name, List.of()));
+            }
+        });
+        return all;
+    }
+
     private Scope names(Scope outer, boolean open) {
         Scope result = outer;
         for (Claim.Name name : claim.names()) {

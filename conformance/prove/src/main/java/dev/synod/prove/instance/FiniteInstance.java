@@ -14,6 +14,7 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.spec.Builtin;
@@ -47,7 +48,7 @@ public final class FiniteInstance {
     private static final int MOST_STATES = 2000;
     private static final long EVALUATION_NANOS = 2_000_000_000L;
     /** The elements that stand for an infinite set in an existential quantifier. */
-    private static final ArraySet NUMBERS = ArraySet.of(IntValue.of(0), IntValue.of(1), IntValue.of(2));
+    private static final List<Value> ELEMENTS = List.of(IntValue.of(0), IntValue.of(1), IntValue.of(2), TupleValue.EMPTY);
 
     private final Map<String, Value> constants;
     private final Engine engine;
@@ -56,6 +57,8 @@ public final class FiniteInstance {
     private final List<Item> next = new ArrayList<>();
     private final List<Item> constraints = new ArrayList<>();
     private final IdentityHashMap<Expr, Optional<Value>> known = new IdentityHashMap<>();
+    /** Whether {@code x \in S} is narrowed too. That loses states where it is only a test, so it is done only if there are none otherwise. */
+    private boolean narrowsVariables;
 
     /** Creates an instance without behaviours. A definition {@code None == CHOOSE v : v \notin S} gets a model value of its own. */
     public FiniteInstance(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms) {
@@ -83,10 +86,20 @@ public final class FiniteInstance {
         if (formula == null || !formula.rest().stream().allMatch(part -> isFairness(part.expr()))) {
             return false;
         }
+        formula.parts(When.ALWAYS).forEach(part -> constraints.add(new Item(part.expr(), part.context())));
+        specify(formula);
+        if (!initial.isEmpty() && initialStates().isEmpty()) {
+            narrowsVariables = true;
+            specify(formula);
+        }
+        return !initial.isEmpty() && !next.isEmpty();
+    }
+
+    private void specify(TemporalFormula formula) {
+        initial.clear();
+        next.clear();
         formula.parts(When.INITIAL).forEach(part -> initial.add(bounded(part.expr(), part.context())));
         formula.parts(When.STEP).forEach(part -> next.add(bounded(part.formula(), part.context())));
-        formula.parts(When.ALWAYS).forEach(part -> constraints.add(new Item(part.expr(), part.context())));
-        return !initial.isEmpty() && !next.isEmpty();
     }
 
     private static boolean isFairness(Expr expr) {
@@ -110,6 +123,8 @@ public final class FiniteInstance {
         Definition definition = engine.definition(expr);
         if (expr instanceof Expr.Op op && (op.is(Builtin.AND) || op.is(Builtin.OR))) {
             return new Expr.Op(op.operator(), op.operands().stream().map(part -> bounded(part, samples)).toList(), op.position());
+        } else if (narrowsVariables && expr instanceof Expr.Op in && in.is(Builtin.IN)) {
+            return new Expr.Op(Builtin.IN, List.of(in.operand(0), narrowed(in.operand(1), samples)), in.position());
         } else if (expr instanceof Expr.Let let) {
             return new Expr.Let(let.definitions(), bounded(let.body(), samples), let.position());
         } else if (definition != null && definition.kind() == Definition.Kind.OPERATOR && !definition.isNested()) {
@@ -125,13 +140,28 @@ public final class FiniteInstance {
 
     private Expr.Range bounded(Expr.Range range, Map<Symbol.Bound, Value> samples) {
         Expr set = range.set();
-        if (set != null && set.level() == Level.CONSTANT && Exprs.free(set).isEmpty() && constant(set) instanceof SetValue all
-                && !all.isEnumerable()) {
-            Symbol.Bound name = new Symbol.Bound("sample", 0, set.position());
-            samples.put(name, NUMBERS.filter(number -> Boolean.TRUE.equals(attempt(() -> all.contains(number)))));
-            return new Expr.Range(range.symbols(), range.tuple(), Exprs.name(name));
+        return set == null ? range : new Expr.Range(range.symbols(), range.tuple(), narrowed(set, samples));
+    }
+
+    /** Returns a finite subset of an infinite constant set, and any other set as it is. */
+    private Expr narrowed(Expr set, Map<Symbol.Bound, Value> samples) {
+        if (set.level() != Level.CONSTANT || !Exprs.free(set).isEmpty() || !(constant(set) instanceof SetValue all) || all.isEnumerable()) {
+            return set;
         }
-        return range;
+        Definition definition = engine.definition(set);
+        if (set instanceof Expr.Op op && op.is(Builtin.FUNCTIONS)) {
+            return new Expr.Op(Builtin.FUNCTIONS, List.of(op.operand(0), narrowed(op.operand(1), samples)), op.position());
+        } else if (set instanceof Expr.Op op && (op.is(Builtin.SUBSETS) || op.is(Builtin.PRODUCT) || op.is(Builtin.CUP))) {
+            return new Expr.Op(op.operator(), op.operands().stream().map(part -> narrowed(part, samples)).toList(), op.position());
+        } else if (set instanceof Expr.Fields fields) {
+            return new Expr.Fields(true, fields.names(), fields.values().stream().map(part -> narrowed(part, samples)).toList(),
+                    fields.position());
+        } else if (definition != null && definition.kind() == Definition.Kind.OPERATOR && !definition.source().builtIn()) {
+            return narrowed(Exprs.unfold(definition, set.parts()), samples);
+        }
+        Symbol.Bound name = new Symbol.Bound("sample", 0, set.position());
+        samples.put(name, ArraySet.of(ELEMENTS.stream().filter(one -> Boolean.TRUE.equals(attempt(() -> all.contains(one)))).toList()));
+        return Exprs.name(name);
     }
 
     /** Returns the engine. */

@@ -8,10 +8,12 @@ import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
+import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.spec.Builtin;
@@ -24,6 +26,7 @@ import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +50,9 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Instances {
     private static final int TRIALS = 60;
+    private static final int TRIALS_WITH_MODEL = 600;
     private static final int LARGEST_CHOICE = 5000;
+    private static final int USUAL_SIZE = 3;
     private static final int LARGEST_SIZE = 5;
     private static final double FIRST_OPTION = 0.6;
 
@@ -130,20 +135,27 @@ public final class Instances {
      * @param usual whether to prefer the usual values, such as all majorities for a set of quorums
      */
     public Optional<FiniteInstance> guess(int size, boolean usual, Random random) {
+        return guess(Map.of(), atoms, size, usual, random);
+    }
+
+    /** Guesses the constants that are not given. */
+    private Optional<FiniteInstance> guess(Map<String, Value> given, Atoms words, int size, boolean usual, Random random) {
         List<Symbol> order = Stream.concat(prefixes.keySet().stream().filter(constant -> !bounds.containsKey(constant)),
-                prefixes.keySet().stream().filter(bounds::containsKey)).toList();
+                prefixes.keySet().stream().filter(bounds::containsKey)).filter(constant -> !given.containsKey(constant.name())).toList();
+        int trials = given.isEmpty() ? TRIALS : TRIALS_WITH_MODEL;
         Set<Map<String, Value>> tried = new HashSet<>();
-        for (int trial = 0; trial < TRIALS && order.stream().allMatch(constant -> constant.arity() == 0); trial++) {
-            Map<String, Value> values = new LinkedHashMap<>();
+        for (int trial = 0; trial < trials && order.stream().allMatch(constant -> constant.arity() == 0); trial++) {
+            Map<String, Value> values = new LinkedHashMap<>(given);
             for (Symbol constant : order) {
-                List<Value> options = options(constant, size, values, random).stream()
+                List<Value> options = options(constant, size, values, words, random).stream()
                         .filter(value -> admissible.test(constant.name(), value)).toList();
                 if (!options.isEmpty()) {
                     boolean first = usual ? trial == 0 || random.nextDouble() < FIRST_OPTION : !bounds.containsKey(constant);
                     values.put(constant.name(), options.get(first ? 0 : usual ? random.nextInt(options.size()) : options.size() - 1));
                 }
             }
-            Optional<FiniteInstance> found = values.size() == order.size() && tried.add(values) ? usable(values, atoms) : Optional.empty();
+            Optional<FiniteInstance> found = values.size() == prefixes.size() && tried.add(values) ? usable(values, words)
+                    : Optional.empty();
             if (found.isPresent()) {
                 return found;
             }
@@ -152,10 +164,11 @@ public final class Instances {
     }
 
     /** Returns values to try for a constant, the most likely first. */
-    private List<Value> options(Symbol constant, int size, Map<String, Value> earlier, Random random) {
-        List<Value> small = Stream.of(size, size - 1, 1, 0, size + 1).<Value>map(IntValue::of).toList();
+    private List<Value> options(Symbol constant, int size, Map<String, Value> earlier, Atoms words, Random random) {
+        List<Value> small = Stream.concat(Stream.of(size, size - 1, 1, 0, size + 1).map(IntValue::of), near(constant)).distinct()
+                .map(Value.class::cast).toList();
         Expr bound = bounds.get(constant);
-        if (bound != null && new FiniteInstance(spec, earlier, atoms).constant(bound.parts().get(1)) instanceof SetValue set) {
+        if (bound != null && new FiniteInstance(spec, earlier, words).constant(bound.parts().get(1)) instanceof SetValue set) {
             try {
                 return bound.is(Builtin.IN) ? elements(set, small, random) : subsets(set, size, random);
             } catch (EvalException | LimitException e) {
@@ -163,14 +176,26 @@ public final class Instances {
             }
         }
         List<Value> own = new ArrayList<>();
-        own.add(ArraySet.of(IntStream.rangeClosed(1, size).mapToObj(i -> atoms.model(prefixes.get(constant) + i)).toList()));
+        own.add(ArraySet.of(IntStream.rangeClosed(1, size).mapToObj(i -> words.model(prefixes.get(constant) + i)).toList()));
         earlier.values().stream().filter(value -> value instanceof ArraySet set && set.allMatch(Atom.class::isInstance))
                 .forEach(set -> own.add(majorities(Sets.subsets((ArraySet) set).explicit())));
         own.add(Sets.interval(IntValue.of(1), IntValue.of(size)).explicit());
         if (sets.contains(constant)) {
             return List.copyOf(own);
         }
-        return numbers.contains(constant) ? small : List.of(atoms.model(constant.name()), own.get(0), small.get(0), BoolValue.TRUE);
+        return numbers.contains(constant) ? small : List.of(words.model(constant.name()), own.get(0), small.get(0), BoolValue.TRUE);
+    }
+
+    /** Returns the numbers next to the large ones that are assumed together with a constant, as in {@code N > 100}. */
+    private Stream<IntValue> near(Symbol constant) {
+        List<IntValue> found = new ArrayList<>();
+        assumptions.stream().filter(assumption -> Exprs.declared(assumption).contains(constant))
+                .forEach(assumption -> Exprs.reach(assumption, new HashSet<>(), part -> {
+                    if (part instanceof Expr.Literal literal && literal.value() instanceof BigInteger number && number.bitLength() > 2) {
+                        Stream.of(1, 0, -1).forEach(by -> found.add(IntValue.of(number.add(BigInteger.valueOf(by)))));
+                    }
+                }));
+        return found.stream();
     }
 
     private static List<Value> elements(SetValue set, List<Value> small, Random random) {
@@ -197,6 +222,37 @@ public final class Instances {
         return sets.filter(set -> 2 * SetValue.cast(set).explicit().size() > whole);
     }
 
+    /** Returns the instance for some values of the constants, if they satisfy the assumptions. Each other constant is a model value. */
+    Optional<FiniteInstance> of(Map<String, dev.synod.trace.Value> given) {
+        Map<String, Value> values = new LinkedHashMap<>();
+        spec.constants().stream().filter(constant -> constant.arity() == 0).map(Symbol::name)
+                .forEach(name -> values.put(name, converted(given.getOrDefault(name, new dev.synod.trace.Value.Model(name)))));
+        return values.entrySet().stream().allMatch(each -> admissible.test(each.getKey(), each.getValue())) ? usable(values, atoms)
+                : Optional.empty();
+    }
+
+    private Value converted(dev.synod.trace.Value value) {
+        Map<Value, Value> entries = new LinkedHashMap<>();
+        if (value instanceof dev.synod.trace.Value.Int number) {
+            return IntValue.of(number.value());
+        } else if (value instanceof dev.synod.trace.Value.Bool truth) {
+            return BoolValue.of(truth.value());
+        } else if (value instanceof dev.synod.trace.Value.Str text) {
+            return atoms.string(text.value());
+        } else if (value instanceof dev.synod.trace.Value.Model model) {
+            return atoms.model(model.name());
+        } else if (value instanceof dev.synod.trace.Value.SetOf set) {
+            return ArraySet.of(set.elements().stream().map(this::converted).toList());
+        } else if (value instanceof dev.synod.trace.Value.Tup tuple) {
+            return TupleValue.of(tuple.elements().stream().map(this::converted).toList());
+        } else if (value instanceof dev.synod.trace.Value.Rec record) {
+            record.fields().forEach((name, field) -> entries.put(atoms.string(name), converted(field)));
+        } else if (value instanceof dev.synod.trace.Value.Fun function) {
+            function.entries().forEach(entry -> entries.put(converted(entry.key()), converted(entry.value())));
+        }
+        return FunctionValue.of(entries);
+    }
+
     /** Returns the instances of the models {@code M.cfg} and {@code MCM.cfg} beside a module, for each module M that it uses. */
     public List<FiniteInstance> ofModels(Path module, List<Path> library) {
         List<FiniteInstance> found = new ArrayList<>();
@@ -214,18 +270,20 @@ public final class Instances {
         return found;
     }
 
-    /** Takes only the constants: with a model's other overrides it would be another specification. */
+    /** Takes only the constants: with a model's other overrides it would be another specification. Those that it lacks are guessed. */
     private Optional<FiniteInstance> ofModel(Engine model) {
         Map<String, Value> values = new LinkedHashMap<>();
         for (Symbol constant : spec.constants()) {
             Symbol there = model.spec().names().get(constant.name());
-            if (there == null || there.arity() > 0) {
-                return Optional.empty();
+            if (there != null && there.arity() == 0) {
+                values.put(constant.name(), new Evaluator(model).value(Exprs.name(there)).settled());
             }
-            values.put(constant.name(), new Evaluator(model).value(Exprs.name(there)).settled());
         }
-        return values.entrySet().stream().allMatch(each -> admissible.test(each.getKey(), each.getValue())) ? usable(values, model.atoms())
-                : Optional.empty();
+        if (!values.entrySet().stream().allMatch(each -> admissible.test(each.getKey(), each.getValue()))) {
+            return Optional.empty();
+        }
+        return values.size() == prefixes.size() ? usable(values, model.atoms())
+                : guess(values, model.atoms(), USUAL_SIZE, true, new Random(Walks.SEED));
     }
 
     private Optional<FiniteInstance> usable(Map<String, Value> values, Atoms words) {

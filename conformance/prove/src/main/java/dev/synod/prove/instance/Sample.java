@@ -4,6 +4,7 @@ import dev.synod.engine.State;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.spec.resolved.Expr;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,13 @@ public record Sample(FiniteInstance instance, State state) {
     /** Returns some of the states that follow this one and differ from it. */
     public List<Sample> successors() {
         return instance.successors(state).stream().filter(next -> !next.equals(state)).map(next -> new Sample(instance, next)).toList();
+    }
+
+    /** Returns the indices of the variables that have other values in another state. */
+    BitSet changes(Sample next) {
+        BitSet changed = new BitSet();
+        instance.engine().variables().forEach(v -> changed.set(v.index(), !state.get(v).equals(next.state().get(v))));
+        return changed;
     }
 
     /** Returns the constants and variables with their values. */

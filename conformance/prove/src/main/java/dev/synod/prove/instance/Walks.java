@@ -46,9 +46,7 @@ public final class Walks {
     private static @Nullable Sample step(Sample from, Map<BitSet, Double> weights, Random random) {
         Map<BitSet, List<Sample>> kinds = new LinkedHashMap<>();
         for (Sample next : from.successors()) {
-            BitSet changed = new BitSet();
-            from.instance().engine().variables().forEach(v -> changed.set(v.index(), !from.state().get(v).equals(next.state().get(v))));
-            kinds.computeIfAbsent(changed, key -> new ArrayList<>()).add(next);
+            kinds.computeIfAbsent(from.changes(next), key -> new ArrayList<>()).add(next);
         }
         double total = 0;
         Sample chosen = null;

@@ -2,6 +2,7 @@ package dev.synod.prove.language;
 
 import dev.synod.prove.counterexamples.leaves.Refuter;
 import dev.synod.prove.entailment.Sorted;
+import dev.synod.prove.instance.AddedFacts;
 import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.obligations.Leaf;
@@ -33,7 +34,7 @@ final class Backends {
         NONE,
         /** The kernel has accepted it. */
         KERNEL,
-        /** Only the sorted encoding, which is much larger, has proved it. */
+        /** Only the sorted encoding has proved it, and sampled values have satisfied the facts that this adds. */
         SORTED
     }
 
@@ -102,14 +103,14 @@ final class Backends {
             return false;
         }
         // The sorted encoding takes the leaf from the caller's proof, and so nothing from a search.
-        boolean bySorts = !unsorted && portfolio.sorted() && Deadline.within(time.dividedBy(6), () -> sorted.proves(cited.leaf()), false);
-        if (!bySorts) {
-            Deadline.within(time, search::prove, false);
-        }
+        boolean bySorts = !unsorted && portfolio.sorted()
+                && Deadline.within(time.dividedBy(6), () -> sorted.proves(cited.leaf(), AddedFacts::holdForSampledValues), false);
+        // What the sorted encoding has proved is unconfirmed unless the kernel proves it too.
+        Deadline.within(time, search::prove, false);
         if (scripts != null) {
             scripts.accept(Deadline.unlimited(proof::scripts));
         }
-        if (bySorts && exact != null) {
+        if (bySorts && !proof.isProved() && exact != null) {
             ProofCache.add(exact);
         } else if (cache != null) {
             proof.remember(cache);

@@ -3,6 +3,8 @@ package dev.synod.prove.language;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
+import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.instance.InferredKinds;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.SpotCheck;
 import dev.synod.prove.language.CheckedLeaf.Standing;
@@ -11,6 +13,9 @@ import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Walk;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
@@ -41,6 +46,7 @@ import org.jspecify.annotations.NullMarked;
 /** One run of the checker: a module's theorems, and the theorems of other modules that these use. */
 @NullMarked
 final class ProofRun {
+    private static final String CONSISTENCY = "The consistency of the assumptions";
     private static final String INNER = "Theorems of an inner module are not checked. Move the module to a file of its own";
 
     private final List<Path> folders = new ArrayList<>();
@@ -52,6 +58,7 @@ final class ProofRun {
     private final Map<String, Boolean> inductions = new HashMap<>();
     private final Set<String> rests = new TreeSet<>();
     private final Map<ModuleProofs, Set<Fact>> assumptions = new LinkedHashMap<>();
+    private final List<String> conflicts = new ArrayList<>();
     private final Specification syntax;
     private final ModuleProofs root;
     private final Path rootFile;
@@ -87,11 +94,12 @@ final class ProofRun {
         assumptions.forEach((module, facts) -> {
             List<Fact> contradictory = module.contradictory(List.copyOf(facts));
             if (!contradictory.isEmpty()) {
-                all.add(unchecked("The consistency of the assumptions", ModuleProofs.origin(contradictory.get(0).position()),
+                all.add(unchecked(CONSISTENCY, ModuleProofs.origin(contradictory.get(0).position()),
                         "The assumptions that the proofs use contradict each other, so anything would follow from them: "
                                 + String.join(", ", contradictory.stream().map(ProofRun::named).toList())));
             }
         });
+        conflicts.forEach(why -> all.add(unchecked(CONSISTENCY, syntax.module().origin(), why)));
         return new CheckedProof(syntax.root(), all, List.copyOf(rests));
     }
 
@@ -134,7 +142,7 @@ final class ProofRun {
             }
         }
         theorem.leaves().stream().filter(module::isProvedBySorts)
-                .forEach(leaf -> rests.add("the sorted encoding at " + leaf.position() + " (trusted)"));
+                .forEach(leaf -> rests.add("the sorted encoding at " + leaf.position() + " (unconfirmed)"));
         Set<String> upTo = new TreeSet<>();
         for (Fact fact : theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream()).distinct().toList()) {
             Fact.Source source = fact.source();
@@ -174,10 +182,25 @@ final class ProofRun {
             ProofResult result = (cache == null ? prover : prover.remembering(cache)).prove(file, folders, obligation -> { });
             // The solver comes first, and every report names it.
             result.rests().stream().skip(1).forEach(rests::add);
+            if (result.verdict() == ProofVerdict.PROVED && settings.portfolio().sorted()) {
+                conflict(file).ifPresent(conflicts::add);
+            }
             return result.verdict() == ProofVerdict.PROVED;
         } catch (UnusableInputException e) {
             return false;
         }
+    }
+
+    /** An automatic proof has not seen the assumptions that this module adds, which may contradict the kinds that it has inferred. */
+    private Optional<String> conflict(Path file) {
+        FlatModule proved = FlatModule.read(file, folders, Map.of());
+        FlatModule whole = new FlatModule(root.spec(), syntax);
+        if (whole.assumptions().size() == proved.assumptions().size()) {
+            return Optional.empty();
+        }
+        Induction induction = new Induction(proved, ProofModule.INVARIANT, Set.of(), Map.of());
+        induction.translate(Z3Library::open, null, true).logic.z3.close();
+        return InferredKinds.conflict(induction, whole, rootFile, folders);
     }
 
     private boolean isExtended(String name, String by) {

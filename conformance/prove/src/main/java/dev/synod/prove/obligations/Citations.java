@@ -27,6 +27,7 @@ final class Citations {
     private final ResolvedSpec spec;
     private final Translator translator;
     private final List<Leaf> leaves;
+    private final Library library;
 
     /** The facts that are cited, and the scope with the cited definitions. */
     record Cited(Scope scope, List<Fact> facts, Set<String> pragmas) {
@@ -37,11 +38,12 @@ final class Citations {
         this.spec = spec;
         this.translator = translator;
         this.leaves = leaves;
+        library = new Library(translator);
     }
 
-    static Fact.Source source(Definition statement) {
+    Fact.Source source(Definition statement) {
         Fact.Kind kind = statement.kind() == Definition.Kind.ASSUMPTION ? Fact.Kind.ASSUMPTION
-                : statement.source().builtIn() ? Fact.Kind.LIBRARY : Fact.Kind.THEOREM;
+                : library.hasAxiom(statement) ? Fact.Kind.LIBRARY : Fact.Kind.THEOREM;
         return new Fact.Source(kind, statement.source().name(), statement.body().position());
     }
 
@@ -92,6 +94,7 @@ final class Citations {
 
     /** Adds a theorem of an instance. It holds only if the instantiated module's assumptions do, so those of this module are added too. */
     private Scope instantiated(Definition theorem, List<Expr> arguments, Scope scope, Set<Fact> facts) {
+        Instantiations.check(theorem, arguments, translator);
         Term formula = translator.within(theorem, arguments, theorem.body());
         List<Fact> assumptions = scope.facts().stream()
                 .filter(fact -> fact.source() != null && fact.source().kind() == Fact.Kind.ASSUMPTION).toList();
@@ -100,9 +103,7 @@ final class Citations {
             Term premise = translator.within(theorem, arguments, expr);
             Optional<Fact> same = assumptions.stream().filter(fact -> premise.equals(fact.formula())).findFirst();
             same.ifPresent(facts::add);
-            boolean trivial = premise.is(Op.AND) && premise.args().size() == 1 && premise.arg(0).is(Op.EQ)
-                    && premise.arg(0).arg(0).equals(premise.arg(0).arg(1));
-            if (same.isEmpty() && !trivial) {
+            if (same.isEmpty()) {
                 open.add(premise);
             }
         }

@@ -71,7 +71,7 @@ public final class Walk {
         for (Step unit : spec.statements()) {
             boolean own = unit.position().module().equals(spec.name());
             String name = unit.name() == null ? unit.position().module() + ":" + unit.position().line() : unit.name().name();
-            Fact.Source source = unit.name() != null ? Citations.source(unit.name())
+            Fact.Source source = unit.name() != null ? citations.source(unit.name())
                     : new Fact.Source(unit.claim() instanceof Step.Assume ? Fact.Kind.ASSUMPTION
                             : Fact.Kind.THEOREM, name, unit.position());
             scope = unit(unit, source, own, scope);

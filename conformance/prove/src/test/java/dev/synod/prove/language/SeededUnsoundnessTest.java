@@ -4,15 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.synod.prove.language.Trial.Mode;
-import java.io.File;
 import java.io.IOException;
-import java.lang.reflect.Method;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import javax.tools.ToolProvider;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,23 +75,6 @@ class SeededUnsoundnessTest {
         }
     }
 
-    /** Loads the prover and its tests again, and shares the rest, since Z3's native library can be loaded only once. */
-    private static final class Copy extends URLClassLoader {
-        Copy(Path changed) throws IOException {
-            super(new URL[] {changed.toUri().toURL(), home(ProofChecker.class), home(Trial.class)}, Trial.class.getClassLoader());
-        }
-
-        private static URL home(Class<?> type) {
-            return type.getProtectionDomain().getCodeSource().getLocation();
-        }
-
-        @Override
-        protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            Class<?> loaded = findLoadedClass(name);
-            return loaded != null ? loaded : name.startsWith("dev.synod.prove.") ? findClass(name) : super.loadClass(name, resolve);
-        }
-    }
-
     /** Returns the first wrong verdict; empty if there is none. This runs in the copy. */
     static String search(String name, Path folder) throws IOException {
         Mode mode = Mode.valueOf(name);
@@ -112,20 +89,8 @@ class SeededUnsoundnessTest {
     @FieldSource("BUGS")
     void isFound(Bug bug, @TempDir Path folder) throws IOException, ReflectiveOperationException {
         assumeTrue(bug.name().contains(System.getProperty("synod.bug", "")));
-        Path original = Path.of("src/main/java/dev/synod/prove", bug.file() + ".java");
-        String text = Files.readString(original);
-        for (int i = 0; i < bug.edits().size(); i += 2) {
-            assertThat(text).containsOnlyOnce(bug.edits().get(i));
-            text = text.replace(bug.edits().get(i), bug.edits().get(i + 1));
-        }
-        Path source = Files.writeString(folder.resolve(original.getFileName()), text);
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-d", folder.toString(), "-cp",
-                System.getProperty("java.class.path") + File.pathSeparator + "target/classes", source.toString())).isZero();
-
-        try (Copy copy = new Copy(folder)) {
-            Method search = copy.loadClass(getClass().getName()).getDeclaredMethod("search", String.class, Path.class);
-            search.setAccessible(true);
-            String found = (String) search.invoke(null, bug.mode().name(), folder);
+        try (SeededCopy copy = new SeededCopy(folder, bug.file(), bug.edits())) {
+            String found = copy.call(getClass(), "search", bug.mode().name(), folder);
 
             System.out.println(bug + ", " + found);
             assertThat(found).isNotEmpty();

@@ -38,12 +38,30 @@ public final class Definition extends Symbol {
     public record Source(String module, String name, boolean builtIn) {
     }
 
+    /**
+     * What an instance puts in the place of a constant or variable.
+     *
+     * @param value an expression, or a lambda for an operator; it may mention the parameters of the instance's definitions
+     */
+    public record Replacement(Declared declared, Expr value) {
+    }
+
+    /**
+     * How a theorem or assumption of an instance was obtained.
+     *
+     * @param original     the statement in its own module
+     * @param replacements those of all instances on the way
+     */
+    public record Instantiation(Definition original, List<Replacement> replacements) {
+    }
+
     private final Kind kind;
     private final Source source;
     private final List<Bound> parameters;
     private final boolean nested;
     private @Nullable Expr body;
     private List<Expr> premises = List.of();
+    private @Nullable Instantiation instantiation;
     private Level level = Level.CONSTANT;
     private final BitSet levelParameters = new BitSet();
 
@@ -136,6 +154,16 @@ public final class Definition extends Symbol {
     /** Returns what a theorem or assumption of an instance depends on: the instantiated modules' assumptions, after substitution. */
     public List<Expr> premises() {
         return premises;
+    }
+
+    /** Notes that this is a theorem or assumption of an instance. */
+    public void instantiates(Instantiation how) {
+        instantiation = how;
+    }
+
+    /** Returns how a theorem or assumption of an instance was obtained; null for any other definition. */
+    public @Nullable Instantiation instantiation() {
+        return instantiation;
     }
 
     /** Returns whether this is the given operator of a built-in module. */

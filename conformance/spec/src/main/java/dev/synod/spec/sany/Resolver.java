@@ -417,28 +417,19 @@ final class Resolver {
                     new Expr.Call(definition, leading, definition.position()));
         }
         List<Expr> premises = new ArrayList<>();
+        List<Definition.Replacement> replacements = new ArrayList<>();
         for (Instance at = scope.instance(); source instanceof ThmOrAssumpDefNode && at != null; at = at.outer) {
             for (AssumeNode assumption : at.module == null ? new AssumeNode[0] : at.module.getAssumptions()) {
                 premises.add(expr(assumption.getAssume(), Scope.of(at)));
             }
-            for (Map.Entry<OpDeclNode, Expr> entry : at.substitution.entrySet()) {
-                // A theorem about steps or behaviours may rest on a constant having the same value in all states.
-                if (entry.getKey().getKind() == ASTConstants.ConstantDeclKind && Nodes.body(source).getLevel() > 0) {
-                    premises.add(rigid(entry.getValue()));
-                }
-            }
+            at.substitution.forEach((declaration, value) ->
+                    replacements.add(new Definition.Replacement(modules.declared(declaration), value)));
+        }
+        if (source instanceof ThmOrAssumpDefNode && !definition.isNested() && scope.instance() != root) {
+            definition.instantiates(new Definition.Instantiation(definition(source, root), List.copyOf(replacements)));
         }
         definition.define(expr(Nodes.body(source), scope), premises);
         definitions.add(definition);
-    }
-
-    private static Expr rigid(Expr value) {
-        Position at = value.position();
-        if (value instanceof Expr.Lambda operator) {
-            return new Expr.Bind(Binder.FOR_ALL, operator.parameters().stream().map(p -> new Expr.Range(List.of(p), false, null)).toList(),
-                    rigid(operator.body()), at);
-        }
-        return new Expr.Op(Builtin.ALWAYS, List.of(new Expr.Op(Builtin.UNCHANGED, List.of(value), at)), at);
     }
 
     /** Translates the definitions of a LET or of a proof step. Those of an instance are translated where they are used. */

@@ -11,4 +11,7 @@ import dev.synod.spec.Origin;
  * @param at   where it is needed
  * @param what what would be wrong, as the end of a sentence that begins with the place
  */
-public record Need(BoolExpr is, Origin at, String what) {}
+public record Need(BoolExpr is, Origin at, String what) {
+    /** The {@code what} of the condition that a set is finite. */
+    public static final String FINITE = "may ask for the cardinality of an infinite set";
+}

@@ -66,7 +66,7 @@ final class StandardModules {
                 if (name.equals("IsFiniteSet")) {
                     return new Val.Truth(finite);
                 }
-                operands.need(finite, at, "may ask for the cardinality of an infinite set");
+                operands.need(finite, at, Need.FINITE);
                 return new Val.Number(size);
             case "TLC":
                 if (name.equals("Assert")) {

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * What can be done with values, whatever formula they came from: compare them, choose between them, and turn them into terms
@@ -244,6 +245,11 @@ public final class Values {
         return make(kind, sort -> logic.apply(name, sort, parameters));
     }
 
+    /** Returns whether {@link #symbol} uses a solver's name for a part of the value that has another name. */
+    public static boolean isPartOf(String name, String part) {
+        return part.startsWith(name) && (part.length() == name.length() || "./[".indexOf(part.charAt(name.length())) >= 0);
+    }
+
     private static List<Expr<?>> with(List<? extends Expr<?>> terms, Expr<?>... more) {
         List<Expr<?>> all = new ArrayList<>(terms);
         all.addAll(List.of(more));
@@ -378,8 +384,76 @@ public final class Values {
         return logic.apart(maker -> {
             Expr<?> hole = maker.make(sort(kind));
             BoolExpr certain = known.isWithin(kind(value), kind) ? exists(value) : null;
-            return logic.witnesses(List.of(hole), equal(referred(hole, kind), value), certain, logic.yes).get(0);
+            Val referred = referred(hole, kind);
+            return logic.witnesses(List.of(hole), certain == null ? equal(referred, value) : defines(referred, value), certain, logic.yes)
+                    .get(0);
         });
+    }
+
+    /**
+     * Says that a value made of new symbols equals another wherever that is defined. Equality itself cannot be asserted, because the other
+     * may stand in a dead branch: nothing equals an undefined part, and a set with an undefined condition may have other elements when
+     * they are drawn than when they are tested. This formula only gives each symbol a value, so it can always be satisfied.
+     */
+    private BoolExpr defines(Val hole, Val value) {
+        if (hole == Val.NOWHERE || value == Val.NOWHERE || hole instanceof Val.Text text && text.literal() != null) {
+            return logic.yes;
+        } else if (value instanceof Val.Either either) {
+            return logic.and(either.cases().stream().map(c -> logic.implies(c.when(), defines(hole, c.value()))).toList());
+        } else if (value instanceof Val.Thing thing && !(hole instanceof Val.Thing)) {
+            return logic.and(alternatives(kind(hole)).stream().flatMap(kind -> unboxed(thing, kind).stream()
+                    .map(t -> logic.implies(t.when(), defines(hole, make(kind, new PartsOf(t.terms())::next))))).toList());
+        } else if (hole instanceof Val.Either either) {
+            return logic.implies(logic.or(either.cases().stream().map(c -> hasShape(value, c.value())).toList()), logic.or(either.cases()
+                    .stream().map(c -> logic.and(c.when(), hasShape(value, c.value()), defines(c.value(), value))).toList()));
+        } else if (hole instanceof Val.Group set && value instanceof Val.Group other) {
+            return logic.and(subset(set, other), includes(set, other));
+        } else if (hole instanceof Val.Map f && value instanceof Val.Map g) {
+            return logic.and(defines(f.domain(), g.domain()), all(f.domain(), x -> defines(f.at().apply(x), g.at().apply(x))));
+        } else if (hole instanceof Val.Rec r && value instanceof Val.Rec s) {
+            return logic.and(r.fields().keySet().stream()
+                    .map(name -> defines(r.fields().get(name), s.fields().getOrDefault(name, Val.NOWHERE))).toList());
+        } else if (hole instanceof Val.Tuple tuple && isRow(value)) {
+            return logic.and(IntStream.range(0, tuple.parts().size()).mapToObj(i -> defines(tuple.parts().get(i), part(value, i))).toList());
+        } else if (hole instanceof Val.Row row && isRow(value)) {
+            Val.Row other = row(value);
+            return logic.and(logic.equal(row.length(), other.length()), all(interval(logic.number(1), row.length()),
+                    i -> defines(row.at().apply(((Val.Number) i).is()), other.at().apply(((Val.Number) i).is()))));
+        }
+        return equal(hole, value);
+    }
+
+    /** Says that a set has those elements of another that are drawn from it and also pass its test, as all do where it is defined. */
+    private BoolExpr includes(Val.Group set, Val.Group other) {
+        return logic.binding(maker -> {
+            List<BoolExpr> parts = new ArrayList<>();
+            for (Val.Choice choice : other.draw().choices(maker)) {
+                for (Kind kind : alternatives(set.element())) {
+                    for (Terms terms : terms(choice.value(), kind)) {
+                        Val element = make(kind, new PartsOf(terms.terms())::next);
+                        parts.add(logic.all(choice.over(),
+                                logic.implies(logic.and(choice.when(), terms.when(), has(other, element)), has(set, element))));
+                    }
+                }
+            }
+            return logic.and(parts);
+        });
+    }
+
+    /** Returns whether a value has the fields of a record, and the same strings where those of the record are known. */
+    private BoolExpr hasShape(Val value, Val shape) {
+        if (!(value instanceof Val.Rec given) || !(shape instanceof Val.Rec rec) || !given.fields().keySet().equals(rec.fields().keySet())) {
+            return logic.no;
+        }
+        return rec.fields().get("type") instanceof Val.Text type && type.literal() != null ? equal(type, given.fields().get("type"))
+                : logic.yes;
+    }
+
+    private Val part(Val row, int index) {
+        if (row instanceof Val.Tuple tuple) {
+            return index < tuple.parts().size() ? tuple.parts().get(index) : Val.NOWHERE;
+        }
+        return row(row).at().apply(logic.number(index + 1L));
     }
 
     /**
@@ -746,7 +820,7 @@ public final class Values {
             Expr<IntSort> there = place.apply(i);
             Val element = row.at().apply(there);
             return logic.and(logic.atMost(one, there), logic.atMost(there, row.length()), passes.apply(element),
-                    equal(result.at().apply(((Val.Number) i).is()), element),
+                    defines(result.at().apply(((Val.Number) i).is()), element),
                     all(places, j -> logic.implies(logic.not(logic.atMost(((Val.Number) j).is(), ((Val.Number) i).is())),
                             logic.not(logic.atMost(place.apply(j), there)))));
         }), all(interval(one, row.length()), k -> logic.implies(passes.apply(row.at().apply(((Val.Number) k).is())),

@@ -137,7 +137,8 @@ public final class Goals {
             take(bind.body(), scope, around);
             return;
         }
-        String name = "any#" + any++;
+        // Steps names its choices with one #, after bound names of the user's.
+        String name = "any##" + any++;
         int[] part = {0};
         for (Val.Choice choice : evaluator.values.once(slots.get(0).set()).draw().choices(sort -> {
             Expr<?> term = logic.apply(name + "." + part[0]++ + "!" + sort, sort, List.of());

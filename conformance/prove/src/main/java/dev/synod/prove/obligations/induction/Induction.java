@@ -19,6 +19,7 @@ import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
 import dev.synod.tlc.UnusableInputException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -42,7 +43,9 @@ public final class Induction {
     private final FlatModule specification;
     private final ProofModule proof;
     private final Map<String, Integer> sizes;
-    private final Knowledge known = new Knowledge();
+    private final Knowledge known;
+    /** The kinds that assumptions of the form c \in S or c \subseteq S state. */
+    private final Map<String, Kind> declared = new HashMap<>();
     /** Functions whose domain a step can change. */
     private final Set<String> changing = new HashSet<>();
     /** Functions whose domain no step changes. */
@@ -61,6 +64,11 @@ public final class Induction {
 
     /** Prepares what a proof module, or a part of it, says is to be proved. */
     public Induction(FlatModule specification, ProofModule proof, Map<String, Integer> sizes) {
+        this(specification, proof, sizes, new Knowledge());
+    }
+
+    private Induction(FlatModule specification, ProofModule proof, Map<String, Integer> sizes, Knowledge known) {
+        this.known = known;
         this.specification = specification;
         this.proof = proof;
         this.sizes = new TreeMap<>(sizes);
@@ -124,11 +132,17 @@ public final class Induction {
         private final Set<String> assumed = new LinkedHashSet<>();
         /** What could not be made use of, with the reason. */
         public final List<String> unused = new ArrayList<>();
+        /** Where those assumptions, or conjuncts of them, stand. */
+        public final List<Origin> untranslated = new ArrayList<>();
         /** All that has to be proved. */
         public List<Obligation> obligations;
         public List<Steps.Step> first;
         public List<Steps.Step> steps;
-        List<Steps.Step> impossible;
+        /** Ways through the initial predicate, and through the next-state relation, that are impossible if their needs are met. */
+        private List<Steps.Step> impossibleFirst;
+        private List<Steps.Step> impossible;
+        /** Those of the assumptions that fix the sizes of sets. */
+        private final List<Obligation.Known> bounds = new ArrayList<>();
 
         private Translation(Context z3, Universe universe) {
             logic = new Logic(z3, universe);
@@ -154,7 +168,7 @@ public final class Induction {
             Map<String, Kind> before = known.variables();
             Steps initially = new Steps(evaluator, proof.variables(), ProofModule.name(proof.init()));
             first = initially.of(proof.init(), scope(true));
-            impossible = new ArrayList<>(initially.impossible);
+            impossibleFirst = initially.impossible;
             first.forEach(this::learn);
             known.settle(before);
             domains();
@@ -164,7 +178,7 @@ public final class Induction {
             evaluator.state = state;
             Steps later = new Steps(evaluator, proof.variables(), ProofModule.name(ProofModule.conjuncts(proof.next()).findFirst().orElseThrow()));
             steps = later.of(proof.next(), scope(false));
-            impossible.addAll(later.impossible);
+            impossible = later.impossible;
             steps.forEach(this::learn);
             known.settle(before);
             steps.forEach(this::keepDomains);
@@ -192,6 +206,7 @@ public final class Induction {
             all.keySet().forEach(this::typed);
             all.forEach((f, name) -> assume(f, name));
             sizes.forEach(this::assume);
+            assumptions.addAll(bounds);
         }
 
         /**
@@ -213,7 +228,7 @@ public final class Induction {
                 elements.add(next);
             }
             all.add(values.all(set, x -> logic.or(elements.stream().map(e -> values.equal(x, e)).toList())));
-            all.forEach(a -> assumptions.add(new Obligation.Known("", a)));
+            all.forEach(a -> bounds.add(new Obligation.Known("", a)));
         }
 
         private void parts(Formula formula, String name, Map<Formula, String> found) {
@@ -231,8 +246,11 @@ public final class Induction {
                     && constant.operator() instanceof Operator.Declared declared) {
                 Val set = evaluator.quietly(() -> evaluator.value(in.arguments().get(1), scope(false)));
                 if (set instanceof Val.Group group && group.element() != Kind.Simple.NOTHING) {
-                    known.constant(declared.name(),
-                            in.operator() == Builtin.IN ? group.element() : new Kind.SetOf(group.element()));
+                    Kind kind = in.operator() == Builtin.IN ? group.element() : new Kind.SetOf(group.element());
+                    known.constant(declared.name(), kind);
+                    if (known.constant(declared.name()).equals(kind)) {
+                        Induction.this.declared.put(declared.name(), kind);
+                    }
                 }
             }
         }
@@ -241,28 +259,48 @@ public final class Induction {
             try {
                 Evaluator.With<BoolExpr> found = evaluator.needing(formulas(assumptions),
                         () -> evaluator.truth(formula, scope(false)));
-                List<Obligation.Known> before = List.copyOf(assumptions);
                 if (!found.result().isTrue()) {
                     assumed.add(name);
                 }
-                // What says nothing of all values costs the solver nothing.
-                for (BoolExpr part : Logic.parts(found.result())) {
-                    assumptions.add(new Obligation.Known(logic.isGround(part) ? "" : name, part));
+                List<Need> open = new ArrayList<>();
+                for (Need need : found.needs()) {
+                    if (need.what().equals(Need.FINITE)) {
+                        counted.add(name);
+                        assumptions.add(known(name, need.is()));
+                        whereDefined.add(known(name, need.is()));
+                    } else {
+                        open.add(need);
+                    }
                 }
-                found.needs().forEach(n -> needs.add(new Asked(n, before)));
+                Logic.parts(found.result()).forEach(part -> assumptions.add(known(name, part)));
+                whereDefined.add(known(name, logic.implies(logic.and(open.stream().map(Need::is).toList()), found.result())));
+                needs.addAll(open);
             } catch (UntranslatableException e) {
+                untranslated.add(formula.origin());
                 unused.add(formula.origin() + " " + e.getMessage());
             }
         }
 
-        /** What an assumption or a part of the invariant needs, and what is known there. */
-        private record Asked(Need need, List<Obligation.Known> given) {}
+        /** What says nothing of all values costs the solver nothing, and so gets no name by which it could be left out. */
+        private Obligation.Known known(String name, BoolExpr is) {
+            return new Obligation.Known(logic.isGround(is) ? "" : name, is);
+        }
+
+        /** Returns the module's own assumptions, without the sizes that were asked for. */
+        public List<BoolExpr> stated() {
+            return formulas(assumptions.subList(0, assumptions.size() - bounds.size()));
+        }
 
         private static List<BoolExpr> formulas(List<Obligation.Known> known) {
             return known.stream().map(Obligation.Known::is).toList();
         }
 
-        private final List<Asked> needs = new ArrayList<>();
+        /** What the assumptions need. */
+        private final List<Need> needs = new ArrayList<>();
+        /** The assumptions, each on condition that it is defined: one that is not says nothing, not even that it is. */
+        private final List<Obligation.Known> whereDefined = new ArrayList<>();
+        /** The assumptions that take the cardinality of a set which none before them calls finite. */
+        private final Set<String> counted = new LinkedHashSet<>();
 
         /** Finds functions that have the same domain at first and after every step, and so always. */
         private void domains() {
@@ -350,21 +388,14 @@ public final class Induction {
                 rests.add("what is known of the sizes of finite sets");
             }
             rests.addAll(assumed);
+            counted.forEach(name -> rests.add("the sets that " + name + " counts are finite"));
             sizes.forEach((constant, size) -> rests.add(constant + " has " + size + " elements: of any other number nothing is proved"));
             known.constants().forEach((name, kind) -> {
                 if (!(kind instanceof Kind.Thing)) {
-                    rests.add(name + " is " + words(kind));
+                    rests.add(name + " is " + KindText.of(kind));
                 }
             });
             return rests;
-        }
-
-        private static String words(Kind kind) {
-            return kind == Kind.Simple.INT ? "a whole number" : kind == Kind.Simple.BOOL ? "a truth value"
-                    : kind == Kind.Simple.STR ? "a string" : kind instanceof Kind.SetOf set ? "a set"
-                            + (set.element() instanceof Kind.Thing ? "" : ", each of whose elements is " + words(set.element()))
-                    : kind instanceof Kind.Fun ? "a function" : kind instanceof Kind.Seq ? "a sequence"
-                    : kind instanceof Kind.Tuple ? "a tuple" : kind instanceof Kind.Thing ? "any value" : "a record";
         }
 
         private final List<Obligation.Known> held = new ArrayList<>();
@@ -379,10 +410,7 @@ public final class Induction {
             for (Need need : asked) {
                 if (!need.is().isTrue() && !settled.contains(need.is())) {
                     // What is about constants alone follows from what is assumed of them, if at all.
-                    Logic.Opened opened = logic.opened(need.is());
-                    List<Obligation.Known> known = new ArrayList<>(dependsOnState(need.is()) ? all : assumptions);
-                    opened.given().forEach(g -> known.add(new Obligation.Known("", g)));
-                    tasks.add(new Obligation.Task(known, opened.goal(), need.at() + " " + need.what()));
+                    tasks.add(task(dependsOnState(need.is()) ? all : assumptions, need));
                     // What is needed later may rely on this, which is shown by itself.
                     all.add(new Obligation.Known("", need.is()));
                 }
@@ -391,6 +419,13 @@ public final class Induction {
                 tasks.add(new Obligation.Task(all, goal, null));
             }
             return tasks;
+        }
+
+        private Obligation.Task task(List<Obligation.Known> given, Need need) {
+            Logic.Opened opened = logic.opened(need.is());
+            List<Obligation.Known> known = new ArrayList<>(given);
+            opened.given().forEach(g -> known.add(new Obligation.Known("", g)));
+            return new Obligation.Task(known, opened.goal(), need.at() + " " + need.what());
         }
 
         private boolean isChoice(BoolExpr need) {
@@ -407,7 +442,7 @@ public final class Induction {
 
         private boolean isOfState(BoolExpr formula) {
             return logic.names(formula).stream().anyMatch(n -> n.contains("#") || proof.variables().stream()
-                    .anyMatch(v -> n.startsWith(v) && (n.length() == v.length() || !Character.isLetterOrDigit(n.charAt(v.length())))));
+                    .anyMatch(v -> Values.isPartOf(v, n)));
         }
 
         /** Which of the ways to take a step is being looked at. */
@@ -463,9 +498,11 @@ public final class Induction {
         private List<Obligation> obligations() {
             List<Obligation> all = new ArrayList<>();
             List<Obligation.Known> invariant = held;
-            for (Asked asked : needs) {
-                all.add(obligation("an assumption can be evaluated", "", "", asked.need().at(),
-                        () -> tasks(asked.given(), List.of(asked.need()), logic.yes)));
+            List<Obligation.Known> defined = new ArrayList<>(whereDefined);
+            defined.addAll(bounds);
+            for (Need need : needs) {
+                all.add(obligation("an assumption can be evaluated", "", "", need.at(), () -> List.of(task(defined, need))));
+                defined.add(new Obligation.Known("", need.is()));
             }
             Map<ProofModule.Conjunct, BoolExpr> now = new LinkedHashMap<>();
             for (ProofModule.Conjunct conjunct : proof.conjuncts()) {
@@ -481,21 +518,21 @@ public final class Induction {
                     return tasks;
                 }));
             }
+            // The initial predicate has to establish the invariant, so it may not rely on what was shown from that.
+            Set<BoolExpr> ofInvariant = Set.copyOf(settled);
+            settled.clear();
             for (Steps.Step step : first) {
                 way = first.indexOf(step);
                 stepped(step, "Init", List.of(), List.of(), now, all);
             }
+            conditions(impossibleFirst, List.of(), all);
+            settled.addAll(ofInvariant);
             List<Obligation.Known> lemmas = lemmas();
             for (Steps.Step step : steps) {
                 way = steps.indexOf(step);
                 stepped(step, title(step), invariant, lemmas, now, all);
             }
-            for (Steps.Step step : impossible) {
-                if (!step.needs().isEmpty()) {
-                    all.add(obligation("a condition can be evaluated", String.valueOf(step.name()), "", Origin.NONE,
-                            () -> tasks(invariant, step.needs(), logic.yes)));
-                }
-            }
+            conditions(impossible, invariant, all);
             // The properties are about one state: else what they say of the next one would be judged by the last of the steps alone.
             evaluator.next = Map.of();
             List<Obligation.Known> implied = new ArrayList<>(invariant);
@@ -525,6 +562,15 @@ public final class Induction {
                 }));
             }
             return all;
+        }
+
+        private void conditions(List<Steps.Step> ways, List<Obligation.Known> given, List<Obligation> all) {
+            for (Steps.Step step : ways) {
+                if (!step.needs().isEmpty()) {
+                    all.add(obligation("a condition can be evaluated", String.valueOf(step.name()), "", Origin.NONE,
+                            () -> tasks(given, step.needs(), logic.yes)));
+                }
+            }
         }
 
         private static List<Obligation.Known> with(List<Obligation.Known> given, Goals.Part part) {
@@ -614,6 +660,23 @@ public final class Induction {
     /** Returns what a translation has taken for granted of the kinds of constants. */
     public Map<String, Kind> constants() {
         return known.constants();
+    }
+
+    /** Returns those of the constants' kinds that no assumption states, and that not every value has. */
+    public Map<String, Kind> inferred() {
+        Map<String, Kind> inferred = known.constants();
+        inferred.entrySet().removeIf(each -> isAny(each.getValue()) || each.getValue().equals(declared.get(each.getKey())));
+        return inferred;
+    }
+
+    /** In TLA+ every value is a set. */
+    private static boolean isAny(Kind kind) {
+        return kind instanceof Kind.Thing || kind instanceof Kind.SetOf set && isAny(set.element());
+    }
+
+    /** Returns an induction with the same kinds, for the assumptions of a module that extends this one. Only those can be translated. */
+    public Induction under(FlatModule extension) {
+        return new Induction(extension, proof, Map.of(), known);
     }
 
     /** Returns the functions of the state whose domain no step changes, after a translation; {@code f[]} stands for the values of f. */

@@ -37,9 +37,11 @@ import java.util.stream.Stream;
  * @param hints      for some goals what their proofs use: the facts behind BY of the theorem about a property, or of
  *                   {@code Invariant => Conjunct'}; if there are several such theorems, each is a way of its own
  * @param others     the theorems of the proof module that say something else, and are not proved
+ * @param lemmas     its theorems {@code Invariant /\ Next => Conjunct'}. The induction does not prove them, because it assumes the
+ *                   inferred kinds and domains of the variables as well
  */
 public record ProofModule(Formula init, Formula next, List<String> variables, List<Conjunct> conjuncts, List<Conjunct> properties,
-        Map<String, List<Set<String>>> hints, List<Theorem> others) {
+        Map<String, List<Set<String>>> hints, List<Theorem> others, List<Theorem> lemmas) {
     public static final String INVARIANT = "Invariant";
 
     /**
@@ -134,13 +136,15 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
                 .filter(p -> isApplied(p, Builtin.BOX_ACTION) && p.parts().get(0).equals(step)).toList();
         theorems.stream().filter(t -> t.own() && premises.containsKey(t) && !isHint(premises.get(t), name, step, boxes, constraints))
                 .forEach(others::add);
+        List<Theorem> lemmas = theorems.stream().filter(t -> t.own() && premises.containsKey(t) && !others.contains(t)
+                && conjuncts(premises.get(t)).count() > 1).toList();
         for (Formula constraint : constraints) {
             init = and(init, constraint);
             next = and(next, Priming.primed(constraint));
         }
         return new ProofModule(init, next, specification.variables(),
                 conjuncts(invariant).map(f -> new Conjunct(f == invariant ? name : name(f), f)).toList(),
-                properties, hints, others);
+                properties, hints, others, lemmas);
     }
 
     /** Returns a module's theorems that a proof with any invariant leaves unproved. Hints for a given invariant are among them. */
@@ -180,12 +184,12 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
             }
         }
         return new ProofModule(init, next, variables, conjuncts.stream().filter(c -> !names.contains(c.name())).toList(),
-                properties, hints, others);
+                properties, hints, others, lemmas);
     }
 
     /** Returns the same with one property alone, which need not be one of these. */
     public ProofModule about(Conjunct property) {
-        return new ProofModule(init, next, variables, conjuncts, List.of(property), hints, List.of());
+        return new ProofModule(init, next, variables, conjuncts, List.of(property), hints, List.of(), List.of());
     }
 
     /** Conjuncts as one formula in TLA+. */

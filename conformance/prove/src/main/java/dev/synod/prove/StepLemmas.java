@@ -1,0 +1,98 @@
+package dev.synod.prove;
+
+import dev.synod.prove.entailment.Sorted;
+import dev.synod.prove.entailment.Translation;
+import dev.synod.prove.instance.AddedFacts;
+import dev.synod.prove.kernel.LeafProof;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.logic.UnsupportedException;
+import dev.synod.prove.obligations.InvarianceClaim;
+import dev.synod.prove.obligations.Leaf;
+import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.search.Search;
+import dev.synod.prove.search.Solving;
+import dev.synod.spec.Origin;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Proves the lemmas {@code Invariant /\ Next => Conjunct'} of an automatic proof as they are written, like leaves of a written proof. */
+@NullMarked
+final class StepLemmas {
+    private static final String OPEN = "The lemma is not proved from its own premises. The induction also uses what it has inferred about the "
+            + "values of variables and constants; state that in the invariant and in an ASSUME, or write the lemma as the hint "
+            + "Invariant => Conjunct'";
+
+    private final Induction induction;
+    private final Duration limit;
+    private final @Nullable Path cache;
+    private final boolean kernelOnly;
+
+    StepLemmas(Induction induction, Duration limit, @Nullable Path cache, boolean kernelOnly) {
+        this.induction = induction;
+        this.limit = limit;
+        this.cache = cache;
+        this.kernelOnly = kernelOnly;
+    }
+
+    /** Returns a proved result with an obligation for each lemma; any other result as it is. */
+    ProofResult added(ProofResult result, String invariant, Consumer<ProofResult.Judged> each) {
+        if (result.verdict() != ProofVerdict.PROVED || induction.proof().lemmas().isEmpty()) {
+            return result;
+        }
+        ResolvedSpec spec = induction.specification().resolved();
+        Leaf theorems = InvarianceClaim.of(spec, spec.definition(invariant).orElseThrow()).leaf();
+        List<ProofResult.Judged> obligations = new ArrayList<>(result.obligations());
+        List<String> rests = new ArrayList<>(result.rests());
+        Search.warmUp();
+        for (ProofModule.Theorem lemma : induction.proof().lemmas()) {
+            Optional<Leaf> leaf = theorems.scope().facts().stream().filter(fact -> isAt(fact.position(), lemma.origin()))
+                    .flatMap(fact -> Stream.ofNullable(fact.formula())).findFirst().map(theorems::showing);
+            boolean proved = leaf.filter(this::byKernel).isPresent();
+            if (!proved && !kernelOnly && leaf.filter(this::bySorts).isPresent()) {
+                proved = true;
+                rests.add("the sorted encoding for " + lemma.name() + " (unconfirmed)");
+            }
+            obligations.add(new ProofResult.Judged(lemma.name(), "", "", proved ? ProofVerdict.PROVED : ProofVerdict.UNKNOWN,
+                    proved ? "" : OPEN, Optional.empty()));
+            each.accept(obligations.get(obligations.size() - 1));
+        }
+        return new ProofResult(result.module(), obligations, rests, result.notes());
+    }
+
+    private static boolean isAt(Position position, Origin origin) {
+        return position.module().equals(origin.module()) && position.line() == origin.beginLine()
+                && position.column() == origin.beginColumn();
+    }
+
+    private boolean byKernel(Leaf leaf) {
+        LeafProof proof = new LeafProof(leaf);
+        try {
+            Deadline.within(limit, () -> {
+                Search search = new Search(proof);
+                return cache != null && proof.recall(cache) || search.prove();
+            }, false);
+        } catch (UnsupportedException e) {
+            return false;
+        }
+        if (cache != null) {
+            proof.remember(cache);
+        }
+        return proof.isProved();
+    }
+
+    private boolean bySorts(Leaf leaf) {
+        Sorted sorted = new Sorted(new Translation.Settings(induction.specification(), cache, limit, Solving.starting(List.of(Set.of()))));
+        return sorted.proves(leaf, AddedFacts::holdForSampledValues);
+    }
+}
