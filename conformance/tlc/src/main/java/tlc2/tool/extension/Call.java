@@ -8,7 +8,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.SemanticNode;
+import tlc2.output.EC;
 import tlc2.tool.EvalControl;
+import tlc2.tool.EvalException;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.Tool;
 import tlc2.value.Values;
@@ -22,12 +24,15 @@ import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.SetEnumValue;
 import tlc2.value.impl.StringValue;
 import tlc2.value.impl.TupleValue;
+import tlc2.value.impl.UserValue;
 import tlc2.value.impl.Value;
 import util.UniqueString;
 
 /** An application of an operator that has a Java implementation. Each argument is evaluated when it is first needed. */
 @NullMarked
 final class Call {
+    private static final List<String> ORDINALS = List.of("first", "second", "third", "fourth", "fifth");
+
     final Tool tool;
     final TLCState state;
     final int control;
@@ -57,6 +62,11 @@ final class Call {
 
     String operator() {
         return operator;
+    }
+
+    /** Returns the application of another operator to the same arguments. */
+    Call of(String other) {
+        return new Call(other, tool, state, control, values.length, this::value);
     }
 
     Value value(int index) {
@@ -107,6 +117,7 @@ final class Call {
     }
 
     List<Value> sequence(int index) {
+        require(value(index).toTuple() != null, index, "sequence");
         return sequence(value(index));
     }
 
@@ -119,6 +130,7 @@ final class Call {
 
     /** Returns the elements of a finite set, in the order in which CHOOSE tries them. */
     List<Value> set(int index) {
+        require(value(index) instanceof Enumerable || value(index) instanceof UserValue, index, "set");
         return set(value(index));
     }
 
@@ -132,26 +144,42 @@ final class Call {
 
     /** Returns the arguments of a function with a finite domain, in order. */
     List<Value> domain(Value function) {
-        return set(function(function).getDomain());
+        return set(applicable(function).getDomain());
     }
 
-    /** Returns the arguments of a record or function in the order in which it holds them, which is how they were written. */
+    /** Returns the arguments of a record or function in the order in which they were written; integers in ascending order. */
     List<Value> keys(Value function) {
         if (function instanceof RecordValue record) {
             return Arrays.stream(record.names).<Value>map(StringValue::new).toList();
         }
-        return function instanceof FcnRcdValue table && table.domain != null ? List.of(table.domain) : domain(function);
+        return function instanceof FcnRcdValue table && table.domain != null && !Arrays.stream(table.domain).allMatch(IntValue.class::isInstance)
+                ? List.of(table.domain) : domain(function);
     }
 
     Value at(Value function, Value argument) {
-        return function(function).apply(argument, control & ~EvalControl.KeepLazy);
+        return applicable(function).apply(argument, control & ~EvalControl.KeepLazy);
     }
 
     Value field(Value record, String name) {
         return at(record, new StringValue(name));
     }
 
-    private Applicable function(Value value) {
+    /** Returns an argument that must be a function. */
+    Value function(int index) {
+        require(value(index) instanceof Applicable && !(value(index) instanceof OpValue), index, "function");
+        return value(index);
+    }
+
+    /** Rejects an argument in the words of TLC's own operators, which the originals use and {@code AssertError} compares. */
+    void require(boolean fits, int index, String expected) {
+        if (!fits) {
+            String found = Values.ppr(value(index).toString());
+            throw values.length == 1 ? new EvalException(EC.TLC_MODULE_ONE_ARGUMENT_ERROR, new String[] {operator, expected, found})
+                    : new EvalException(EC.TLC_MODULE_ARGUMENT_ERROR, new String[] {ORDINALS.get(index), operator, expected, found});
+        }
+    }
+
+    private Applicable applicable(Value value) {
         if (value instanceof Applicable function && !(value instanceof OpValue)) {
             return function;
         }

@@ -6,10 +6,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tlc2.output.EC;
+import tlc2.tool.EvalException;
+import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.IntValue;
+import tlc2.value.impl.IntervalValue;
 import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetOfRcdsValue;
 import tlc2.value.impl.StringValue;
 import tlc2.value.impl.Value;
+import tlc2.value.impl.ValueEnumeration;
 
 /** Folds, and the other operators on sets, sequences and bags whose definitions are costly or recurse deeply. */
 @NullMarked
@@ -23,8 +29,10 @@ final class CollectionOperators {
     static List<Operator> operators() {
         return List.of(
                 Operator.defined("Folds", "MapThenFoldSet", 5, CollectionOperators::mapThenFold),
-                Operator.defined("Functions", "FoldFunctionOnSet", 4,
-                        call -> foldInto(call, call.set(3).stream().map(argument -> call.at(call.value(2), argument)).toList(), 1)),
+                Operator.defined("Functions", "FoldFunctionOnSet", 4, call -> foldFunction(call, call.function(2), call.set(3))),
+                Operator.defined("Functions", "FoldFunction", 3, CollectionOperators::foldFunction),
+                Operator.defined(SEQUENCES, "FoldSeq", 3, call -> foldFunction(call.of("FoldFunction"))),
+                Operator.defined(SETS, "Quantify", 2, CollectionOperators::quantify),
                 Operator.defined("Functions", "IsInjective", 1, CollectionOperators::isInjective),
                 Operator.defined(SETS, "FoldSet", 3, call -> foldInto(call, call.set(2), 1)),
                 Operator.defined(SETS, "kSubset", 2, CollectionOperators::subsets),
@@ -66,7 +74,29 @@ final class CollectionOperators {
         return result;
     }
 
+    private static Value foldFunction(Call call) {
+        return foldFunction(call, call.function(2), call.domain(call.function(2)));
+    }
+
+    private static Value foldFunction(Call call, Value function, List<Value> arguments) {
+        return foldInto(call, arguments.stream().map(argument -> call.at(function, argument)).toList(), 1);
+    }
+
+    /** Counts without building a set, so that TLC's limit on the size of sets does not apply to an interval. */
+    private static Value quantify(Call call) {
+        Value set = call.value(0) instanceof IntervalValue ? call.value(0) : Call.setOf(call.set(0));
+        ValueEnumeration elements = ((Enumerable) set).elements();
+        int count = 0;
+        for (Value element = elements.nextElement(); element != null; element = elements.nextElement()) {
+            count += call.test(1, element) ? 1 : 0;
+        }
+        return IntValue.gen(count);
+    }
+
     private static @Nullable Value mapThenFold(Call call) {
+        if (!(call.value(4) instanceof Enumerable)) {
+            return null;
+        }
         List<Value> rest = new ArrayList<>(call.set(4));
         List<Value> mapped = new ArrayList<>();
         while (!rest.isEmpty()) {
@@ -81,15 +111,23 @@ final class CollectionOperators {
 
     private static Value foldBag(Call call) {
         List<Value> copies = new ArrayList<>();
+        call.require(call.value(2).toFcnRcd() != null, 2, "bag");
         for (Value element : call.domain(call.value(2))) {
-            copies.addAll(Collections.nCopies(call.integer(call.at(call.value(2), element)), element));
+            Value count = call.at(call.value(2), element);
+            if (!(count instanceof IntValue number) || number.val < 0) {
+                throw new EvalException(EC.TLC_MODULE_APPLYING_TO_WRONG_VALUE,
+                        new String[] {call.operator(), "an element of Nat", count + " (in: " + element + ":>" + count + ")"});
+            }
+            copies.addAll(Collections.nCopies(number.val, element));
         }
         return foldLeft(call, copies);
     }
 
     private static Value isInjective(Call call) {
-        List<Value> domain = call.domain(call.value(0));
-        return Call.bool(Call.setOf(domain.stream().map(argument -> call.at(call.value(0), argument)).toList()).size() == domain.size());
+        // The original takes a set of records for the record of its sets.
+        List<Value> values = call.value(0) instanceof SetOfRcdsValue records ? List.of(records.values)
+                : call.domain(call.function(0)).stream().map(argument -> call.at(call.value(0), argument)).toList();
+        return Call.bool(Call.setOf(values).size() == values.size());
     }
 
     private static @Nullable Value extreme(Call call, boolean greatest) {

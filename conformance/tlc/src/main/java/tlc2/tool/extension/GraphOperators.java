@@ -48,7 +48,7 @@ final class GraphOperators {
             text.append(node.fingerPrint(FP64.New())).append("[label=").append(call.apply(1, node)).append("];");
         }
         for (Value edge : call.set(call.field(call.value(0), "edge"))) {
-            text.append(call.sequence(edge).stream().map(end -> Long.toString(end.fingerPrint(FP64.New())))
+            text.append(call.sequence(edge).stream().limit(2).map(end -> Long.toString(end.fingerPrint(FP64.New())))
                     .collect(Collectors.joining("->"))).append("[label=").append(call.apply(2, edge)).append("];");
         }
         return new StringValue(text.append('}').toString());

@@ -46,8 +46,11 @@ final class JsonOperators {
                     return value;
                 }),
                 Operator.constant(JSON, "ndJsonDeserialize", 1, call -> lines(call.string(0))),
-                Operator.changing(JSON, "JsonSerialize", 2, call -> write(call, List.of(call.value(1)), "")),
-                Operator.changing(JSON, "ndJsonSerialize", 2, call -> write(call, call.sequence(1), "\n")));
+                Operator.constant(JSON, "JsonSerialize", 2, call -> {
+                    call.require(call.value(1).toTuple() != null || call.value(1).toRcd() != null, 1, "sequence or record");
+                    return write(call, List.of(call.value(1)), "");
+                }),
+                Operator.constant(JSON, "ndJsonSerialize", 2, call -> write(call, call.sequence(1), "\n")));
     }
 
     private static Value indexedFromZero(Value value) {
@@ -80,6 +83,8 @@ final class JsonOperators {
             json.writeBoolean(truth.val);
         } else if (value instanceof IntValue number) {
             json.writeNumber(number.val);
+        } else if (JsonNumber.in(value) != null) {
+            json.writeNumber(JsonNumber.in(value));
         } else if (value instanceof StringValue || value instanceof ModelValue) {
             json.writeString(key(value));
         } else if (value instanceof Enumerable || !(value instanceof RecordValue) && value.toTuple() != null) {
@@ -157,8 +162,7 @@ final class JsonOperators {
                 return Call.bool(json.getBooleanValue());
             }
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> {
-                // As in the community's module, a fraction loses its decimals and a large number keeps its lower 32 bits.
-                return IntValue.gen(json.getDecimalValue().intValue());
+                return JsonNumber.of(json.getDecimalValue());
             }
             default -> throw new IOException(json.getText() + " has no value in TLA+; leave the field out, or write a string");
         }

@@ -25,6 +25,8 @@ public final class Launch {
     public static final String UNSUPPORTED = "The bundled TLC lacks ";
     /** Precedes an effect that the user has not permitted, up to the end of the line. */
     public static final String FORBIDDEN = "Permission is needed: ";
+    /** Precedes a JSON number that is not a 32-bit integer, up to the closing parenthesis. */
+    public static final String JSON_NUMBER = "JsonNumber(";
 
     private Launch() {
     }

@@ -22,13 +22,10 @@ final class NumericOperators {
                     return Call.record(Map.of("x", IntValue.gen((int) (call.integer(0) + call.integer(2) * Math.cos(angle))),
                             "y", IntValue.gen((int) (call.integer(1) + call.integer(2) * Math.sin(angle)))));
                 }),
-                needsLibraries("SVG", "NodesOfDirectedMultiGraph", 3), needsLibraries("Statistics", "ChiSquare", 3));
-    }
-
-    private static Operator needsLibraries(String module, String name, int arity) {
-        return Operator.constant(module, name, arity, call -> {
-            throw Launch.unsupported(name + " of module " + module + ", which also needs the CommunityModules jar as a library");
-        });
+                Operator.constant("SVG", "NodesOfDirectedMultiGraph", 3, call -> {
+                    throw Launch.unsupported("NodesOfDirectedMultiGraph of module SVG, which also needs the CommunityModules jar as a library");
+                }),
+                Operator.constant("Statistics", "ChiSquare", 3, ChiSquare::fits));
     }
 
     private static Operator bitwise(String name, IntBinaryOperator operation) {

@@ -30,6 +30,7 @@ import tlc2.value.impl.EvaluatingValue;
 import tlc2.value.impl.MethodValue;
 import tlc2.value.impl.OpLambdaValue;
 import tlc2.value.impl.OpRcdValue;
+import tlc2.value.impl.OpValue;
 import tlc2.value.impl.Value;
 
 /** Puts the Java implementations in the place of the definitions, once the modules are parsed. */
@@ -119,12 +120,35 @@ public final class Overrides {
 
     /** Applies an implementation that was passed as an operator argument; null for any other. */
     public static @Nullable Object apply(EvaluatingValue operator, Value[] arguments, int control) {
+        if (operator instanceof Literal literal) {
+            return literal.value;
+        }
         return operator instanceof Implemented ours ? ours.applyTo(arguments, control) : null;
+    }
+
+    /**
+     * Evaluates an operator argument whose body is a number or a string; null for any other. TLC would pass that value itself, which
+     * no Java implementation can apply.
+     */
+    public static @Nullable Object argument(Tool tool, OpArgNode operator, Context context) {
+        return tool.lookup(operator.getOp(), context, false) instanceof Value value && !(value instanceof OpValue)
+                ? new Literal(value) : null;
     }
 
     /** Prepares a constant's value. An operator that the configuration gives argument by argument has no fingerprint. */
     public static IValue initialize(IValue value) {
         return value instanceof OpRcdValue || value instanceof Implemented ? value : value.initialize();
+    }
+
+    /** An operator that has the same value for all arguments. */
+    private static final class Literal extends EvaluatingValue {
+        private final Value value;
+
+        @SuppressWarnings("NullAway")
+        Literal(Value value) {
+            super(null, null, LevelConstants.ConstantLevel);
+            this.value = value;
+        }
     }
 
     /** An implementation as TLC's evaluator calls it. */

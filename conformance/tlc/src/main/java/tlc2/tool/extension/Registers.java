@@ -167,11 +167,17 @@ final class Registers {
             call.value(1);
             return BoolValue.ValFalse;
         } catch (EvalException | Assert.TLCRuntimeException e) {
-            if (!String.valueOf(e.getMessage()).replaceAll("@!@!@.*", "").strip().equals(expected.strip())) {
+            if (!comparable(String.valueOf(e.getMessage())).equals(comparable(expected))) {
                 throw Launch.unsupported("the wording of errors that AssertError expects");
             }
             return BoolValue.ValTrue;
         }
+    }
+
+    /** Returns a message without TLC's marks, and without positions in library modules, whose lines differ from the originals'. */
+    private static String comparable(String message) {
+        return message.replaceAll("@!@!@.*", "").replaceAll("line \\d+, col \\d+ to line \\d+, col \\d+ (?=of module ("
+                + String.join("|", Launch.names(Launch.LIBRARY)) + ")\\b)", "").strip();
     }
 
     private static Value trace(Call call) throws IOException {

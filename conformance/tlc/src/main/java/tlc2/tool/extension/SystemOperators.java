@@ -2,6 +2,7 @@ package tlc2.tool.extension;
 
 import dev.synod.files.OutputFile;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import tlc2.output.EC;
+import tlc2.tool.EvalException;
 import tlc2.value.ValueInputStream;
 import tlc2.value.ValueOutputStream;
 import tlc2.value.impl.BoolValue;
@@ -37,9 +40,9 @@ final class SystemOperators {
         return List.of(
                 Operator.constant(IO, "IOEnv", 0, call -> Environment.value()),
                 Operator.constant(IO, "atoi", 1, SystemOperators::atoi),
-                Operator.changing(IO, "IOSerialize", 3, SystemOperators::writeBinary),
+                Operator.constant(IO, "IOSerialize", 3, SystemOperators::writeBinary),
                 Operator.constant(IO, "IODeserialize", 2, SystemOperators::readBinary),
-                Operator.changing(IO, "Serialize", 3, SystemOperators::serialize),
+                Operator.constant(IO, "Serialize", 3, SystemOperators::serialize),
                 Operator.constant(IO, "Deserialize", 2, SystemOperators::deserialize),
                 Operator.changing(IO, "IOExec", 1, call -> run(call, NO_VARIABLES, strings(call, 0))),
                 Operator.changing(IO, "IOEnvExec", 2, call -> run(call, call.value(0), strings(call, 1))),
@@ -54,9 +57,12 @@ final class SystemOperators {
 
     private static Value atoi(Call call) {
         try {
-            return IntValue.gen(Integer.parseInt(call.string(0)));
+            return IntValue.gen(new BigInteger(call.string(0)).intValueExact());
         } catch (NumberFormatException e) {
-            throw call.wrong("the digits of a 32-bit integer", call.value(0));
+            // The original's wording, which AssertError compares.
+            throw new EvalException(EC.TLC_MODULE_ONE_ARGUMENT_ERROR, new String[] {"atoi", "string", call.value(0).toString()});
+        } catch (ArithmeticException e) {
+            throw new EvalException(EC.TLC_MODULE_OVERFLOW, "atoi(" + call.value(0) + ")");
         }
     }
 

@@ -1,11 +1,15 @@
 package tlc2.value.impl;
 
+import java.io.IOException;
 import java.util.Arrays;
 import tlc2.output.EC;
 import tlc2.tool.EvalControl;
 import tlc2.tool.EvalException;
 import tlc2.tool.TLCStateFun;
+import tlc2.util.FP64;
 import tlc2.value.Values;
+import util.IDataInputStream;
+import util.IDataOutputStream;
 import util.UniqueString;
 
 /**
@@ -13,7 +17,59 @@ import util.UniqueString;
  * leaves the rest to TLC. Each belongs to the fault that names it.
  */
 public final class RepairedValues {
+    /** The byte that stands for any character from this one on, which then follows in full. */
+    private static final char WIDE = 0xFF;
+
     private RepairedValues() {}
+
+    private static boolean hasFrom(char least, String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) >= least) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Extends a fingerprint by both bytes of each wide character. Other strings keep the fingerprints that TLC gives them. */
+    public static Object fingerprint(long before, String text) {
+        if (!hasFrom(WIDE, text)) {
+            return null;
+        }
+        long extended = before;
+        for (char character : text.toCharArray()) {
+            extended = character < WIDE ? FP64.Extend(extended, character) : FP64.Extend(FP64.Extend(extended, WIDE), (int) character);
+        }
+        return extended;
+    }
+
+    /** Writes one byte for each character, and then the wide characters in full. */
+    public static void write(IDataOutputStream out, String text) throws IOException {
+        if (!hasFrom(WIDE, text)) {
+            out.writeString(text);
+            return;
+        }
+        StringBuilder narrow = new StringBuilder();
+        text.chars().forEach(character -> narrow.append((char) Math.min(character, WIDE)));
+        out.writeString(narrow.toString());
+        for (int character : text.chars().filter(each -> each >= WIDE).toArray()) {
+            out.writeInt(character);
+        }
+    }
+
+    /** Reads what {@link #write} wrote. TLC extends the sign of each byte. */
+    public static String read(IDataInputStream in, int length) throws IOException {
+        String narrow = in.readString(length);
+        if (!hasFrom(WIDE, narrow)) {
+            return narrow;
+        }
+        char[] characters = narrow.toCharArray();
+        for (int i = 0; i < characters.length; i++) {
+            int lower = characters[i] & WIDE;
+            characters[i] = (char) (lower == WIDE ? in.readInt() : lower);
+        }
+        return new String(characters);
+    }
 
     /** Returns the function as a sequence, its EXCEPTs obeyed. */
     public static Object sequence(FcnLambdaValue function) {

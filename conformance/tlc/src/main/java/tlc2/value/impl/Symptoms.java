@@ -16,6 +16,7 @@ import tlc2.tool.TLCStateFun;
 import tlc2.tool.TLCStateMut;
 import tlc2.tool.liveness.RepairedLiveness;
 import tlc2.util.Context;
+import tlc2.util.FP64;
 import util.UniqueString;
 
 /**
@@ -223,6 +224,12 @@ public final class Symptoms {
     /** Returns true: the repair changes no formula's meaning, so that it applies wherever it fits. */
     public static boolean negationInTableau() {
         return true;
+    }
+
+    /** Returns whether two characters with the same lower byte have the same fingerprint. */
+    public static boolean truncatedCharacters() {
+        FP64.Init();
+        return FP64.Extend(FP64.New(), "1") == FP64.Extend(FP64.New(), "\u0431");
     }
 
     /** Returns true: no release of TLC looks for a fair behavior. */

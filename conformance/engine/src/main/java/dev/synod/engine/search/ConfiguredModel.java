@@ -42,20 +42,30 @@ public final class ConfiguredModel {
      * @throws EvalException       if the engine cannot search the model
      */
     public static Model load(Path module, Configuration configuration, List<Path> library) {
+        return of(ResolvedReader.read(module, SharedModules.library(module, library).stream().filter(Files::isDirectory).toList(),
+                overrides(configuration), false), configuration);
+    }
+
+    /** Returns what a configuration changes in the meaning of names. */
+    public static Overrides overrides(Configuration configuration) {
         Map<Overrides.Name, String> replaced = new LinkedHashMap<>();
         configuration.substitutions().forEach((name, definition) -> replaced.put(Overrides.Name.of(name), definition));
+        configuration.within().stream().filter(within -> within.value() == null)
+                .forEach(within -> replaced.put(new Overrides.Name(within.module(), within.name()), within.definition()));
+        return new Overrides(replaced, assigned(configuration).keySet());
+    }
+
+    private static Map<Overrides.Name, TlaValue> assigned(Configuration configuration) {
         Map<Overrides.Name, TlaValue> assigned = new LinkedHashMap<>();
         configuration.values().forEach((name, value) -> assigned.put(Overrides.Name.of(name), value));
-        for (Configuration.Within within : configuration.within()) {
-            Overrides.Name name = new Overrides.Name(within.module(), within.name());
-            if (within.value() == null) {
-                replaced.put(name, within.definition());
-            } else {
-                assigned.put(name, within.value());
-            }
-        }
-        ResolvedSpec spec = ResolvedReader.read(module, SharedModules.library(module, library).stream().filter(Files::isDirectory).toList(),
-                new Overrides(replaced, assigned.keySet()), false);
+        configuration.within().stream().filter(within -> within.value() != null)
+                .forEach(within -> assigned.put(new Overrides.Name(within.module(), within.name()), within.value()));
+        return assigned;
+    }
+
+    /** Returns the model of a specification that was resolved with the configuration's {@link #overrides}. */
+    public static Model of(ResolvedSpec spec, Configuration configuration) {
+        Map<Overrides.Name, TlaValue> assigned = assigned(configuration);
         List<String> words = new ArrayList<>();
         assigned.values().forEach(value -> words(value, words));
         words.addAll(spec.words());

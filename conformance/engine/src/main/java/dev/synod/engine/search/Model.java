@@ -2,11 +2,13 @@ package dev.synod.engine.search;
 
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.TemporalFormula.Part;
 import dev.synod.engine.TemporalFormula.When;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.ValueText;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -16,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +72,19 @@ public record Model(Engine engine, List<Item> initial, List<Item> next, List<Che
                 constraints.stream(), actionConstraints.stream(), Stream.ofNullable(view)).flatMap(formulas -> formulas)
                 .forEach(formula -> Exprs.reach(formula, entered, part -> found[0] |= part instanceof Expr.Call c && c.asksForLevel()));
         return found[0];
+    }
+
+    /** Returns a state on one line. */
+    public String shown(State state) {
+        return engine.variables().stream().map(variable -> variable.name() + " = " + ValueText.brief(state.get(variable)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Fails if a generated state leaves a variable without a value. */
+    void requireComplete(State state) {
+        if (!state.isComplete()) {
+            throw new EvalException("no value is given to " + engine.variables().stream().filter(v -> state.find(v) == null).toList());
+        }
     }
 
     private static Expr formula(Engine engine, String name) {

@@ -72,11 +72,7 @@ public final class ModelSearch {
      * @param listener receives each distinct state, from any worker
      */
     public static Result run(Model model, int workers, @Nullable Duration limit, Consumer<State> listener) throws InterruptedException {
-        ExecutorService pool = Executors.newFixedThreadPool(workers, task -> {
-            Thread thread = new Thread(null, task, "synod-search", STACK_BYTES);
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService pool = threads(workers);
         try {
             return new ModelSearch(model, limit, listener).run(pool, workers);
         } catch (ExecutionException e) {
@@ -87,6 +83,15 @@ public final class ModelSearch {
         } finally {
             pool.shutdownNow();
         }
+    }
+
+    /** Returns threads whose stacks allow deeply recursive definitions. */
+    public static ExecutorService threads(int count) {
+        return Executors.newFixedThreadPool(count, task -> {
+            Thread thread = new Thread(null, task, "synod-search", STACK_BYTES);
+            thread.setDaemon(true);
+            return thread;
+        });
     }
 
     private Result run(ExecutorService pool, int count) throws InterruptedException, ExecutionException {
@@ -194,9 +199,7 @@ public final class ModelSearch {
         /** Takes a generated state, and returns whether the search ends. One outside of the constraints is checked but not kept. */
         private boolean reach(@Nullable State from, State to) {
             moved = true;
-            if (!to.isComplete()) {
-                throw new EvalException("no value is given to " + engine.variables().stream().filter(v -> to.find(v) == null).toList());
-            }
+            model.requireComplete(to);
             boolean inModel = allHold(model.constraints(), to, engine.unknown(), depth + 1)
                     && (from == null || allHold(model.actionConstraints(), from, to, depth));
             if (identity == null) {

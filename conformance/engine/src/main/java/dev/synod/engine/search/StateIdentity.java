@@ -21,6 +21,7 @@ public final class StateIdentity {
     private final Evaluator evaluator;
     private final ImageHashes images;
     private final boolean symmetric;
+    private final List<Map<Value, Value>> group = new ArrayList<>(List.of(Map.of()));
 
     /** Creates an object for one thread. */
     public StateIdentity(Model model, Evaluator evaluator) {
@@ -34,7 +35,6 @@ public final class StateIdentity {
                 generators.add(moved);
             });
         }
-        List<Map<Value, Value>> group = new ArrayList<>(List.of(Map.of()));
         Set<Map<Value, Value>> seen = new HashSet<>(group);
         for (int i = 0; i < group.size(); i++) {
             for (Map<Value, Value> generator : generators) {
@@ -48,6 +48,11 @@ public final class StateIdentity {
         }
         images = new ImageHashes(group);
         symmetric = group.size() > 1;
+    }
+
+    /** Returns the permutations of the symmetry, the identity first. Each maps the values that it moves. */
+    List<Map<Value, Value>> group() {
+        return group;
     }
 
     /** Returns the fingerprint of a complete state. */

@@ -100,7 +100,7 @@ public final class CheckOpinion {
         } else if (ours.verdict() != Verdict.SAFE) {
             State state = ours.state();
             return undecided(report, "TLC finds no violation, but the engine finds " + failure(ours) + (state == null ? ""
-                    : " in the state " + DifferingState.shown(state, model.engine())));
+                    : " in the state " + model.shown(state)));
         } else if (tlc.distinct() == null || tlc.distinct() == ours.distinct()) {
             return noted(report, "second opinion: no safety violation in " + states);
         }

@@ -9,7 +9,6 @@ import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.StateIdentity;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Value;
-import dev.synod.engine.value.ValueText;
 import dev.synod.tlc.graph.StateGraph;
 import dev.synod.tlc.result.TlaValue;
 import java.time.Duration;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -45,15 +43,9 @@ public final class DifferingState {
                 onlyOurs.add(state);
             }
         });
-        return onlyOurs.stream().findFirst().map(state -> "only the engine reaches " + shown(state, model.engine()))
+        return onlyOurs.stream().findFirst().map(state -> "only the engine reaches " + model.shown(state))
                 .or(() -> theirs.values().stream().findFirst().filter(state -> searched.verdict() == ModelSearch.Verdict.SAFE)
-                        .map(state -> "only TLC reaches " + shown(state, model.engine())));
-    }
-
-    /** Returns a state on one line. */
-    static String shown(State state, Engine engine) {
-        return engine.variables().stream().map(variable -> variable.name() + " = " + ValueText.brief(state.get(variable)))
-                .collect(Collectors.joining(", "));
+                        .map(state -> "only TLC reaches " + model.shown(state)));
     }
 
     private static State state(String text, Engine engine) {

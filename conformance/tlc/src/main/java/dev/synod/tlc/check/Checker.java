@@ -9,7 +9,7 @@ import dev.synod.tlc.Search;
 import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.config.ConfigParser;
+import dev.synod.tlc.analysis.ModelAnalysis;
 import dev.synod.tlc.graph.StateGraph;
 import dev.synod.tlc.graph.SvgDrawing;
 import dev.synod.tlc.manifest.ExpectedResult;
@@ -79,6 +79,7 @@ public final class Checker {
     private volatile Optional<SharedMachines> machines = Optional.empty();
     private volatile ExecutorService threads;
     private volatile boolean stopped;
+    private volatile ModelAnalysis analysis;
     private boolean mutants;
 
     /**
@@ -108,7 +109,8 @@ public final class Checker {
     }
 
     /**
-     * Checks modules that were edited on purpose: their PlusCal translations and Toolbox copies are not compared with the sources.
+     * Checks modules that were edited on purpose: their PlusCal translations and Toolbox copies are not compared with the sources,
+     * and their configurations and reductions, which are those of the originals, are not examined.
      *
      * @return this checker
      */
@@ -127,6 +129,7 @@ public final class Checker {
     public CheckReport check(List<Model> models) throws InterruptedException {
         long start = System.nanoTime();
         tell(() -> listener.started(models.size()));
+        analysis = ModelAnalysis.load();
         machines = machines(models);
         classData = classData(models);
         threads = Executors.newFixedThreadPool(settings.cores());
@@ -283,22 +286,32 @@ public final class Checker {
         if (isLeftOut(model)) {
             return ModelReport.leftOut(model, settings.options().failingLeftOut().orElseThrow());
         }
-        Optional<String> stale = mutants ? Optional.empty() : PlusCalTranslation.stale(model, settings.library(), settings.tools());
-        if (stale.isPresent()) {
-            return ModelReport.stopped(model, stale.get(), Optional.empty());
+        PlusCalTranslation.Findings plusCal = mutants ? PlusCalTranslation.Findings.NONE
+                : PlusCalTranslation.check(model, settings.library(), settings.tools());
+        if (plusCal.refusal().isPresent()) {
+            return ModelReport.stopped(model, plusCal.refusal().get(), Optional.empty());
+        }
+        Review review = new Review(model, analysis, settings.library());
+        Optional<String> refusal = mutants ? Optional.empty() : review.refusal();
+        if (refusal.isPresent()) {
+            return ModelReport.unusable(model, refusal.get());
         }
         if (run.graph().isPresent()) {
             Files.createDirectories(run.graph().get().getParent());
         }
         Attempts attempts = runWithinBudget(model, run, log);
-        if (!stopped && run.search() instanceof Search.Exhaustive && Doubts.needsRunWithoutSymmetry(model, attempts.result())) {
-            attempts = withoutSymmetry(model, run, attempts.result(), log);
+        List<String> warnings = new ArrayList<>(plusCal.warnings());
+        if (!stopped && run.search() instanceof Search.Exhaustive && !(mutants && Doubts.hasRecordedResult(model))) {
+            attempts = withValidReductions(model, run, attempts, new Reductions(model, review), warnings);
         }
         CheckResult result = attempts.result();
         if (stopped && result instanceof CheckResult.ToolCrash) {
             return stoppedReport(model);
         }
-        ModelReport report = ModelReport.run(model, Outcome.of(result, workers), result, Comparison.Figures.of(run));
+        Outcome found = Outcome.of(result, workers);
+        warnings.addAll(mutants ? List.of() : review.warnings(found.kind()));
+        Outcome outcome = found.with(review.properties(found), warnings);
+        ModelReport report = ModelReport.run(model, outcome, result, Comparison.Figures.of(run), review.doubt(outcome));
         if (attempts.note().isPresent()) {
             report = report.with(attempts.note().get());
         }
@@ -311,17 +324,29 @@ public final class Checker {
         return run.graph().isPresent() ? report.with(draw(run.graph().get())) : report;
     }
 
-    /** Repeats a search without SYMMETRY, under which TLC's liveness check is unsound. Its state space may be far larger. */
-    private Attempts withoutSymmetry(Model model, ModelRun symmetric, CheckResult first, Path log)
+    /** Repeats a search without the reductions that may have changed its result. Its state space may be far larger. */
+    private Attempts withValidReductions(Model model, ModelRun reduced, Attempts first, Reductions reductions, List<String> warnings)
             throws IOException, InterruptedException {
+        Reductions.Plan plan = reductions.plan(first.result(), settings.timeLimit());
+        plan.warning().ifPresent(warnings::add);
+        if (plan.dropped().isEmpty()) {
+            return new Attempts(first.result(), first.note().or(plan::note));
+        }
         ModelConfig config = new ModelConfig(model.shortName(), model.config().source(), model.config().line(),
-                Optional.of(ConfigParser.parse(model.config().text()).without("SYMMETRY").text()));
-        Duration limit = settings.timeLimit().orElse(first.details().statistics().duration().multipliedBy(20).plusMinutes(1));
-        ModelRun run = runOf(model, config, symmetric.workers()).timeLimit(limit).build();
-        Attempts second = runWithinBudget(model, symmetric.folder().map(run::in).orElse(run), log);
-        return new Attempts(second.result(), Optional.of("searched without SYMMETRY, because TLC's liveness check is unsound with it"
-                + (second.result() instanceof CheckResult.LimitReached ? "; set a longer time limit, or move the liveness properties to a"
-                        + " smaller model without SYMMETRY" : "") + second.note().map(note -> "; " + note).orElse("")));
+                Optional.of(reductions.without(plan.dropped())));
+        Duration limit = settings.timeLimit().orElse(first.result().details().statistics().duration().multipliedBy(20).plusMinutes(1));
+        ModelRun run = runOf(model, config, reduced.workers()).timeLimit(limit).build();
+        Attempts second = runWithinBudget(model, reduced.folder().map(run::in).orElse(run), log(model));
+        String dropped = Reductions.named(plan.dropped());
+        boolean unfinished = second.result() instanceof CheckResult.LimitReached;
+        if (unfinished && !plan.required()) {
+            warnings.add("the result assumes that the reduction is valid: a search without " + dropped + " reached a limit");
+            return first;
+        }
+        return new Attempts(second.result(), Optional.of("searched without " + dropped
+                + plan.note().map(why -> ", because " + why).orElse("")
+                + (unfinished ? "; set a longer time limit, or check a smaller model without " + dropped : "")
+                + second.note().map(note -> "; " + note).orElse("")));
     }
 
     /** Draws the state graph that TLC wrote, and says where it is. */

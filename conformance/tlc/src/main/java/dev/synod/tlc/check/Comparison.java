@@ -1,6 +1,5 @@
 package dev.synod.tlc.check;
 
-import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.Words;
@@ -157,14 +156,9 @@ final class Comparison {
             case DEADLOCK_FAILURE -> outcome.kind() == ResultKind.DEADLOCK_FAILURE;
             case SAFETY_FAILURE -> outcome.kind() == ResultKind.SAFETY_FAILURE;
             case LIVENESS_FAILURE -> outcome.kind() == ResultKind.LIVENESS_FAILURE
-                    || outcome.kind() == ResultKind.SAFETY_FAILURE && standsUnderProperty();
+                    || outcome.kind() == ResultKind.SAFETY_FAILURE && outcome.standsUnderProperty();
             case UNKNOWN -> true;
         };
-    }
-
-    private boolean standsUnderProperty() {
-        return outcome.propertyKind() == CheckResult.PropertyKind.ACTION_PROPERTY
-                || outcome.propertyKind() == CheckResult.PropertyKind.INITIAL_PREDICATE;
     }
 
     private void compareProperty() {
@@ -173,26 +167,10 @@ final class Comparison {
         }
         String name = expected.violates().get();
         List<String> found = outcome.properties();
-        // Of a step that a property of another module forbids, TLC tells the formula's place and not the property's name.
-        if (standsUnderProperty() && found.size() == 1 && PropertyPlace.isPlace(found.get(0))) {
-            comparePlace(name, found.get(0));
-        } else if (!found.contains(name)) {
+        if (!found.contains(name)) {
             differences.add("expected a violation of " + name + ", found one of " + String.join(" or ", found));
         } else if (found.size() > 1) {
             notes.add("TLC does not say which of " + String.join(", ", found) + " is violated");
-        }
-    }
-
-    private void comparePlace(String name, String place) {
-        List<String> properties = ConfigFile.parse(model.config().text()).properties();
-        List<String> owners = PropertyPlace.owners(model.module(), properties, place);
-        if (!owners.contains(name)) {
-            differences.add("expected a violation of " + name + ", found one at " + place + ", which "
-                    + (owners.isEmpty() ? "is no part of " + name : "belongs to " + String.join(" or ", owners)));
-        } else {
-            notes.add("TLC reports the position of the violated property, " + place + ", and not that it is " + name
-                    + (owners.size() == 1 ? "" : "; it may also be " + String.join(" or ",
-                            owners.stream().filter(owner -> !owner.equals(name)).toList())));
         }
     }
 

@@ -102,12 +102,11 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
                         ? "deadlocks and errors were" : "errors were") + " looked for");
     }
 
-    static ModelReport run(Model model, Outcome outcome, CheckResult result, Comparison.Figures figures) {
+    static ModelReport run(Model model, Outcome outcome, CheckResult result, Comparison.Figures figures, Optional<String> doubt) {
         Comparison.Finding finding = Comparison.of(model, outcome, figures);
         List<String> notes = new ArrayList<>(finding.notes());
         ModelVerdict verdict = finding.verdict();
         List<String> reasons = finding.reasons();
-        Optional<String> doubt = Doubts.about(model, outcome);
         if (doubt.isPresent() && !Doubts.isPinned(model, verdict)) {
             verdict = ModelVerdict.UNDECIDED;
             reasons = List.of(doubt.get());

@@ -8,6 +8,7 @@ import dev.synod.tlc.result.Statistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A result in short, as it is compared, cached and written as JSON. What is not known is null.
@@ -77,6 +78,17 @@ public record Outcome(ResultKind kind, CheckResult.PropertyKind propertyKind, Li
                 counts.map(Statistics.Counts::distinct).orElse(null),
                 counts.map(Statistics.Counts::queued).orElse(null), depth, collision, workers,
                 statistics.duration().toMillis(), statistics.processor().toMillis(), details.warnings(), details.toolVersion());
+    }
+
+    /** Returns whether a finite behavior violates a formula that is listed under PROPERTY. */
+    boolean standsUnderProperty() {
+        return propertyKind == CheckResult.PropertyKind.ACTION_PROPERTY || propertyKind == CheckResult.PropertyKind.INITIAL_PREDICATE;
+    }
+
+    /** Returns this outcome with other names for the violated properties, and with more warnings. */
+    Outcome with(List<String> violated, List<String> moreWarnings) {
+        return new Outcome(kind, propertyKind, violated, behaviourLength, place, message, generated, distinct, queued, depth, collision,
+                workers, millis, processorMillis, Stream.concat(warnings.stream(), moreWarnings.stream()).toList(), toolVersion);
     }
 
     private static Finding finding(CheckResult result) {

@@ -13,12 +13,12 @@ import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -29,9 +29,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class PlusCalTranslation {
-    private static final Pattern ALGORITHM = Pattern.compile("--(?:fair\\s+)?algorithm\\b");
-    private static final Pattern BEGIN = Pattern.compile("(?m)^.*\\bBEGIN +TRANSLATION.*$");
-    private static final Pattern END = Pattern.compile("(?m)^.*\\bEND +TRANSLATION");
     private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"|\\w+|==|<<|>>|/\\\\|\\\\/|\\\\\\w+|\\S");
     private static final Pattern VARIABLES = Pattern.compile("(VARIABLES? |(?:UNCHANGED|vars ==) << )(\\w++(?: , \\w++)*+)");
     private static final String DONE = "pc = \"Done\"";
@@ -40,52 +37,55 @@ final class PlusCalTranslation {
     private PlusCalTranslation() {
     }
 
-    /** Returns why a model cannot be checked if one of its modules has a translation that is out of date. */
-    static Optional<String> stale(Model model, List<Path> library, TlaTools tools) throws IOException {
+    /** Why a model cannot be checked, and what its reader should know if it can. */
+    record Findings(Optional<String> refusal, List<String> warnings) {
+        static final Findings NONE = new Findings(Optional.empty(), List.of());
+    }
+
+    /** A module with a new translation, and the algorithm's tree; that is empty if this release of the translator does not give it. */
+    private record Translated(String text, Optional<PlusCalTree> tree) {
+    }
+
+    /** Checks the translations in all modules of a model. */
+    static Findings check(Model model, List<Path> library, TlaTools tools) throws IOException {
+        boolean fairness = !ConfigFile.parse(model.config().text()).properties().isEmpty();
+        List<String> warnings = new ArrayList<>();
         for (Path module : ModuleScan.files(model.module(), library)) {
-            String source = ModuleText.inAscii(SourceText.read(module));
-            if (algorithm(source).isEmpty() || translation(source).isEmpty()) {
+            PlusCalSource source = new PlusCalSource(ModuleText.inAscii(SourceText.read(module)));
+            if (source.start().isEmpty() || source.begin().isEmpty()) {
                 continue;
             }
-            Optional<String> fresh = translated(source, tools);
-            if (fresh.isEmpty()) {
-                return Optional.of("the PlusCal translation in " + Words.path(module) + " is out of date: the algorithm cannot be"
-                        + " translated. For the error, run: " + command(module));
+            Optional<Translated> fresh = translated(source, source.start().get(), tools);
+            Optional<PlusCalTree> tree = fresh.flatMap(Translated::tree);
+            Optional<String> fault = stale(source, fresh, fairness, module).map(why -> " is out of date: " + why)
+                    .or(() -> tree.flatMap(PlusCalFaults::capturedVariable).map(why -> " is wrong: " + why));
+            if (fault.isPresent()) {
+                return new Findings(Optional.of("the PlusCal translation in " + Words.path(module) + fault.get()), List.of());
             }
-            boolean fairness = !ConfigFile.parse(model.config().text()).properties().isEmpty();
-            if (!normalized(source, fairness).equals(normalized(fresh.get(), fairness))) {
-                boolean onlyFairness = normalized(source, false).equals(normalized(fresh.get(), false));
-                return Optional.of("the PlusCal translation in " + Words.path(module) + " is out of date: it does not match the algorithm"
-                        + (onlyFairness ? "'s fairness. If it was made with an option such as -wf, add \"PlusCal options (-wf)\" in a"
-                                + " comment; otherwise run: " : ". Run: ") + command(module));
-            }
+            tree.filter(algorithm -> fairness).map(PlusCalFaults::lostFairness).ifPresent(warnings::addAll);
         }
-        return Optional.empty();
+        return new Findings(Optional.empty(), warnings);
     }
 
-    private static String command(Path module) {
-        return "synod translate " + Words.shell(Words.path(module));
-    }
-
-    /** Returns a module's algorithm without its comments; empty if there is none. */
-    static String algorithm(String source) {
-        Matcher start = ALGORITHM.matcher(source);
-        if (!start.find()) {
-            return "";
+    private static Optional<String> stale(PlusCalSource source, Optional<Translated> fresh, boolean fairness, Path module) {
+        String command = "synod translate " + Words.shell(Words.path(module));
+        if (fresh.isEmpty()) {
+            return Optional.of("the algorithm cannot be translated. For the error, run: " + command);
         }
-        String rest = TlaSource.withoutComments(source.substring(start.start()));
-        return rest.substring(0, Math.max(0, rest.indexOf("*)")));
-    }
-
-    private static Optional<String> translation(String source) {
-        Matcher begin = BEGIN.matcher(source);
-        Matcher end = END.matcher(source);
-        return begin.find() && end.find(begin.end()) ? Optional.of(source.substring(begin.end(), end.start())) : Optional.empty();
+        if (normalized(source.text(), fairness).equals(normalized(fresh.get().text(), fairness))) {
+            return Optional.empty();
+        }
+        if (normalized(source.text(), false).equals(normalized(fresh.get().text(), false))) {
+            return Optional.of("it does not match the algorithm's fairness. If it was made with an option such as -wf, add"
+                    + " \"PlusCal options (-wf)\" in a comment; otherwise run: " + command);
+        }
+        return Optional.of("it does not match the algorithm. " + (source.misleadsTranslator()
+                ? "Reword the earlier comment that the translator would take for the algorithm's start, then run: " : "Run: ") + command);
     }
 
     private static String normalized(String source, boolean withFairness) {
-        String text = TOKEN.matcher(TlaSource.withoutComments(translation(source).orElse(""))).results().map(MatchResult::group)
-                .collect(Collectors.joining(" ", " ", " "));
+        String text = TOKEN.matcher(TlaSource.withoutComments(new PlusCalSource(source).translation().orElse(""))).results()
+                .map(MatchResult::group).collect(Collectors.joining(" ", " ", " "));
         // Versions differ in the order of the variables, and an edited comment moves the assertions.
         text = VARIABLES.matcher(text).replaceAll(list -> (list.group(1).startsWith("V") ? "VARIABLES " : list.group(1))
                 + Arrays.stream(list.group(2).split(" , ")).sorted().collect(Collectors.joining(" , ")));
@@ -102,7 +102,8 @@ final class PlusCalTranslation {
     }
 
     /** Returns the module with a new translation; empty if the translator refuses the algorithm. */
-    private static Optional<String> translated(String source, TlaTools tools) throws IOException {
+    private static Optional<Translated> translated(PlusCalSource module, int start, TlaTools tools) throws IOException {
+        String source = module.forTranslator(start);
         // The translator keeps its state in static fields, so it gets a class loader of its own.
         try (URLClassLoader loader = new URLClassLoader(new URL[] {tools.classPath().toUri().toURL()},
                 ClassLoader.getPlatformClassLoader())) {
@@ -115,7 +116,16 @@ final class PlusCalTranslation {
             Object[] callbacks = translate.getParameterCount() == 0 ? new Object[0]
                     : new Object[] {loader.loadClass("pcal.ValidationCallBack$Noop").getConstructor().newInstance()};
             translate.invoke(translator, callbacks);
-            return Optional.ofNullable((String) type.getMethod("getOutput").invoke(translator));
+            return Optional.ofNullable((String) type.getMethod("getOutput").invoke(translator))
+                    .map(text -> new Translated(text, tree(loader, source, start)));
+        } catch (ReflectiveOperationException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<PlusCalTree> tree(ClassLoader loader, String source, int start) {
+        try {
+            return Optional.of(PlusCalTree.parse(loader, source, start));
         } catch (ReflectiveOperationException e) {
             return Optional.empty();
         }

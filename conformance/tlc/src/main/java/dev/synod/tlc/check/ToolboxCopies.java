@@ -48,7 +48,7 @@ final class ToolboxCopies {
         String source = SourceText.read(module);
         String text = TlaSource.ofModule(source);
         String code = text.substring(0, Math.max(0, text.lastIndexOf("===="))).replaceFirst("=++\\z", "");
-        return (code + "\n" + PlusCalTranslation.algorithm(source)).lines().map(String::stripTrailing).filter(line -> !line.isEmpty())
+        return (code + "\n" + new PlusCalSource(source).algorithm()).lines().map(String::stripTrailing).filter(line -> !line.isEmpty())
                 .toList();
     }
 }

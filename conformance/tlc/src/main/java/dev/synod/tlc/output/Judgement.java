@@ -92,6 +92,10 @@ public final class Judgement {
             if (error.code() == MessageCode.SYSTEM_STACK_OVERFLOW || body.contains(STACK_OVERFLOW)) {
                 return Optional.of(stack());
             }
+            Optional<String> size = Limitations.size(body);
+            if (size.isPresent()) {
+                return Optional.of(new CheckResult.LimitReached(CheckResult.Limit.MEMORY, size.get(), details));
+            }
             if (MessageCode.isDisk(error.code())) {
                 return Optional.of(new CheckResult.LimitReached(CheckResult.Limit.DISK,
                         MessageBodies.gist(error.body()), details));
@@ -126,6 +130,11 @@ public final class Judgement {
         }
         if (!transcript.saw(MessageCode.TLC_STATS) || transcript.counts().isEmpty()) {
             return crash("exit status 0, but TLC printed no statistics");
+        }
+        long queued = transcript.counts().get().queued();
+        if (queued > 0) {
+            return new CheckResult.LimitReached(CheckResult.Limit.TIME, "the search ended with " + Words.of(queued, "state")
+                    + " unexplored, as after TLCSet(\"exit\", TRUE); bound it with a CONSTRAINT instead, or simulate", details);
         }
         if (transcript.counts().get().distinct() == 0 && ConfigFile.read(run.config()).behaviour()) {
             return new CheckResult.SpecError(CheckResult.Stage.EVALUATION, Optional.empty(),

@@ -17,9 +17,25 @@ final class Limitations {
     private static final Pattern STATISTIC = Pattern.compile(
             "nonexistent field \"?(behavior|levelmean|levelvariance|retries|distinctvalues|distinct|aril|sched)\\b.*\\bworker \\|->",
             Pattern.DOTALL);
+    private static final Pattern JSON_NUMBER = Pattern.compile(Pattern.quote(Launch.JSON_NUMBER) + "([^)]*)\\)");
+    private static final Pattern TOO_LARGE = Pattern.compile("(Attempted to construct a set with too many elements.*"
+            + "|Overflow when computing.*(?:(?<=in:)\\s.*)?|Size of interval value exceeds.*|TLC can't handle a number this big\\.\\s.*"
+            + "|Too many possible next states.*|Subset too large.*)");
+    private static final Pattern UNBOUNDED = Pattern.compile("(?:TLC attempted to evaluate an|TLC encountered) unbounded ([\\w\\\\]+)");
+    private static final Pattern NOT_ENUMERATED = Pattern.compile(
+            "non-enumerable quantifier bound|Attempted to enumerate|compute cardinality of|number of elements in the overridden");
+    private static final Pattern INFINITE_SET = Pattern.compile("(?<![\\w\"])(Nat|Int|Real|STRING|Seq(?=\\())(?![\\w\"])");
     private static final String COMPOSITION = "does not support action composition";
 
     private Limitations() {
+    }
+
+    /** Returns what an error says is too large for TLC's sets or integers. */
+    static Optional<String> size(String error) {
+        return found(TOO_LARGE, error)
+                .map(text -> "TLC's integers have 32 bits, and its sets at most a million elements: " + text.replaceAll("\\s+", " "))
+                .or(() -> found(JSON_NUMBER, error).map(number -> "TLC has only 32-bit integers, and cannot compute with the JSON number "
+                        + number + "; scale it, or write it as a string"));
     }
 
     /** Returns the missing feature and the remedy. */
@@ -34,7 +50,16 @@ final class Limitations {
                 .or(() -> found(STATISTIC, text).map(field -> "the field " + field + " of a TLCGet record; " + ToolFeatures.REMEDY))
                 .or(() -> found(UNIMPLEMENTED, text).map(module -> module.equals("Apalache") ? "Gen, which only Apalache can evaluate"
                         : "an operator of module " + module + " that Synod implements for its own TLC only; name the CommunityModules jar"
-                                + " with --library (in Maven, -Dsynod.libraryPath)"));
+                                + " with --library (in Maven, -Dsynod.libraryPath)"))
+                .or(() -> infinite(text));
+    }
+
+    private static Optional<String> infinite(String text) {
+        String place = MessageBodies.location(text).map(location -> " at " + location).orElse("");
+        String remedy = "; use a finite set, or replace the definition in the configuration";
+        return found(UNBOUNDED, text).map(binder -> "TLC cannot evaluate an unbounded " + binder + place + remedy)
+                .or(() -> found(INFINITE_SET, text).filter(set -> NOT_ENUMERATED.matcher(text).find())
+                        .map(set -> "TLC cannot enumerate the infinite set " + set + place + remedy));
     }
 
     private static Optional<String> found(Pattern pattern, String text) {

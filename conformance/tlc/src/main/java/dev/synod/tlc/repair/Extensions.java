@@ -9,9 +9,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Extensions {
     private static final String OURS = "tlc2/tool/extension/";
-    private static final List<String> CLASSES = List.of("Aliases", "Call", "CollectionOperators", "Effects", "Environment",
-            "GraphOperators", "JsonOperators", "Launch", "Levels", "LogLines", "Members", "Notifications", "NumericOperators",
-            "Operator", "Overrides", "Postconditions", "Registers", "SearchFacts", "Startup", "Steps", "SystemOperators",
+    private static final List<String> CLASSES = List.of("Aliases", "Call", "ChiSquare", "CollectionOperators", "Effects", "Environment",
+            "GraphOperators", "JsonNumber", "JsonOperators", "Launch", "Levels", "LogLines", "Members", "Notifications",
+            "NumericOperators", "Operator", "Overrides", "Postconditions", "Registers", "SearchFacts", "Startup", "Steps", "SystemOperators",
             "TemporalFormulas");
 
     private static final String TOOL = "tlc2/tool/impl/Tool";
@@ -65,6 +65,9 @@ final class Extensions {
                         "initialize"),
                 new Prologue(RECORD, "apply", "(" + VALUE + "I)" + VALUE, 2, OURS + "Environment", "read"),
                 new Prologue(RECORD, "select", "(" + VALUE + ")" + VALUE, 2, OURS + "Environment", "read"),
+                new Prologue("tlc2/module/TLC", "ToString", "(" + VALUE + ")" + VALUE, 1, OURS + "JsonNumber", "text"),
+                new Prologue(TOOL, "evalImplOpArgKind", "(Ltla2sany/semantic/OpArgNode;" + CONTEXT + STATE + STATE + COSTS + ")" + VALUE, 3,
+                        ours, "argument"),
                 new Prologue("tlc2/value/impl/EvaluatingValue", "apply", "([" + VALUE + "I)" + VALUE, 3, ours, "apply"));
     }
 

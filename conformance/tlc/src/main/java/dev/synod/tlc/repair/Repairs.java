@@ -7,6 +7,7 @@ import java.net.MalformedURLException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -140,10 +141,18 @@ public final class Repairs {
         }
     }
 
-    private byte[] read(String type) {
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {url(tools)}, null);
-                InputStream in = loader.getResourceAsStream(type + CLASS)) {
+    /** Opens the jar anew. A class loader that had used the cached one would close it under other threads that read from it. */
+    private static byte[] bytes(URL resource) throws IOException {
+        URLConnection connection = resource.openConnection();
+        connection.setUseCaches(false);
+        try (InputStream in = connection.getInputStream()) {
             return in.readAllBytes();
+        }
+    }
+
+    private byte[] read(String type) {
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {url(tools)}, null)) {
+            return bytes(loader.getResource(type + CLASS));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -178,10 +187,9 @@ public final class Repairs {
     /** Returns whether the tools have all the code that the repair of a fault edits. */
     private static boolean fits(TlcFault fault, ClassLoader tools) throws IOException {
         for (Change change : fault.patches()) {
-            try (InputStream in = tools.getResourceAsStream(change.type() + CLASS)) {
-                if (in == null || !Patcher.fits(in.readAllBytes(), change)) {
-                    return false;
-                }
+            URL code = tools.getResource(change.type() + CLASS);
+            if (code == null || !Patcher.fits(bytes(code), change)) {
+                return false;
             }
         }
         return true;

@@ -48,6 +48,15 @@ final class SearchChanges {
         return new Redirect("tlc2/util/SetOfStates", "put", "equals", "(Ljava/lang/Object;)Z", "java/lang/Object", STEPS, "sameState");
     }
 
+    static Change[] truncatedCharacters() {
+        String ours = "tlc2/value/impl/RepairedValues";
+        String string = "util/UniqueString";
+        return new Change[] {
+            new Patch("tlc2/util/FP64", "Extend", "(JLjava/lang/String;)J", true, false, ours, "fingerprint"),
+            new Redirect(string, "write", "writeString", "(Ljava/lang/String;)V", "util/IDataOutputStream", ours, "write"),
+            new Redirect(string, "read", "readString", "(I)Ljava/lang/String;", "util/IDataInputStream", ours, "read")};
+    }
+
     static Change lostCycle() {
         return new Redirect(LIVE + "TableauDiskGraph", "recordNode", "put", "(JIJ)V", LIVE + "TableauNodePtrTable", LIVENESS, "record");
     }

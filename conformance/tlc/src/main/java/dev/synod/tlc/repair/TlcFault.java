@@ -94,7 +94,9 @@ public enum TlcFault {
     /** A negated temporal formula inside another temporal formula counts as TRUE. */
     NEGATION_IN_TABLEAU("found by this project", SearchChanges.negationInTableau()),
     /** Liveness properties pass without a warning when no behavior is fair. */
-    VACUOUS_LIVENESS("found by this project", SearchChanges.vacuousLiveness());
+    VACUOUS_LIVENESS("found by this project", SearchChanges.vacuousLiveness()),
+    /** Fingerprints and states on disk keep only the lower byte of each character of a string. */
+    TRUNCATED_CHARACTERS("found by this project", SearchChanges.truncatedCharacters());
 
     private final String upstream;
     private final List<Change> patches;

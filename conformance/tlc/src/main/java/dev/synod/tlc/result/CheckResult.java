@@ -188,9 +188,9 @@ public sealed interface CheckResult extends dev.synod.tlc.CheckResult {
 
     /** The limits that a run can reach. */
     enum Limit implements dev.synod.tlc.CheckResult.Limit {
-        /** The time limit of the run. */
+        /** The time limit of the run, or a limit by which the model itself ends the search. */
         TIME,
-        /** The heap. */
+        /** The heap, the stack, or the size of TLC's sets and integers. */
         MEMORY,
         /** The disk. */
         DISK

@@ -14,11 +14,17 @@ LOCAL ChosenLast(A) ==
   LET last[Rest \in SUBSET A] == LET a == CHOOSE e \in Rest : TRUE IN IF Rest = {a} THEN a ELSE last[Rest \ {a}]
   IN  last[A]
 
-\* Combines Map(a) for each copy of each element a, by Op(accumulated, value). Op should be associative and commutative.
+\* Combines before with the value, by Op(accumulated, value), once for each copy.
+LOCAL Repeated(Op(_, _), before, value, copies) ==
+  LET with[k \in 0..copies] == IF k = 0 THEN before ELSE Op(with[k - 1], value) IN with[copies]
+
+\* Folds the copies of each element a from start, with Map(a) as their value, and then folds these results from start again.
+\* So start should be neutral, and Op associative and commutative. As in the original, Pick is not used.
 MapThenFoldBag(Op(_, _), start, Map(_), Pick(_), P) ==
-  LET AddCopies(a, before) == LET with[k \in 0..P[a]] == IF k = 0 THEN before ELSE Op(with[k - 1], Map(a)) IN with[P[a]]
-  IN  MapThenFoldSet(AddCopies, start, LAMBDA a : a, Pick, DOMAIN P)
-FoldBag(Op(_, _), start, P) == MapThenFoldBag(Op, start, LAMBDA a : a, ChosenLast, P)
+  MapThenFoldSet(Op, start, LAMBDA a : Repeated(Op, start, Map(a), P[a]), LAMBDA Rest : CHOOSE a \in Rest : TRUE, DOMAIN P)
+\* Combines all copies of all elements by Op(accumulated, element).
+FoldBag(Op(_, _), start, P) ==
+  MapThenFoldSet(LAMBDA a, before : Repeated(Op, before, a, P[a]), start, LAMBDA a : a, ChosenLast, DOMAIN P)
 SumBag(P) == FoldBag(LAMBDA j, k : j + k, 0, P)
 ProductBag(P) == FoldBag(LAMBDA j, k : j * k, 1, P)
 =============================================================================

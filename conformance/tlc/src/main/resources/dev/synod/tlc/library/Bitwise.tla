@@ -11,5 +11,6 @@ j | k == DigitByDigit(LAMBDA a, b : IF a + b > 0 THEN 1 ELSE 0, j, k)
 j ^^ k == DigitByDigit(LAMBDA a, b : (a + b) % 2, j, k)
 \* Inverts the digits up to the highest 1.
 Not(k) == DigitByDigit(LAMBDA a, b : 1 - a, k, 0)
-shiftR(k, places) == LET by[j \in 0..places] == IF j = 0 THEN k ELSE by[j - 1] \div 2 IN by[places]
+\* Undefined for a negative k, where the original's definition and its Java code disagree.
+shiftR(k, places) == LET by[j \in 0..places] == IF j = 0 THEN k ELSE by[j - 1] \div 2 IN CASE k >= 0 \/ places = 0 -> by[places]
 =============================================================================

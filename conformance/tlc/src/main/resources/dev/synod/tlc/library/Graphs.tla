@@ -45,5 +45,5 @@ IsTreeWithRoot(G, root) ==
   /\ root \in G.node
   /\ \A a \in G.node : OutDegree(G, a) = (IF a = root THEN 0 ELSE 1) /\ AreConnectedIn(a, root, G)
 IsBipartiteWithPartitions(G, A, B) ==
-  A \cap B = {} /\ G.node \subseteq A \cup B /\ \A e \in G.edge : e \in A \X B \/ e \in B \X A
+  A \cap B = {} /\ G.node \subseteq A \cup B /\ \A e \in G.edge : <<e[1], e[2]>> \in (A \X B) \cup (B \X A)
 =============================================================================

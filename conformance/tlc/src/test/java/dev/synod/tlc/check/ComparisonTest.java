@@ -8,15 +8,12 @@ import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.SearchMode;
 import dev.synod.tlc.manifest.Workers;
 import dev.synod.tlc.result.CheckResult.PropertyKind;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -175,56 +172,5 @@ class ComparisonTest {
         Outcome moved = outcome(ResultKind.SUCCESS, null, List.of(), 7L, 9L, 3, 4);
         assertThat(Comparison.of(model(pinned(ExpectedResult.SUCCESS), null), moved).verdict())
                 .isEqualTo(ModelVerdict.UNEXPECTED);
-    }
-
-    /** Of a property of another module TLC tells the place only. It must lie in what the property says. */
-    @Test
-    void aPlaceIsHeldToThePropertysDefinition(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("Steps.tla"), """
-                ---- MODULE Steps ----
-                EXTENDS Integers
-                VARIABLE x
-                Up == x' = x + 1
-                Spec == x = 0 /\\ [][Up]_x
-                Down == x' = x - 1
-                Sinks == [][Down]_x
-                ====
-                """);
-        Path module = Files.writeString(folder.resolve("B.tla"), """
-                ---- MODULE B ----
-                EXTENDS Integers
-                VARIABLE x
-                Next == x' = x + 2
-                Spec == x = 0 /\\ [][Next]_x
-                S == INSTANCE Steps
-                \\* As Steps has it.
-                Refines ==
-                  S!Spec
-                Falls == S!Sinks
-                Same == Refines
-                ====
-                """);
-        Path config = Files.writeString(folder.resolve("B.cfg"), "SPECIFICATION Spec\nPROPERTIES Refines Falls\n");
-        Model model = new Model("a/B", module, config, new SearchMode.Exhaustive(),
-                expect(ExpectedResult.SAFETY_FAILURE, "Refines"), Optional.empty(), Optional.of(ONE), false, Optional.empty());
-
-        assertThat(placed(model, "line 5, col 22 to line 5, col 27 of module Steps").verdict())
-                .isEqualTo(ModelVerdict.AS_EXPECTED);
-        assertThat(placed(model, "line 5, col 22 to line 5, col 27 of module Steps").notes()).singleElement().asString()
-                .endsWith("of module Steps, and not that it is Refines");
-        assertThat(placed(model, "line 7, col 10 to line 7, col 19 of module Steps").reasons()).singleElement().asString()
-                .contains("expected a violation of Refines").endsWith("which belongs to Falls");
-        assertThat(placed(model, "line 5, col 22 to line 5, col 27 of module B").reasons()).singleElement().asString()
-                .endsWith("which is no part of Refines");
-        assertThat(placed(model, "line 5, col 22 to line 5, col 27 of module Elsewhere").verdict())
-                .isEqualTo(ModelVerdict.UNEXPECTED);
-
-        Files.writeString(config, "SPECIFICATION Spec\nPROPERTIES Refines Same\n");
-        assertThat(placed(model, "line 4, col 7 to line 4, col 16 of module Steps").notes()).singleElement().asString()
-                .endsWith("and not that it is Refines; it may also be Same");
-    }
-
-    private static Comparison.Finding placed(Model model, String place) {
-        return Comparison.of(model, outcome(ResultKind.SAFETY_FAILURE, PropertyKind.ACTION_PROPERTY, List.of(place)));
     }
 }

@@ -33,6 +33,8 @@ class LibraryTest {
             FiniteSetsExt!FoldSet(Mix, k, A)
             FiniteSetsExt!FoldSet(\\cup, {}, {{e} : e \\in A})
             FiniteSetsExt!kSubset(k - 1, A)
+            FiniteSetsExt!Quantify(A, LAMBDA e : e > k)
+            SequencesExt!FoldSeq(Mix, k, p)
             FiniteSetsExt!Max(A \\cup {k})
             FiniteSetsExt!Min(A \\cup {k})
             SequencesExt!SetToSeq({<<e % 3, {e}>> : e \\in A})
@@ -119,6 +121,49 @@ class LibraryTest {
                 ASSUME IHTML!HTMLFrame("a", <<IHTML!HTMLNewLine>>) = "<div id=\\"a\\">\\n<br>\\n</div>"
                 ASSUME ISVG!SVGElemToString(ISVG!SVGElem("g", [a_b |-> "1"], <<>>, "t")) = "<g a-b='1'>t</g>"
                 """);
+    }
+
+    @Test
+    void operatorsHaveTheValuesOfTheOriginals() throws Exception {
+        holds("FiniteSetsExt, Bags, BagsExt, TLC, TLCExt, SVG, Statistics, Json", """
+                One(e) == 1
+                Passed(Op(_)) == MapThenSumSet(Op, 1..3)
+                ASSUME MapThenSumSet(One, 1..2) = 2 /\\ Passed(LAMBDA e : 2) = 6 /\\ BagOfAll(LAMBDA e : "a", 1 :> 2) = "a" :> 2
+                ASSUME MapThenFoldBag(+, 10, LAMBDA e : e, Max, 1 :> 2 @@ 2 :> 1) = 34 /\\ FoldBag(+, 10, 1 :> 2 @@ 2 :> 1) = 14
+                ASSUME Quantify(1..1000001, LAMBDA e : e > 1) = 1000000
+                ASSUME PointOnLine([x |-> 0, y |-> 9], [x |-> -5, y |-> 4], 2) = [x |-> -2, y |-> 6]
+                ASSUME ToJson(2 :> 1 @@ 0 :> 1) = "{\\"0\\":1,\\"2\\":1}"
+                ASSUME AssertError("The third argument of FoldSet should be a set, but instead it is:\\n1", FoldSet(+, 0, 1))
+                \\* The p-values are 0.0455 for one degree of freedom, and 0.0498 for two.
+                ASSUME ChiSquare(<<1, 1>>, <<40, 60>>, "0.045") /\\ ~ChiSquare(<<1, 1>>, <<40, 60>>, "0.046")
+                ASSUME ChiSquare(<<1, 1, 1>>, <<3, 0, 0>>, "0.049") /\\ ~ChiSquare(<<1, 1, 1>>, <<3, 0, 0>>, "0.05")
+                """);
+    }
+
+    @Test
+    void jsonNumbersThatTlcLacksAreNeverRounded() throws Exception {
+        Files.writeString(folder.resolve("n.json"), "{\"large\":4294967301,\"part\":100.9,\"whole\":1.0e2}");
+        String read = "N == JsonDeserialize(\"n.json\")\nASSUME ";
+        holds("Integers, Json, TLC", read + "N.whole = 100 /\\ N.large # N.part /\\ ToString(N.large) = \"4294967301\""
+                + " /\\ ToJson(<<N.part>>) = \"[100.9]\"");
+        for (String use : List.of("N.large = 5", "5 = N.large", "N.part <= 100", "N.part \\in 0..100", "N.large \\in Nat")) {
+            assertThat(MODELS.check(model("Integers, Json", read + use)).verdict()).as(use).isEqualTo(ModelVerdict.UNDECIDED);
+        }
+    }
+
+    /** Enough states pass through the queue on disk, which must keep the characters too. */
+    @Test
+    void stringsThatDifferInUpperBytesAreDifferentStates() throws Exception {
+        Files.writeString(folder.resolve("s.json"), "[\"1\", \"\\u0431\", \"\\u0531\", \"\\u00e4\", \"\\u00ff\", \"\\uffff\"]");
+        Model model = model("Integers, Json", """
+                VARIABLES s, n
+                Names == JsonDeserialize("s.json")
+                Init == n \\in 1..5000 /\\ \\E i \\in DOMAIN Names : s = Names[i]
+                Next == UNCHANGED <<s, n>>
+                """);
+        Files.writeString(folder.resolve("M.cfg"), "INIT Init NEXT Next");
+
+        assertThat(MODELS.check(model).outcome().orElseThrow().distinct()).isEqualTo(30_000);
     }
 
     @Test

@@ -41,18 +41,6 @@ class LivenessFaultsTest {
                 .models().get(0);
     }
 
-    /** tlaplus/tlaplus#525: what the specification assumes of all states does not keep TLC from going on. */
-    @Test
-    void whatIsAssumedOfAllStatesIsNotHeededByInvariantsAndThatIsReported() throws IOException, InterruptedException {
-        ModelReport report = check(COUNTS + "Spec == Init /\\ [][Next]_x /\\ [](x < 3)\nInv == x < 4", "INVARIANT Inv\n");
-
-        assertThat(report.result().orElseThrow()).isInstanceOf(CheckResult.SafetyViolation.class);
-        assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
-        assertThat(report.notes()).anyMatch(note -> note.startsWith("Spec assumes [](x < 3)") && note.contains("#525"));
-        assertThat(check(COUNTS + "Spec == Init /\\ [][Next]_x\nInv == x < 4", "INVARIANT Inv\n").notes())
-                .noneMatch(note -> note.contains("#525"));
-    }
-
     /** tlaplus/tlaplus#710: the counterexample is longer than it need be, and one. */
     @Test
     void aPropertyOfSafetyThatIsNoInvariantIsViolated() throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.process.ModuleTools;
 import dev.synod.tlc.report.JUnitReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a check must not pass over: an old translation, an old copy, a configuration that belongs to nothing. */
 class StaleSourcesTest {
@@ -54,9 +56,13 @@ class StaleSourcesTest {
     }
 
     private Optional<String> stale(String module, String config) throws IOException {
+        return findings(module, config).refusal();
+    }
+
+    private PlusCalTranslation.Findings findings(String module, String config) throws IOException {
         write("P.tla", module);
         write("MC.cfg", config);
-        return PlusCalTranslation.stale(SmallModels.model(write("MC.tla", "---- MODULE MC ----\nEXTENDS P\n====\n"), Optional.empty()),
+        return PlusCalTranslation.check(SmallModels.model(write("MC.tla", "---- MODULE MC ----\nEXTENDS P\n====\n"), Optional.empty()),
                 List.of(), TlaTools.bundled());
     }
 
@@ -78,6 +84,59 @@ class StaleSourcesTest {
 
         assertThat(module).isNotEqualTo(MODULE);
         assertThat(stale(module, "SPECIFICATION Spec PROPERTY Termination").isPresent()).isEqualTo(stale);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\\* The --algorithm below counts (* see the text *).", "(* A --fair algorithm with --fairness. *)",
+        "\\* --algorithm old { { skip } }", "\\* Edit nothing from BEGIN TRANSLATION\n\\* to END TRANSLATION.",
+        "Text == \"--algorithm *)\""})
+    void proseIsNotTakenForAMark(String prose) throws IOException {
+        String module = MODULE.replace("(* --fair", prose + "\n(* --fair");
+
+        assertThat(stale(module, "SPECIFICATION Spec")).isEmpty();
+        assertThat(stale(module.replace("while (n < 2)", "while (n < 3)"), "SPECIFICATION Spec").orElseThrow()).contains("does not match");
+    }
+
+    @Test
+    void translationWithoutAnEndIsNotSkipped() throws IOException {
+        assertThat(stale(MODULE.replace("\\* END TRANSLATION", ""), "SPECIFICATION Spec")).isPresent();
+    }
+
+    private String translated(String algorithm) throws IOException, InterruptedException {
+        Path module = write("P.tla", "---- MODULE P ----\nEXTENDS Naturals, Sequences\n(* --algorithm A " + algorithm + " *)\n====\n");
+        new ModuleTools(TlaTools.bundled(), List.of(), folder.resolve("logs"), Optional.empty()).translate(module, true);
+        return Files.readString(module);
+    }
+
+    @Test
+    void capturedVariableIsFound() throws IOException, InterruptedException {
+        String module = translated("""
+                { variable s = {1, 2};
+                  macro take() { with (e \\in s) { s := s \\ {e} } }
+                  macro both(e) { either { s := s \\cup {e} } or { take() } }
+                  { a: both(3) } }""");
+
+        assertThat(stale(module, "SPECIFICATION Spec").orElseThrow()).contains("is wrong", "line 4 binds e");
+        assertThat(stale(module.replace("both(e)", "both(d)").replace("cup {e}", "cup {d}").replace("\\ {3}", "\\ {e}"),
+                "SPECIFICATION Spec")).isEmpty();
+    }
+
+    @Test
+    void lostFairnessMakesALivenessViolationUndecided() throws IOException, InterruptedException {
+        String module = translated("""
+                { macro ask() { call Work() }
+                  procedure Work() { w: skip; return }
+                  fair process (one = 1) { a: ask() }
+                  fair process (two = 2) { b: call Work() }
+                  process (three = 3) { c: ask() } }""");
+        write("P.cfg", "SPECIFICATION Spec PROPERTY Termination");
+
+        assertThat(findings(module, "SPECIFICATION Spec").warnings()).isEmpty();
+        try (SmallModels models = new SmallModels()) {
+            ModelReport report = models.check(SmallModels.model(folder.resolve("P.tla"), Optional.empty()));
+            assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+            assertThat(report.outcome().orElseThrow().warnings()).singleElement().asString().contains("Work in the fair process one");
+        }
     }
 
     @Test

@@ -116,33 +116,28 @@ class UndecidedResultsTest {
                 "SPECIFICATION Spec PROPERTY Steps").verdict()).isIn(ModelVerdict.UNSUPPORTED, ModelVerdict.AS_EXPECTED);
     }
 
-    @Test
-    void onlyAConjunctOfTheSpecificationCastsDoubtOnAViolation() throws IOException {
-        Path module = SmallModels.write(folder, WHEEL + """
-                Pick == CASE x = 0 -> Turn [] x = 1 -> Back
-                          [] OTHER -> Turn
-                Low == x < 2
-                Recurs == Low => <>(x = 0)
-                Plain == Init /\\ [][Pick]_vars /\\ []<>Low /\\ []Recurs
-                  Indented == []Low
-                Proved == Plain
-                THEOREM Plain /\\ [](x < 3) => []Low
-                Bounded == LET n == 3
-                               m == n
-                           IN Plain /\\ [](x < m) /\\ WF_vars(Turn)
-                """, "").module();
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            unexplored            | Next == Turn /\\ TLCSet("exit", x = 1)
+            unexplored            | Next == Turn   ASSUME TLCSet("exit", TRUE)
+            too many elements     | Next == Turn   ASSUME {k + 0 : k \\in 1..1100000} # {}
+            Overflow              | Next == x' = (x + 1) * 100000 /\\ y' = y
+            number this big       | Next == Turn /\\ x < 4294967296
+            infinite set Nat      | Next == Turn   ASSUME \\E n \\in Nat : n > 3
+            unbounded CHOOSE      | Next == Turn /\\ x # CHOOSE n : n \\notin Int
+            """)
+    void limitIsNeitherSuccessNorFailure(String reason, String definitions) throws IOException, InterruptedException {
+        ModelReport report = check(WHEEL + definitions, "INIT Init NEXT Next");
 
-        assertThat(PropertyPlace.assumed(module, "Proved")).isEmpty();
-        assertThat(PropertyPlace.assumed(module, "Bounded")).contains("[](x < m)");
+        assertThat(report.verdict()).isIn(ModelVerdict.UNDECIDED, ModelVerdict.UNSUPPORTED);
+        assertThat(report.reasons().get(0)).contains(reason);
     }
 
     @Test
-    void violationThatRandomConstantsMayCauseIsUndecided() throws IOException {
-        Model model = SmallModels.write(folder, "CONSTANT C\nDrawn == TLCEval(RandomElement(1..9))", "CONSTANT C <- Drawn");
-        Outcome violated = new Outcome(ResultKind.SAFETY_FAILURE, null, List.of("Inv"), 1, null, null, 1L, 1L, 0L, 1, null, 1, 0, 0,
-                List.of(), "2.18");
-
-        assertThat(Doubts.about(model, violated).orElseThrow()).contains("different random values for C and Drawn");
+    void exitAfterTheLastStateAndMistakesInTheSpecificationAreNoLimits() throws IOException, InterruptedException {
+        assertThat(check(WHEEL + "Next == Turn /\\ TLCSet(\"exit\", x = 2)", "INIT Init NEXT Next").verdict())
+                .isEqualTo(ModelVerdict.AS_EXPECTED);
+        assertThat(check(WHEEL + "Next == \\E n \\in x : Turn", "INIT Init NEXT Next").verdict()).isEqualTo(ModelVerdict.UNEXPECTED);
     }
 
     @Test

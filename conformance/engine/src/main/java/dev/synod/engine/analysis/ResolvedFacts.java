@@ -1,0 +1,191 @@
+package dev.synod.engine.analysis;
+
+import dev.synod.engine.search.ConfiguredModel;
+import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.ReductionSearch;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.RandomChoices;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.analysis.ModelFacts;
+import dev.synod.tlc.analysis.ReductionTest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/** The facts about one model. */
+@NullMarked
+final class ResolvedFacts implements ModelFacts {
+    /** The modules whose operators can have another value in each state without mentioning a variable. */
+    private static final Set<String> WITH_EFFECTS = Set.of("TLCExt", "IOUtils", "CSV", "Json", RandomChoices.MODULE);
+    private static final Set<String> OF_TLC_WITH_EFFECTS = Set.of("TLCGet", "TLCSet", "RandomElement", "JavaTime", "Print", "PrintT");
+
+    private final Configuration configuration;
+    private final ResolvedSpec spec;
+    private final List<String> ignored;
+    private final List<String> warnings = new ArrayList<>();
+    private final Optional<String> doubt;
+    private final boolean liveness;
+
+    ResolvedFacts(Function<Overrides, ResolvedSpec> resolver, Configuration given) {
+        ResolvedSpec plain = resolver.apply(Overrides.NONE);
+        IgnoredAssignments assignments = new IgnoredAssignments(resolver, plain);
+        configuration = assignments.withoutUnknownNames(given);
+        spec = resolver.apply(ConfiguredModel.overrides(configuration));
+        assignments.findLost(configuration, spec, evaluated());
+        ignored = assignments.found();
+        formulas(Keyword.INVARIANT).forEach(this::checkInvariant);
+        formulas(Keyword.PROPERTY).forEach(this::checkProperty);
+        doubt = assumption().or(() -> randomConstant(plain));
+        liveness = formulas(Keyword.PROPERTY).values().stream().anyMatch(Conjuncts::hasLiveness);
+    }
+
+    /** Returns the formulas under a keyword, by name. TLC reports the names that are not defined. */
+    private Map<String, Expr> formulas(Keyword keyword) {
+        Map<String, Expr> formulas = new LinkedHashMap<>();
+        for (String name : configuration.names(keyword)) {
+            Symbol symbol = spec.names().get(name);
+            if (symbol != null && symbol.arity() == 0) {
+                formulas.put(name, Exprs.name(symbol));
+            }
+        }
+        return formulas;
+    }
+
+    private List<Expr> evaluated() {
+        List<Expr> all = new ArrayList<>();
+        configuration.names().keySet().forEach(keyword -> all.addAll(formulas(keyword).values()));
+        for (Step statement : spec.statements()) {
+            if (statement.claim() instanceof Step.Assume assumed) {
+                all.add(assumed.statement());
+            }
+        }
+        return all;
+    }
+
+    private static boolean uses(Expr formula, Predicate<Definition.Source> operator) {
+        Set<Definition> used = new HashSet<>();
+        Exprs.reach(formula, used, part -> { });
+        return used.stream().map(Definition::source).anyMatch(source -> source.builtIn() && operator.test(source));
+    }
+
+    private static boolean isConstant(Expr formula) {
+        return formula.level() == Level.CONSTANT && !uses(formula, source -> WITH_EFFECTS.contains(source.module())
+                || source.module().equals("TLC") && OF_TLC_WITH_EFFECTS.contains(source.name()));
+    }
+
+    private void checkInvariant(String name, Expr invariant) {
+        if (isConstant(invariant)) {
+            warnings.add("the invariant " + name + " is a constant-level formula: it mentions no variable, so it checks nothing about the"
+                    + " states. State facts about constants with ASSUME");
+        }
+    }
+
+    private void checkProperty(String name, Expr property) {
+        if (isConstant(property)) {
+            warnings.add("the property " + name + " is a constant-level formula: it mentions no variable, so it checks nothing about the"
+                    + " behaviors. State facts about constants with ASSUME");
+        } else if (property.level().atMost(Level.STATE)) {
+            warnings.add("the property " + name + " is a state predicate, so it is checked in the initial states only. To check it in"
+                    + " all states, list it under INVARIANT");
+        } else {
+            formulas(Keyword.SPECIFICATION).forEach((specification, formula) -> {
+                List<Expr> assumed = Conjuncts.of(formula);
+                if (Conjuncts.of(property).stream().allMatch(goal -> assumed.stream().anyMatch(given -> Exprs.same(goal, given)))) {
+                    warnings.add("the property " + name + " is trivially true: it is part of the specification " + specification
+                            + ", so checking it is a tautology");
+                }
+            });
+        }
+    }
+
+    /** TLC uses a conjunct {@code []P} of the specification only where it looks for infinite behaviors. */
+    private Optional<String> assumption() {
+        return formulas(Keyword.SPECIFICATION).entrySet().stream().findFirst().flatMap(entry -> Conjuncts.safetyAssumption(entry.getValue())
+                .map(assumed -> entry.getKey() + " assumes " + spec.text(assumed.position()).replaceAll("\\s+", " ")
+                        + ", which TLC ignores when it checks invariants, steps and deadlocks: the behaviour may be none of "
+                        + entry.getKey() + " (tlaplus/tlaplus#525)"));
+    }
+
+    /** TLC 2.18 evaluates a definition once for itself and once for the constant that it replaces, even under TLCEval. */
+    private Optional<String> randomConstant(ResolvedSpec plain) {
+        return configuration.substitutions().entrySet().stream().filter(entry -> plain.definition(entry.getValue()).map(Definition::body)
+                        .filter(body -> uses(body, source -> source.name().equals("TLCEval"))
+                                && uses(body, source -> source.name().equals("RandomElement") || source.module().equals(RandomChoices.MODULE)))
+                        .isPresent())
+                .findFirst().map(entry -> "TLC may draw different random values for " + entry.getKey() + " and " + entry.getValue()
+                        + " despite TLCEval, so the violation may be spurious (tlaplus/tlaplus#648)");
+    }
+
+    @Override
+    public List<String> ignoredAssignments() {
+        return ignored;
+    }
+
+    @Override
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    @Override
+    public Optional<String> doubtAboutViolations() {
+        return doubt;
+    }
+
+    @Override
+    public boolean checksLiveness() {
+        return liveness;
+    }
+
+    @Override
+    public List<String> propertiesAt(String module, int line, int column) {
+        Position position = new Position(module, line, column, line, column);
+        return formulas(Keyword.PROPERTY).entrySet().stream().filter(property -> {
+            boolean[] found = {false};
+            Exprs.reach(property.getValue(), new HashSet<>(), part -> found[0] |= part.position().contains(position));
+            return found[0];
+        }).map(Map.Entry::getKey).toList();
+    }
+
+    @Override
+    public ReductionTest test(Set<Keyword> reductions, long steps, Duration time) throws InterruptedException {
+        Map<Keyword, List<String>> names = new EnumMap<>(Keyword.class);
+        names.putAll(configuration.names());
+        names.keySet().removeIf(keyword -> (keyword == Keyword.SYMMETRY || keyword == Keyword.VIEW) && !reductions.contains(keyword));
+        Configuration tested = new Configuration(configuration.file(), configuration.values(), configuration.substitutions(),
+                configuration.within(), names);
+        ExecutorService thread = ModelSearch.threads(1);
+        try {
+            return thread.submit(() -> ReductionSearch.run(ConfiguredModel.of(spec, tested), steps, time)).get();
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause();
+            if (cause instanceof EvalException || cause instanceof LimitException || cause instanceof VirtualMachineError) {
+                return new ReductionTest(ReductionTest.Verdict.UNTESTED, String.valueOf(cause.getMessage()));
+            }
+            throw new IllegalStateException(cause);
+        } finally {
+            thread.shutdownNow();
+        }
+    }
+}

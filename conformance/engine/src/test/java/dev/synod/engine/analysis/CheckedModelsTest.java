@@ -1,0 +1,102 @@
+package dev.synod.engine.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.manifest.Expectation;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.SearchMode;
+import dev.synod.tlc.process.SharedMachines;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The checker finds the analysis by itself, and acts on its answers. */
+class CheckedModelsTest {
+    private static final SharedMachines MACHINES = new SharedMachines(TlaTools.bundled());
+
+    @TempDir
+    private Path folder;
+
+    @AfterAll
+    static void stop() {
+        MACHINES.close();
+    }
+
+    private ModelReport check(String config, boolean pinned) throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("Steps.tla"), "---- MODULE Steps ----\nVARIABLE x\nStill == x = {} /\\ [][x' = x]_x\n====\n");
+        Path module = Files.writeString(folder.resolve("M.tla"), """
+                ---- MODULE M ----
+                EXTENDS Naturals, TLC
+                CONSTANT P
+                VARIABLES x, n
+                Tick == x = {} /\\ n = 0 /\\ n' = 1 /\\ x' = x
+                Pick == n = 0 /\\ n' = n /\\ \\E p \\in P : x' = {p}
+                Spec == x = {} /\\ n = 0 /\\ [][Tick \\/ Pick]_<<x, n>> /\\ WF_x(Pick)
+                Assuming == Spec /\\ □(n = 0)
+                First == CHOOSE p \\in P : TRUE
+                OnlyFirst == x \\subseteq {First}
+                Lean == x = {} /\\ n = 0 /\\ [][Pick \\/ (x = {First} /\\ n' = 1 /\\ x' = x)]_<<x, n>>
+                Fine == x \\subseteq P
+                Unticked == n = 0
+                Registered == TLCSet(1, x)
+                Picks == <>(x # {})
+                S == INSTANCE Steps
+                Refines == S!Still
+                Grows == [][n' >= n]_n
+                Alike == Permutations(P)
+                Both == <<x, n>>
+                OnlyX == x
+                ====
+                """);
+        Path file = Files.writeString(folder.resolve("M.cfg"), (config.contains("SPECIFICATION") ? "" : "SPECIFICATION Spec ")
+                + "CONSTANT P = {p, q} CHECK_DEADLOCK FALSE " + config);
+        Model model = new Model("m/M", module, file, new SearchMode.Exhaustive(), Expectation.success(), Optional.of(Duration.ofSeconds(1)),
+                Optional.empty(), false, Optional.of(folder.resolve("manifest.json")).filter(manifest -> pinned));
+        return new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE).in(MACHINES).check(List.of(model))
+                .models().get(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            AS_EXPECTED | INVARIANT Fine SYMMETRY Alike                | passed the test on all of the model's 4 states
+            UNEXPECTED  | INVARIANT OnlyFirst SYMMETRY Alike           | searched without SYMMETRY
+            AS_EXPECTED | SPECIFICATION Lean SYMMETRY Alike VIEW Both  | searched without SYMMETRY]
+            UNEXPECTED  | INVARIANT Unticked VIEW OnlyX                | (x = {}, n = 0) and (x = {}, n = 1), but only the second violates
+            UNEXPECTED  | PROPERTY Picks VIEW OnlyX                    | liveness check is unsound with VIEW
+            AS_EXPECTED | INVARIANT Registered SYMMETRY Alike          | searched without SYMMETRY
+            UNDECIDED   | SPECIFICATION Assuming INVARIANT Unticked    | Assuming assumes
+            UNUSABLE    | CONSTANT Frist = p                           | the value for Frist has no effect
+            UNEXPECTED  | PROPERTY Grows Refines                       | properties=[Refines]
+            """)
+    void verdictFollowsTheAnalysis(ModelVerdict verdict, String config, String said) throws IOException, InterruptedException {
+        ModelReport report = check(config, false);
+
+        assertThat(report.verdict()).isEqualTo(verdict);
+        assertThat(report.reasons() + " " + report.notes() + report.outcome()).contains(said);
+    }
+
+    @Test
+    void pinnedResultPassesWithWarningsAlsoFromTheCache() throws IOException, InterruptedException {
+        for (boolean cached : new boolean[] {false, true}) {
+            ModelReport report = check("CONSTANT Frist = p INVARIANT OnlyFirst PROPERTY Unticked SYMMETRY Alike", true);
+
+            assertThat(report.upToDate()).isEqualTo(cached);
+            assertThat(report.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
+            assertThat(report.outcome().orElseThrow().warnings().toString()).contains("is not valid", "Frist", "initial states only");
+        }
+    }
+}

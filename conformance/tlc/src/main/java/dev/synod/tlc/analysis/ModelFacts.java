@@ -1,0 +1,36 @@
+package dev.synod.tlc.analysis;
+
+import dev.synod.tlc.Configuration.Keyword;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** What the resolved form and the engine say about one model. */
+@NullMarked
+public interface ModelFacts {
+    /** Describes each assignment of the configuration that TLC would ignore, wholly or inside an instance. */
+    List<String> ignoredAssignments();
+
+    /** Describes each invariant and property that checks less than it seems to. */
+    List<String> warnings();
+
+    /** Returns why a safety violation or deadlock that TLC finds may be spurious. */
+    Optional<String> doubtAboutViolations();
+
+    /** Returns whether a property has a part that TLC checks on infinite behaviors. */
+    boolean checksLiveness();
+
+    /** Returns the properties whose formulas include a position. */
+    List<String> propertiesAt(String module, int line, int column);
+
+    /**
+     * Tests whether the states that a reduction identifies agree on invariants, properties and successors.
+     *
+     * @param reductions SYMMETRY, VIEW or both
+     * @param steps      about how many states may be generated
+     * @param time       about how long the test may take
+     */
+    ReductionTest test(Set<Keyword> reductions, long steps, Duration time) throws InterruptedException;
+}

@@ -1,0 +1,77 @@
+package dev.synod.tlc.check;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the algorithms that the PlusCal translator is known to translate wrongly. */
+@NullMarked
+final class PlusCalFaults {
+    /** The start of the warning about a missing fairness condition. */
+    static final String LOST_FAIRNESS = "the PlusCal translation has no fairness condition for ";
+
+    private static final Set<String> CALLS = Set.of("Call", "CallReturn", "CallGoto");
+
+    private PlusCalFaults() {
+    }
+
+    /** Describes a variable of a {@code with} statement that was replaced by the argument for a macro parameter of the same name. */
+    static Optional<String> capturedVariable(PlusCalTree algorithm) {
+        List<PlusCalTree> used = Stream.of("procs", "prcds", "body").flatMap(algorithm::nodes).flatMap(PlusCalFaults::bindings).toList();
+        return algorithm.nodes("macros").flatMap(PlusCalFaults::bindings)
+                .filter(written -> used.stream().anyMatch(copy -> isCopy(copy, written) && mentions(copy) < mentions(written)))
+                .findFirst().map(with -> "the with statement in line " + with.text("line") + " binds " + with.text("var")
+                        + ", and the translator replaced that by the argument for a macro parameter of the same name"
+                        + " (tlaplus/tlaplus#1224). Rename one of the two, and translate again");
+    }
+
+    private static Stream<PlusCalTree> bindings(PlusCalTree tree) {
+        return tree.all().filter(node -> node.kind().equals("With"));
+    }
+
+    private static boolean isCopy(PlusCalTree copy, PlusCalTree written) {
+        return Stream.of("line", "col", "var").allMatch(field -> copy.text(field).equals(written.text(field)));
+    }
+
+    private static long mentions(PlusCalTree with) {
+        return with.nodes("Do").flatMap(PlusCalTree::all).filter(node -> node.text("string").equals(with.text("var"))).count();
+    }
+
+    /** Describes each fair process with a procedure that only a macro calls. The translator notes calls before it expands macros. */
+    static List<String> lostFairness(PlusCalTree algorithm) {
+        Map<String, PlusCalTree> procedures = new HashMap<>();
+        algorithm.nodes("prcds").forEach(procedure -> procedures.put(procedure.text("name"), procedure));
+        List<String> warnings = new ArrayList<>();
+        algorithm.nodes("procs").filter(process -> !process.text("fairness").equals("0")).forEach(process -> {
+            Set<String> lost = called(process, procedures,
+                    caller -> caller.all().filter(node -> CALLS.contains(node.kind())).map(call -> call.text("to")).toList());
+            lost.removeAll(called(process, procedures, caller -> caller.texts("proceduresCalled")));
+            if (!lost.isEmpty()) {
+                warnings.add(LOST_FAIRNESS + "procedure " + String.join(" or ", lost) + " in the fair process " + process.text("name")
+                        + ", because the call is in a macro (tlaplus/tlaplus#584). Move the call out of the macro, and translate again");
+            }
+        });
+        return warnings;
+    }
+
+    private static Set<String> called(PlusCalTree process, Map<String, PlusCalTree> procedures, Function<PlusCalTree, List<String>> calls) {
+        Set<String> found = new TreeSet<>();
+        List<PlusCalTree> callers = new ArrayList<>(List.of(process));
+        for (int i = 0; i < callers.size(); i++) {
+            for (String name : calls.apply(callers.get(i))) {
+                PlusCalTree procedure = procedures.get(name);
+                if (procedure != null && found.add(name)) {
+                    callers.add(procedure);
+                }
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,72 @@
+package dev.synod.tlc.check;
+
+import dev.synod.tlc.TlaSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the PlusCal algorithm and its translation in a module. Both are marked in comments, where prose may use the same words. */
+@NullMarked
+record PlusCalSource(String text) {
+    private static final Pattern ALGORITHM = Pattern.compile("--(?:fair\\s+)?algorithm\\b");
+    private static final Pattern HEAD = Pattern.compile(
+            "--(?:fair\\s+)?algorithm\\s+\\w+\\s*(?:\\{|(?:variables?|define|macro|procedure|fair|process|begin)\\b)");
+    /** All that the translator takes for a mark. It uses the first of each kind. */
+    private static final Pattern MARK = Pattern.compile("--fair|--algorithm|(?:BEGIN|END) +TRANSLATION");
+
+    /** Returns the offset at which the algorithm begins: the first mark that is followed by code, or else the first. */
+    Optional<Integer> start() {
+        List<Integer> all = ALGORITHM.matcher(text).results().map(MatchResult::start).filter(start -> !isInLineComment(start)).toList();
+        return Stream.concat(all.stream().filter(start -> HEAD.matcher(TlaSource.withoutComments(text.substring(start))).lookingAt()),
+                all.stream()).findFirst();
+    }
+
+    /** Only a line comment ends at a line break. */
+    private boolean isInLineComment(int offset) {
+        String before = text.substring(0, offset);
+        return TlaSource.ofModule(before + "x").endsWith(" ") && TlaSource.ofModule(before + "\nx").endsWith("x");
+    }
+
+    /** Returns the algorithm without its comments; empty if there is none. */
+    String algorithm() {
+        return start().map(start -> TlaSource.withoutComments(text.substring(start)))
+                .map(rest -> rest.substring(0, Math.max(0, rest.indexOf("*)")))).orElse("");
+    }
+
+    /** Returns the line that begins the translation. */
+    Optional<MatchResult> begin() {
+        return line("BEGIN", 0);
+    }
+
+    private Optional<MatchResult> end() {
+        return begin().flatMap(begin -> line("END", begin.end()));
+    }
+
+    /** Prefers a line that has only the mark and a checksum, and then one that has no words before the mark. */
+    private Optional<MatchResult> line(String word, int from) {
+        String mark = word + " +TRANSLATION";
+        return Stream.of("[^\\w\\n]*" + mark + "[^\\w\\n]*(?:(?:chksum|the hash).*)?", "[^\\w\\n]*" + mark + ".*", ".*\\b" + mark + ".*")
+                .flatMap(line -> Pattern.compile("(?m)^" + line + "$").matcher(text).region(from, text.length()).results()).findFirst();
+    }
+
+    /** Returns the text between the marks of the translation. */
+    Optional<String> translation() {
+        return begin().flatMap(begin -> end().map(end -> text.substring(begin.end(), end.start())));
+    }
+
+    /** Returns the text with the marks in prose blanked out, so that the translator finds the algorithm at an offset. */
+    String forTranslator(int start) {
+        List<MatchResult> lines = Stream.of(begin(), end()).flatMap(Optional::stream).toList();
+        return MARK.matcher(text).replaceAll(mark -> mark.start() == start
+                || lines.stream().anyMatch(line -> line.start() <= mark.start() && mark.end() <= line.end()) ? mark.group()
+                : " ".repeat(mark.group().length()));
+    }
+
+    /** Returns whether the translator would take prose for the algorithm. */
+    boolean misleadsTranslator() {
+        return MARK.matcher(text).region(0, start().orElse(0)).results().anyMatch(mark -> mark.group().startsWith("--"));
+    }
+}

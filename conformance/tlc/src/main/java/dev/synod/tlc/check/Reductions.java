@@ -1,0 +1,106 @@
+package dev.synod.tlc.check;
+
+import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.analysis.ModelFacts;
+import dev.synod.tlc.analysis.ReductionTest;
+import dev.synod.tlc.config.ConfigParser;
+import dev.synod.tlc.config.Statements;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.result.CheckResult;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Decides whether a result that TLC found under SYMMETRY or VIEW stands, or the search must be repeated without them. */
+@NullMarked
+final class Reductions {
+    private static final String SYMMETRY_WARNING = "symmetry during liveness checking";
+    private static final long STEPS = 1_500_000;
+    private static final Duration TIME = Duration.ofSeconds(15);
+    /** A recorded result stands anyway, so its test only has to find reasons for a warning. */
+    private static final long STEPS_IF_RECORDED = 15_000;
+    private static final Duration TIME_IF_RECORDED = Duration.ofSeconds(3);
+
+    /**
+     * What to do with a result.
+     *
+     * @param dropped  the reductions without which to search again; empty if the result stands
+     * @param required whether the model is undecided if that search reaches a limit
+     */
+    record Plan(Set<Keyword> dropped, boolean required, Optional<String> warning, Optional<String> note) {
+        static final Plan NONE = new Plan(Set.of(), false, Optional.empty(), Optional.empty());
+    }
+
+    private final Review review;
+    private final Statements config;
+    private final boolean recorded;
+    private final Set<Keyword> used = EnumSet.of(Keyword.SYMMETRY, Keyword.VIEW);
+
+    Reductions(Model model, Review review) {
+        this.review = review;
+        this.config = ConfigParser.parse(model.config().text());
+        this.recorded = Doubts.hasRecordedResult(model);
+        used.removeIf(keyword -> config.names(keyword.name()).isEmpty());
+    }
+
+    static String named(Set<Keyword> reductions) {
+        return reductions.stream().sorted().map(Keyword::name).collect(Collectors.joining(" and "));
+    }
+
+    /** Returns the configuration's text without some reductions. */
+    String without(Set<Keyword> reductions) {
+        Statements rest = config;
+        for (Keyword reduction : reductions) {
+            rest = rest.without(reduction.name());
+        }
+        return rest.text();
+    }
+
+    /** Judges a result. A safety counterexample stands, because TLC has followed it step by step; if it cannot, it crashes. */
+    Plan plan(CheckResult result, Optional<Duration> timeLimit) throws InterruptedException {
+        if (used.isEmpty() || !(result instanceof CheckResult.Success || result instanceof CheckResult.LivenessViolation
+                || result instanceof CheckResult.ToolCrash)) {
+            return Plan.NONE;
+        }
+        if (result.details().warnings().stream().anyMatch(warning -> warning.contains(SYMMETRY_WARNING))
+                || review.facts().map(ModelFacts::checksLiveness).orElse(!config.names("PROPERTY").isEmpty())) {
+            return underLiveness();
+        }
+        Duration time = recorded ? TIME_IF_RECORDED : TIME.plus(result.details().statistics().duration());
+        Duration allowed = timeLimit.filter(limit -> limit.compareTo(time) < 0).orElse(time);
+        ReductionTest test = test(used, allowed);
+        return switch (test.verdict()) {
+            case PASSED -> recorded ? Plan.NONE
+                    : new Plan(Set.of(), false, Optional.empty(), Optional.of(named(used) + " passed the test on " + test.detail()));
+            case INVALID -> invalid(test, allowed);
+            case UNTESTED -> new Plan(recorded ? Set.of() : used, false,
+                    Optional.of("the engine cannot test " + named(used) + ": " + test.detail()), Optional.empty());
+        };
+    }
+
+    private Plan underLiveness() {
+        if (!recorded) {
+            return new Plan(used, true, Optional.empty(), Optional.of("TLC's liveness check is unsound with " + named(used)));
+        }
+        // TLC itself warns about SYMMETRY.
+        return new Plan(Set.of(), false, Optional.of("TLC's liveness check is unsound with VIEW, and may miss a violation or invent one")
+                .filter(warning -> used.contains(Keyword.VIEW)), Optional.empty());
+    }
+
+    private Plan invalid(ReductionTest test, Duration time) throws InterruptedException {
+        // A valid VIEW is kept, because the model may be infinite without it.
+        boolean viewIsValid = used.size() > 1 && test(Set.of(Keyword.VIEW), time).verdict() == ReductionTest.Verdict.PASSED;
+        Set<Keyword> blamed = viewIsValid ? Set.of(Keyword.SYMMETRY) : used;
+        return new Plan(recorded ? Set.of() : blamed, true,
+                Optional.of("the reduction by " + named(blamed) + " is not valid: " + test.detail()), Optional.empty());
+    }
+
+    private ReductionTest test(Set<Keyword> reductions, Duration time) throws InterruptedException {
+        Optional<ModelFacts> facts = review.facts();
+        return facts.isEmpty() ? new ReductionTest(ReductionTest.Verdict.UNTESTED, review.failure())
+                : facts.get().test(reductions, recorded ? STEPS_IF_RECORDED : STEPS, time);
+    }
+}

@@ -1,0 +1,96 @@
+package dev.synod.tlc.check;
+
+import dev.synod.tlc.ConfigFile;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.analysis.ModelAnalysis;
+import dev.synod.tlc.analysis.ModelFacts;
+import dev.synod.tlc.manifest.Model;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the analysis of one model to its check. The model is analyzed when that is first needed. */
+@NullMarked
+final class Review {
+    /** How TLC names a part of a property that it reached through an instance. */
+    private static final Pattern POSITION = Pattern.compile("line (\\d+), col (\\d+) .* of module (\\w+)");
+    private static final Set<ResultKind> DECIDED = Set.of(ResultKind.SUCCESS, ResultKind.SAFETY_FAILURE, ResultKind.DEADLOCK_FAILURE);
+
+    private final Model model;
+    private final ModelAnalysis analysis;
+    private final List<Path> library;
+    private @Nullable ModelFacts facts;
+    private ModelAnalysis.@Nullable Unavailable failure;
+
+    Review(Model model, ModelAnalysis analysis, List<Path> library) {
+        this.model = model;
+        this.analysis = analysis;
+        this.library = library;
+    }
+
+    /** Returns the facts; empty if the model cannot be analyzed. TLC usually finds the same error then, and reports it. */
+    Optional<ModelFacts> facts() {
+        if (facts == null && failure == null) {
+            try {
+                facts = analysis.of(model.module(), Configuration.parse(model.config().place(), model.config().text()), library);
+            } catch (ModelAnalysis.Unavailable e) {
+                failure = e;
+            } catch (UnusableInputException e) {
+                failure = new ModelAnalysis.Unavailable(String.valueOf(e.getMessage()), true);
+            }
+        }
+        return Optional.ofNullable(facts);
+    }
+
+    /** Returns why there are no facts. */
+    String failure() {
+        return failure == null ? "" : String.valueOf(failure.getMessage()).strip().replaceAll("\\s+", " ");
+    }
+
+    /** Returns why the model is unusable: its configuration has a line that would not take effect. A recorded result gets a warning. */
+    Optional<String> refusal() {
+        return Doubts.hasRecordedResult(model) ? Optional.empty() : facts().map(ModelFacts::ignoredAssignments)
+                .filter(ignored -> !ignored.isEmpty()).map(ignored -> model.config().place() + ": " + String.join("\n", ignored));
+    }
+
+    /** Returns the warnings about a model that had a result of some kind. */
+    List<String> warnings(ResultKind kind) {
+        List<String> warnings = new ArrayList<>();
+        facts().ifPresent(known -> {
+            warnings.addAll(known.ignoredAssignments());
+            warnings.addAll(known.warnings());
+        });
+        if (failure != null && failure.isOfModel() && DECIDED.contains(kind)) {
+            warnings.add("the model was not checked for misleading results: " + failure());
+        }
+        return warnings;
+    }
+
+    /** Returns why an outcome does not decide the model; empty if it does. */
+    Optional<String> doubt(Outcome outcome) {
+        return switch (outcome.kind()) {
+            case SUCCESS -> Doubts.vacuity(model, outcome);
+            case SAFETY_FAILURE, DEADLOCK_FAILURE -> facts().flatMap(ModelFacts::doubtAboutViolations);
+            case LIVENESS_FAILURE -> Doubts.lostFairness(outcome);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the violated properties by name, where TLC gives only the position of a formula. */
+    List<String> properties(Outcome outcome) {
+        Matcher position = POSITION.matcher(String.join("\n", outcome.properties()));
+        if (!outcome.standsUnderProperty() || !position.matches()) {
+            return outcome.properties();
+        }
+        return facts().map(known -> known.propertiesAt(position.group(3), Integer.parseInt(position.group(1)),
+                        Integer.parseInt(position.group(2))))
+                .filter(owners -> !owners.isEmpty()).orElseGet(() -> ConfigFile.parse(model.config().text()).properties());
+    }
+}
