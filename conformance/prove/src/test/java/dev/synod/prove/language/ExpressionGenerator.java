@@ -30,9 +30,17 @@ final class ExpressionGenerator {
             Can == ENABLED (x' = c /\\ x' # x)
             ====
             """;
+    /** Its theorems hold for every operator that depends only on the values of its arguments. */
+    static final String LAWS = """
+            ---- MODULE Laws ----
+            CONSTANTS F(_), U, V
+            THEOREM Congruent == U = V => F(U) = F(V) OBVIOUS
+            THEOREM Member == U \\in {V} => F(U) \\in {F(V)} OBVIOUS
+            ====
+            """;
     /** The last definitions have the names of earlier bound names and parameters, and must not capture them. */
     static final String PRELUDE = """
-            EXTENDS Integers, Sequences, TLAPS
+            EXTENDS Integers, Sequences, TLAPS, QuorumTheorems
             CONSTANT c
             VARIABLES x, y
             Same(e) == e' = e
@@ -53,6 +61,7 @@ final class ExpressionGenerator {
             A == INSTANCE Box WITH c <- 1, x <- x
             B == INSTANCE Box WITH c <- c + 2, x <- y
             J(e) == INSTANCE Box WITH c <- e, x <- y
+            K(G(_)) == INSTANCE Laws WITH F <- G, U <- x, V <- y
             Gap == B!Last - A!Last
             Top == B!cap[1]
             Total == LET sum[i \\in 0 .. 1] == IF i = 0 THEN c ELSE sum[0] + 1 IN sum[1]
@@ -65,7 +74,8 @@ final class ExpressionGenerator {
     /**
      * The grammar. {@code <N>}, {@code <P>}, {@code <S>}, {@code <Q>}, {@code <F>} and {@code <R>} are a number, formula, set of
      * numbers, sequence, function on 0 .. 1 and record. A lower-case letter excludes primes. {@code $} is a new name, which is in scope
-     * where a {@code +} follows the letter. Rules that start with {@code '} have primes.
+     * where a {@code +} follows the letter. Rules that start with {@code '} have primes. {@code <U>} is an undefined number, and {@code <D>}
+     * a formula that has one in a set, function or sequence, for use in a dead branch.
      */
     private static final Map<Character, List<String>> RULES = Map.of(
             'N', List.of("<N> + <N>", "<N> - <N>", "<N> * 2", "<N> % 2", "<N> \\div 2", "-<N>", "IF <P> THEN <N> ELSE <N>", "Inc(<N>)",
@@ -95,11 +105,20 @@ final class ExpressionGenerator {
             'Q', List.of("<<<N>, <N>>>", "Append(<Q>, <N>)", "<Q> \\o <Q>", "Tail(Append(<Q>, <N>))", "SubSeq(<Q> \\o <<1, 0>>, 1 + c, 2)",
                     "[$ \\in 1 .. <N> |-> <N+>]", "SelectSeq(<Q>, LAMBDA $ : <p+>)", "[Append(<Q>, 0) EXCEPT ![1] = <N>]", "'<q>'"),
             'F', List.of("[$ \\in 0 .. 1 |-> <N+>]", "[<F> EXCEPT ![<N>] = <N>]", "[<F> EXCEPT ![0] = @ + <N>, ![1] = <N>]", "'<f>'"),
-            'R', List.of("[b |-> <N>, a |-> <N>]", "[<R> EXCEPT !.a = <N>]", "[[k |-> <R>] EXCEPT !.k.b = @ + 1].k", "'<r>'"));
+            'R', List.of("[b |-> <N>, a |-> <N>]", "[<R> EXCEPT !.a = <N>]", "[[k |-> <R>] EXCEPT !.k.b = @ + 1].k", "'<r>'"),
+            'U', List.of("<<<N>>>[2]", "[a |-> <N>].b", "<N> \\div 0", "<F>[2]", "Head(Tail(<<<N>>>))", "[$ \\in {} |-> 0][<N>]", "<U> + <N>",
+                    "IF <P> THEN <U> ELSE <U>", "CHOOSE $ \\in <S> : FALSE", "CASE <N> \\in {} -> 1"),
+            'D', List.of("\\E $ \\in SUBSET {{0}} : {<N>, <U>} \\in $", "\\E $ \\in SUBSET {{0}} : {<U> : o$ \\in <S>} \\in $",
+                    "\\E $ \\in SUBSET {<F>} : [o$ \\in 0 .. 1 |-> <U>] \\in $", "\\E $ \\in SUBSET {<F>} : [<F> EXCEPT ![0] = <U>] \\in $",
+                    "\\E $ \\in SUBSET {<<>>, <<0>>} : <<<U>>> \\in $", "\\E $ \\in SUBSET {<<>>, <<0>>} : Append(<Q>, <U>) \\in $",
+                    "\\E $ \\in SUBSET {{<R>}} : {[a |-> <U>, b |-> <N>]} \\in $", "SelectSeq(<<<N>, <U>>>, LAMBDA $ : <p+>) = <Q>",
+                    "\\E $ \\in SUBSET {{<F>}} : {o$ \\in {<F>} : o$[2] = <N>} \\in $ /\\ {o$ \\in {<F>} : o$[2] # <N>} \\in $",
+                    "<U> \\in <S>"));
     private static final Map<Character, List<String>> ATOMS = Map.of('N', List.of("0", "1", "2", "x", "y", "c", "x", "y"),
             'P', List.of("x = y", "x = 0", "c < y", "TRUE"), 'S', List.of("{}", "{x}", "0 .. 1", "{c, y}"), 'Q', List.of("<<>>", "<<x>>"),
-            'F', List.of("[$ \\in 0 .. 1 |-> x]", "tri"), 'R', List.of("[a |-> x, b |-> c]", "[a |-> 0, b |-> y]"));
-    private static final Pattern SLOT = Pattern.compile("<([NPSQFRnpsqfr])(\\+?)>");
+            'F', List.of("[$ \\in 0 .. 1 |-> x]", "tri"), 'R', List.of("[a |-> x, b |-> c]", "[a |-> 0, b |-> y]"),
+            'U', List.of("Head(<<>>)", "<<x>>[0]", "[a |-> y].b"));
+    private static final Pattern SLOT = Pattern.compile("<([NPSQFRUDnpsqfrud])(\\+?)>");
     private static final Pattern NAME = Pattern.compile("\\w+(!\\w+)?");
     private static final Pattern ARGUMENTS_OF_J = Pattern.compile("J\\([^!]*!");
     /** The definitions, each with its text. */

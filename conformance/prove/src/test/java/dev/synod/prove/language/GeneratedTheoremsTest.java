@@ -20,10 +20,11 @@ class GeneratedTheoremsTest {
     void aSample(@TempDir Path folder) throws IOException {
         long seed = Long.getLong("synod.seed", 1);
         Trial trial = new Trial(folder);
-        trial.run(Mode.UNSORTED, seed, 150);
-        trial.run(Mode.SORTED, seed + 1, 40);
-        trial.run(Mode.REFUTING, seed + 2, 15);
-        trial.run(Mode.AUTOMATIC, seed + 3, 10);
+        trial.run(Mode.WHOLE, seed, 100);
+        trial.run(Mode.AUTOMATIC, seed + 1, 20);
+        trial.run(Mode.PROJECTS, seed + 2, 5);
+        trial.run(Mode.UNSORTED, seed + 3, 50);
+        trial.run(Mode.SORTED, seed + 4, 20);
 
         judge(trial, seed);
     }
@@ -36,11 +37,12 @@ class GeneratedTheoremsTest {
         Trial trial = new Trial(folder);
         for (long seed = first; trial.total() < Integer.getInteger("synod.theorems", 100_000) && trial.wrong().isEmpty(); seed++) {
             switch (Math.floorMod(seed, CYCLE)) {
-                case 0 -> trial.run(Mode.SORTED, seed, MODULE);
-                case 1 -> trial.run(Mode.WHOLE, seed, MODULE / 10);
-                case 2 -> trial.run(Mode.AUTOMATIC, seed, MODULE / 10);
-                case 3 -> trial.run(Mode.REFUTING, seed, MODULE / 5);
-                default -> trial.run(Mode.UNSORTED, seed, MODULE);
+                case 0 -> trial.run(Mode.SORTED, seed, MODULE / 2);
+                case 1 -> trial.run(Mode.REFUTING, seed, MODULE / 5);
+                case 2, 14 -> trial.run(Mode.UNSORTED, seed, MODULE);
+                case 3, 15 -> trial.run(Mode.PROJECTS, seed, MODULE / 10);
+                case 4, 10, 16, 22 -> trial.run(Mode.AUTOMATIC, seed, MODULE / 2);
+                default -> trial.run(Mode.WHOLE, seed, MODULE);
             }
             System.out.println("After seed " + seed + ": " + trial.counts());
         }
@@ -49,10 +51,11 @@ class GeneratedTheoremsTest {
     }
 
     private static void judge(Trial trial, long seed) {
-        System.out.println("Generated theorems, from seed " + seed + ": " + trial.counts());
+        System.out.println("Generated theorems, from seed " + seed + ": " + trial.counts() + ", " + trial.asForUsers() + " checked as for users");
         assertThat(trial.wrong()).isEmpty();
         assertThat(trial.counts().getOrDefault("true and proved", 0)).as("a checker that proves nothing must fail")
                 .isGreaterThan(trial.total() / 8);
-        assertThat(trial.counts().getOrDefault("false and open", 0)).isGreaterThan(trial.total() / 4);
+        assertThat(trial.counts().getOrDefault("false and open", 0) + trial.counts().getOrDefault("false and refuted", 0))
+                .isGreaterThan(trial.total() / 4);
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Compiles a bug into a copy of the prover, and expects generated theorems to expose it. The first ten are kinds that releases had. */
+/** Compiles a bug into a copy of the prover, and expects generated theorems to expose it. Most are kinds that releases had. */
 @NullMarked
 @Tag("deep")
 class SeededUnsoundnessTest {
@@ -42,6 +42,18 @@ class SeededUnsoundnessTest {
                     ".flatMap(Unit.Nested::theorems).limit(0)"),
             new Bug("a counterexample ignores a dropped fact", Mode.REFUTING, "entailment/Sorted",
                     "} else if (complete) {", "} else if (false) {"),
+            new Bug("a set or function with an undefined part exists", Mode.AUTOMATIC, "encoding/sorted/Values", SeededCopy.DEAD_BRANCH),
+            new Bug("an instance may prime the argument of a constant operator", Mode.WHOLE, "obligations/Citations",
+                    "Instantiations.check(theorem, arguments, translator);", ""),
+            new Bug("a bundled theorem is about any definitions", Mode.WHOLE, "obligations/Library",
+                    " && (usesOnlyBundled(original) || isUnchanged(original))", ""),
+            new Bug("a step lemma may use inferred kinds", Mode.PROJECTS, "StepLemmas", "induction.proof().lemmas().isEmpty()", "true"),
+            new Bug("inferred kinds may contradict assumptions", Mode.PROJECTS, "instance/InferredKinds", "inferred.isEmpty()", "true"),
+            new Bug("the kind of a function's values is not listed", Mode.PROJECTS, "obligations/induction/KindText",
+                    " + each(\"values\", fun.result())", ""),
+            new Bug("the initial predicate is defined by the invariant", Mode.PROJECTS, "obligations/induction/Induction",
+                    "conditions(impossibleFirst, List.of(), all);", "conditions(impossibleFirst, invariant, all);",
+                    "Values.isPartOf(v, n)", "n.startsWith(v + \"_\") || Values.isPartOf(v, n)"),
             new Bug("TAKE narrows the set", Mode.UNSORTED, "obligations/Walk",
                     "} else if (!goal.arg(0).equals(domain)) {", "} else if (false) {"),
             new Bug("HAVE assumes anything", Mode.UNSORTED, "obligations/Walk", "if (!premise.equals(goal.arg(0))) {", "if (false) {"),
@@ -51,6 +63,7 @@ class SeededUnsoundnessTest {
                     "result != null && result.isProved() ?", "result != null ?"),
             new Bug("< is encoded as =<", Mode.UNSORTED, "encoding/Encoder", "t.is(Op.LE) ? \"<=\" : \"<\"", "\"<=\""));
     private static final int MOST = 10_000;
+    private static final int MOST_PROJECTS = 300;
 
     /** Returns code that takes some definitions of an instance for the first that is written at the same place. */
     private static String sharing(String which) {
@@ -79,8 +92,12 @@ class SeededUnsoundnessTest {
     static String search(String name, Path folder) throws IOException {
         Mode mode = Mode.valueOf(name);
         Trial trial = new Trial(folder);
-        for (long seed = Long.getLong("synod.seed", 1); trial.total() < MOST && trial.wrong().isEmpty(); seed++) {
-            trial.run(mode, seed, mode == Mode.UNSORTED || mode == Mode.SORTED ? 100 : 25);
+        for (long seed = Long.getLong("synod.seed", 1); trial.total() < (mode == Mode.PROJECTS ? MOST_PROJECTS : MOST) && trial.wrong().isEmpty(); seed++) {
+            trial.run(mode, seed, switch (mode) {
+                case UNSORTED, SORTED -> 100;
+                case PROJECTS -> 1;
+                default -> 25;
+            });
         }
         return trial.wrong().stream().findFirst().map(first -> "within " + trial.total() + " theorems: " + first).orElse("");
     }

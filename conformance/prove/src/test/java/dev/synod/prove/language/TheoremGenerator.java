@@ -2,6 +2,7 @@ package dev.synod.prove.language;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -98,7 +99,7 @@ final class TheoremGenerator {
 
     Theorem next() {
         List<Supplier<Theorem>> kinds = List.of(this::value, this::value, this::value, this::value, this::twins, this::twins,
-                this::inSteps, this::inSteps, this::temporal, this::schematic);
+                this::inSteps, this::inSteps, this::temporal, this::schematic, this::dead, this::instantiated, this::quorums);
         return expressions.any(kinds).get();
     }
 
@@ -107,12 +108,66 @@ final class TheoremGenerator {
     }
 
     /** Returns a theorem about the value of an expression of one of some sorts. All that the expression depends on must be pinned. */
-    Theorem value(List<Integer> pins, String sorts) {
+    private Theorem value(List<Integer> pins, String sorts) {
         String term = expressions.expression(sorts.charAt(random.nextInt(sorts.length())), expressions.any(List.of(1, 1, 2, 2, 3)),
                 List.of());
         boolean equal = random.nextInt(3) == 0;
         return new Theorem(pins, equal ? Oracle.EQUALS : Oracle.DIFFERS, term, "", "", term + (equal ? " = " : " # ") + VALUE,
                 "BY SMT" + definitions(term, random.nextInt(8) == 0 ? 0.5 : 0));
+    }
+
+    /** Returns a theorem about one state, for automatic induction. */
+    Theorem property(List<Integer> pins) {
+        Theorem theorem = value(pins, "nnnnppsqr");
+        return random.nextInt(4) == 0 ? withDeadBranch(theorem, 'd') : theorem;
+    }
+
+    private Theorem dead() {
+        return withDeadBranch(value(), 'D');
+    }
+
+    /** Returns a formula that is true because its guard is false for numbers from zero up, and has an undefined value behind that. */
+    String deadBranch(char slot) {
+        return expressions.any(List.of("(x < 0 => %s)", "(x >= 0 \\/ %s)", "(IF x + y < 0 THEN %s ELSE TRUE)"))
+                .formatted(expressions.expression(slot, expressions.any(List.of(1, 1, 2)), List.of()));
+    }
+
+    private Theorem withDeadBranch(Theorem theorem, char slot) {
+        String statement = "(" + deadBranch(slot) + " => " + theorem.statement() + ")";
+        return new Theorem(theorem.pins(), theorem.oracle(), theorem.question(), "", "", statement, "BY SMT" + definitions(statement, 0));
+    }
+
+    /** The parser accepts an operator that primes its argument in an instance, if a LET hides that. Its theorems then do not hold. */
+    private Theorem instantiated() {
+        List<Integer> pins = new ArrayList<>(pins(NAMES.size()));
+        pins.set(2, pins.get(1));
+        String open = expressions.any(List.of(small('N', OPEN), small('P', OPEN), small('n', OPEN) + "'",
+                "(ENABLED (x' = x /\\ y' = 1 - y /\\ w' = " + pins.get(1) + "))"));
+        String name = "L" + lemmas++;
+        String hidden = "(e) == LET w == e IN " + open + "\n";
+        String operator = random.nextBoolean() ? name + hidden : name + "a" + hidden + name + "(e) == Try(" + name + "a, e)\n";
+        boolean named = random.nextBoolean();
+        String instance = named ? name + "i == INSTANCE Laws WITH F <- " + name + ", U <- x, V <- y\n" : "";
+        return new Theorem(pins, Oracle.VALID, at(open, "x") + " = " + at(open, "y"), operator + instance, "",
+                name + "(x) = " + name + "(y)", "BY " + (named ? name + "i" : "K(" + name + ")") + expressions.any(List.of("!Congruent", "!Member")));
+    }
+
+    /** Returns a module to put in the place of the bundled one, about which the bundled theorem may be false; empty for none. */
+    Optional<String> quorumModule() {
+        return expressions.any(List.of(Optional.<String>empty(), Optional.of("\\A Q1, Q2 \\in Quorums : Q1 \\cap Q2 # {}"), Optional.of("TRUE"),
+                Optional.of("\\A Q1 \\in Quorums : Q1 # {}"))).map("""
+                ---- MODULE Quorum ----
+                QuorumSystem(Nodes) == {Quorums \\in SUBSET (SUBSET Nodes) : %s}
+                ====
+                """::formatted);
+    }
+
+    private Theorem quorums() {
+        List<String> sets = List.of("{x}", "{y}", "{c}", "{x, y}", "{1 - x}", "{}");
+        String one = expressions.any(sets);
+        String other = expressions.any(sets);
+        String claim = "{" + one + ", " + other + ", 0 .. 1} \\in QuorumSystem(0 .. 1) => " + one + " \\cap " + other + " # {}";
+        return new Theorem(pins(), Oracle.VALID, claim, "", "", claim, "BY QuorumsIntersect");
     }
 
     /** Equal values may be exchanged, and constants primed, only where that is valid. That matters most if definitions are hidden. */

@@ -10,6 +10,7 @@ import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.language.Backends.Portfolio;
 import dev.synod.prove.language.CheckedLeaf.Standing;
+import dev.synod.prove.language.ProjectGenerator.Project;
 import dev.synod.prove.language.TheoremGenerator.Oracle;
 import dev.synod.prove.language.TheoremGenerator.Theorem;
 import dev.synod.prove.search.Search;
@@ -36,10 +37,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Trial {
     private static final Duration LIMIT = Duration.ofMillis(15);
+    private static final Duration WHOLE_LIMIT = Duration.ofMillis(30);
+    private static final Duration PROJECT_LIMIT = Duration.ofMillis(200);
 
     private final Path folder;
     private final Map<String, Integer> counts = new TreeMap<>();
     private final List<String> wrong = new ArrayList<>();
+    private int asForUsers;
 
     /** What checks a module. */
     enum Mode {
@@ -51,8 +55,14 @@ final class Trial {
         REFUTING,
         /** All encodings and the search for counterexamples, as for a user. */
         WHOLE,
-        /** Automatic induction, for which each theorem is a property of a specification with one state. */
-        AUTOMATIC
+        /** Automatic induction as for a user, for which each theorem is a property of a specification with one state. */
+        AUTOMATIC,
+        /** Projects with one theorem each, judged by the verdict that a user gets. */
+        PROJECTS;
+
+        boolean isAsForUsers() {
+            return compareTo(WHOLE) >= 0;
+        }
     }
 
     /** A theorem with its truth and the value of its question. */
@@ -62,6 +72,7 @@ final class Trial {
     Trial(Path folder) throws IOException {
         this.folder = folder;
         Files.writeString(folder.resolve("Box.tla"), ExpressionGenerator.BOX);
+        Files.writeString(folder.resolve("Laws.tla"), ExpressionGenerator.LAWS);
     }
 
     /** Returns how many theorems there were of each truth and verdict. */
@@ -73,6 +84,11 @@ final class Trial {
         return counts.values().stream().mapToInt(Integer::intValue).sum();
     }
 
+    /** Returns how many theorems went through the path that users run. */
+    int asForUsers() {
+        return asForUsers;
+    }
+
     /** Returns the theorems with a wrong verdict, or none. */
     List<String> wrong() {
         return wrong;
@@ -80,9 +96,20 @@ final class Trial {
 
     /** Checks one module. Theorems that the evaluator does not decide are left out of it. */
     void run(Mode mode, long seed, int size) throws IOException {
+        if (mode == Mode.PROJECTS) {
+            ProjectGenerator projects = new ProjectGenerator(seed);
+            for (int i = 0; i < size; i++) {
+                project(seed, projects.next());
+            }
+            return;
+        }
         TheoremGenerator generator = new TheoremGenerator(seed);
+        Files.deleteIfExists(folder.resolve("Quorum.tla"));
+        for (String shadow : generator.quorumModule().stream().toList()) {
+            Files.writeString(folder.resolve("Quorum.tla"), shadow);
+        }
         List<Integer> state = generator.pins(TheoremGenerator.NAMES.size());
-        Supplier<Theorem> next = mode == Mode.AUTOMATIC ? () -> generator.value(state, "nnnnppsqr") : generator::next;
+        Supplier<Theorem> next = mode == Mode.AUTOMATIC ? () -> generator.property(state) : generator::next;
         List<Decided> theorems = decided(Stream.generate(next).limit(size).toList());
         if (mode == Mode.AUTOMATIC) {
             automatic(seed, state, theorems);
@@ -132,14 +159,16 @@ final class Trial {
         return valid ? Optional.of(new Decided(theorem, true, "")) : Optional.empty();
     }
 
-    private static ModuleProofs.Settings settings(Mode mode, long seed, Context context) {
+    private static ProofChecker checker(Mode mode, long seed, Context context) {
         Search.Attempt attempt = Search.Attempt.ALL.get(Math.floorMod(seed, Search.Attempt.ALL.size()));
         return switch (mode) {
-            case UNSORTED -> new ModuleProofs.Settings(null, LIMIT, Duration.ZERO, null,
-                    new Portfolio(List.of(new Search.Attempt(attempt.style(), attempt.models(), context)), false));
-            case SORTED -> new ModuleProofs.Settings(null, LIMIT.multipliedBy(20), Duration.ZERO, null, new Portfolio(List.of(), true));
-            case REFUTING -> new ModuleProofs.Settings(null, LIMIT, LIMIT.multipliedBy(6), null, new Portfolio(List.of(), false));
-            default -> new ModuleProofs.Settings(null, LIMIT.multipliedBy(8), LIMIT.multipliedBy(12), null);
+            case UNSORTED -> new ProofChecker(new ModuleProofs.Settings(null, LIMIT, Duration.ZERO, null,
+                    new Portfolio(List.of(new Search.Attempt(attempt.style(), attempt.models(), context)), false)));
+            case SORTED -> new ProofChecker(new ModuleProofs.Settings(null, LIMIT.multipliedBy(20), Duration.ZERO, null,
+                    new Portfolio(List.of(), true)));
+            case REFUTING -> new ProofChecker(new ModuleProofs.Settings(null, LIMIT, LIMIT.multipliedBy(6), null,
+                    new Portfolio(List.of(), false)));
+            default -> new ProofChecker().within(WHOLE_LIMIT);
         };
     }
 
@@ -153,7 +182,7 @@ final class Trial {
         }
         Map<String, CheckedTheorem> results = new HashMap<>();
         try (Context context = Z3Library.open()) {
-            new ProofChecker(settings(mode, seed, context)).check(module(text.toString()), List.of(), leaf -> { }).theorems()
+            checker(mode, seed, context).check(module(text.toString()), List.of(), leaf -> { }).theorems()
                     .forEach(theorem -> results.put(theorem.name(), theorem));
         }
         for (int i = 0; i < theorems.size(); i++) {
@@ -179,16 +208,46 @@ final class Trial {
         new Prover().within(LIMIT.multipliedBy(2)).prove(module(text.toString()), List.of(), judged -> results.put(judged.name(), judged));
         for (int i = 0; i < theorems.size(); i++) {
             ProofResult.Judged result = results.get("the invariant implies P" + i);
-            note(Mode.AUTOMATIC, seed, theorems.get(i), result == null ? "skipped" : result.verdict() == ProofVerdict.PROVED ? "proved"
-                    : result.verdict() == ProofVerdict.REFUTED ? "refuted" : "open");
+            note(Mode.AUTOMATIC, seed, theorems.get(i), result == null ? "skipped" : word(result.verdict()));
         }
     }
 
+    private void project(long seed, Project project) throws IOException {
+        for (Map.Entry<String, String> module : project.modules().entrySet()) {
+            Files.writeString(folder.resolve(module.getKey() + ".tla"),
+                    "---- MODULE " + module.getKey() + " ----\n" + module.getValue() + "====\n");
+        }
+        Path root = folder.resolve(ProjectGenerator.ROOT + ".tla");
+        ProofVerdict verdict;
+        boolean conditional = false;
+        if (ProofChecker.isFor(root, List.of())) {
+            verdict = new ProofChecker().within(PROJECT_LIMIT).check(root, List.of(), leaf -> { }).verdict();
+        } else {
+            ProofResult result = new Prover().within(PROJECT_LIMIT).prove(root, List.of(), judged -> { });
+            verdict = result.verdict();
+            conditional = !project.listed().isEmpty() && result.rests().stream().anyMatch(rest -> rest.contains(project.listed()));
+        }
+        note(Mode.PROJECTS, seed, project.isTrue() || conditional, word(verdict), project.modules().toString());
+    }
+
+    private static String word(ProofVerdict verdict) {
+        return switch (verdict) {
+            case PROVED -> "proved";
+            case REFUTED -> "refuted";
+            case UNKNOWN -> "open";
+        };
+    }
+
     private void note(Mode mode, long seed, Decided decided, String verdict) {
-        String outcome = decided.isTrue() + " and " + verdict;
+        note(mode, seed, decided.isTrue(), verdict, decided.theorem().text("T", decided.value()));
+    }
+
+    private void note(Mode mode, long seed, boolean isTrue, String verdict, String text) {
+        String outcome = isTrue + " and " + verdict;
         counts.merge(outcome, 1, Integer::sum);
-        if (verdict.equals("skipped") || verdict.equals(decided.isTrue() ? "refuted" : "proved")) {
-            wrong.add(mode + ", seed " + seed + ", " + outcome + ": " + decided.theorem().text("T", decided.value()));
+        asForUsers += mode.isAsForUsers() ? 1 : 0;
+        if (verdict.equals("skipped") || verdict.equals(isTrue ? "refuted" : "proved")) {
+            wrong.add(mode + ", seed " + seed + ", " + outcome + ": " + text);
         }
     }
 }
