@@ -17,6 +17,9 @@ import picocli.CommandLine.RunLast;
 
 /** Starts the {@code synod} command line. */
 public final class Main {
+    /** What Java puts in the place of the bytes of an argument that it cannot decode. */
+    private static final char UNDECODABLE = 0xFFFD;
+
 
     private Main() {
     }
@@ -72,6 +75,13 @@ public final class Main {
      * of this program.
      */
     static int execute(CommandLine line, String... arguments) {
+        for (int i = 0; i < arguments.length; i++) {
+            if (arguments[i].indexOf(UNDECODABLE) >= 0) {
+                line.getErr().println("synod: argument " + (i + 1) + " is not valid text in the locale's encoding, "
+                        + System.getProperty("sun.jnu.encoding") + ". Pass UTF-8 text under a UTF-8 locale, for example with LC_ALL=C.UTF-8");
+                return ExitCode.UNUSABLE.status();
+            }
+        }
         try {
             return line.execute(arguments);
         } catch (StackOverflowError e) {
@@ -116,6 +126,7 @@ public final class Main {
                 .setExecutionStrategy(Main::run)
                 .setExecutionExceptionHandler(new ExceptionStory())
                 .setParameterExceptionHandler(new UsageStory())
+                .setExpandAtFiles(false)
                 .setUsageHelpAutoWidth(true)
                 .setCaseInsensitiveEnumValuesAllowed(true);
     }

@@ -4,8 +4,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** Attempts to make the replay accept a step that says something else than the event: one line each, on one module. */
 class AdversaryTest {
@@ -200,14 +199,13 @@ class AdversaryTest {
             OneOf | {'x':-7} | diverged
             """;
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 32})
+    @Test
     @Tag("sweep")
-    void nothingElseThanTheStepIsAccepted(int sharingFrom) {
+    void nothingElseThanTheStepIsAccepted() {
         SoftAssertions all = new SoftAssertions();
         for (String line : CASES.lines().toList()) {
             String[] parts = line.split(" \\| ");
-            ReplayResult result = TestTrace.of("Odd").header("'null':'None'").sharingFrom(sharingFrom).shared("x", "f")
+            ReplayResult result = TestTrace.of("Odd").header("'null':'None'").shared("x", "f")
                     .event("n", parts[0], null, parts[1]).replay();
             all.assertThat(result.verdict().word()).as(() -> line + "\n" + String.join("\n", ReplayStory.of(result, "again")))
                     .isEqualTo(parts[2]);

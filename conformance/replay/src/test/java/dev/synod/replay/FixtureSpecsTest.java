@@ -67,10 +67,10 @@ class FixtureSpecsTest {
                 .contains("ASSUME");
     }
 
-    /** A hundred messages, each heard of once and asked for again. */
-    private static TestTrace manyMessages(int sharingFrom) {
-        TestTrace trace = TestTrace.synod().sharingFrom(sharingFrom);
-        for (int b = 1; b < 300; b += 3) {
+    /** Messages, each heard of once and asked for again. */
+    private static TestTrace manyMessages(int count) {
+        TestTrace trace = TestTrace.synod();
+        for (int b = 1; b < 3 * count; b += 3) {
             trace.event("p2", "TryNewBallot", "{'b':" + b + "}", b == 1 ? "{'lastTried':1,'status':'trying'}"
                     : "{'lastTried':" + b + "}");
             trace.event("p2", "SendNextBallot", null, null);
@@ -81,27 +81,28 @@ class FixtureSpecsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 32, Integer.MAX_VALUE})
+    @ValueSource(ints = {SetSizes.SMALL, SetSizes.LARGE})
     @Tag("sweep")
-    void theRepresentationOfSetsChangesNoVerdict(int sharingFrom) {
-        manyMessages(sharingFrom).isOk();
-        manyMessages(sharingFrom).event("p1", null, null, "{'nextBal':154}").isOk();
-        manyMessages(sharingFrom).event("p1", null, null, "{'nextBal':155}").diverges();
-        Divergence d = manyMessages(sharingFrom)
+    void theRepresentationOfSetsChangesNoVerdict(int count) {
+        manyMessages(count).isOk();
+        manyMessages(count).event("p1", null, null, "{'nextBal':154}").isOk();
+        manyMessages(count).event("p1", null, null, "{'nextBal':155}").diverges();
+        Divergence d = manyMessages(count)
                 .event("p1", "ReceiveNextBallot", "{'m':{'type':'NextBallot','bal':155}}", "{'nextBal':155}").diverges();
         assertThat(d.closest().conjunct()).isEqualTo("m \\in msgs");
-        manyMessages(sharingFrom)
+        manyMessages(count)
                 .event("p1", "ReceiveNextBallot", "{'m':{'type':'NextBallot','bal':'154'}}", "{'nextBal':154}").diverges();
-        assertThat(manyMessages(sharingFrom).replay().actions()).containsEntry("SendNextBallot", 200L)
-                .containsEntry("TryNewBallot", 100L).containsEntry("Succeed", 0L);
+        assertThat(manyMessages(count).replay().actions()).containsEntry("SendNextBallot", 2L * count)
+                .containsEntry("TryNewBallot", (long) count).containsEntry("Succeed", 0L);
     }
 
     /** What a large set answers inside of every kind of expression, against an interval of the same elements. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 32, Integer.MAX_VALUE})
-    void theRepresentationOfSetsShowsNowhere(int sharingFrom) {
-        TestTrace trace = TestTrace.of("BigSet").sharingFrom(sharingFrom).shared("n");
-        for (int i = 1; i <= 60; i++) {
+    @ValueSource(ints = {SetSizes.SMALL, SetSizes.LARGE})
+    void theRepresentationOfSetsShowsNowhere(int size) {
+        SetSizes.assertOneOfEachRepresentation();
+        TestTrace trace = TestTrace.of("BigSet").constants("{'Size':" + size + "}").shared("n");
+        for (int i = 1; i <= size; i++) {
             trace.event("a", "Add", null, "{'n':" + i + "}");
         }
         for (String check : List.of("Filtered", "MemberOfFiltered", "Chosen", "Mapped", "Combined", "Compared", "Functions",
@@ -112,11 +113,10 @@ class FixtureSpecsTest {
         trace.event("a", "Wrong", null, null).diverges();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 32, Integer.MAX_VALUE})
-    void theRepresentationOfSetsChangesNoVerdictOnPartialTraces(int sharingFrom) {
+    @Test
+    void aPartialTraceCannotReceiveWhatWasNotSent() {
         for (String[] names : List.of(new String[] {"RMPrepare", "TMRcvPrepared"}, new String[] {"TMRcvPrepared", "RMPrepare"})) {
-            TestTrace trace = twoPhase().sharingFrom(sharingFrom).event("x", names[0], null, null).event("x", names[1], null, null);
+            TestTrace trace = twoPhase().event("x", names[0], null, null).event("x", names[1], null, null);
             if (names[0].equals("RMPrepare")) {
                 trace.isOk();
             } else {

@@ -25,8 +25,8 @@ class GrowingSetTraceTest {
     @TempDir
     private Path folder;
 
-    private TestTrace grown(int events, int sharingFrom) {
-        TestTrace trace = TestTrace.of(folder, MODULE).sharingFrom(sharingFrom)
+    private TestTrace grown(int events) {
+        TestTrace trace = TestTrace.of(folder, MODULE)
                 .constants("{'Node':{'#set':['a','b']}}").header("'self':'p'").observed("s", "last");
         for (int i = 1; i <= events; i++) {
             String node = i % 3 == 0 ? "b" : "a";
@@ -37,28 +37,26 @@ class GrowingSetTraceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 4, 32, 1000})
+    @ValueSource(ints = {0, 3, 90, 1000})
     @Tag("sweep")
-    void isFollowedAndNothingElseIs(int sharingFrom) {
-        for (int events : new int[] {0, 3, 90, 1000}) {
-            grown(events, sharingFrom).event("a", "Add", "{'p':'a','k':5000}", "{'s':{'#plus':[5000]},'last':5000}").isOk();
-            // What is there already may be said to come; what does not come, or comes elsewhere, may not.
-            if (events > 0) {
-                grown(events, sharingFrom).event("a", "Add", "{'p':'a','k':7}", "{'s':{'#plus':[7]},'last':7}").isOk();
-                grown(events, sharingFrom).event("a", "Add", "{'p':'a','k':7}", "{'s':{'#plus':[5001]},'last':7}").diverges();
-            }
-            for (String state : new String[] {"{'s':{'#plus':[5001]},'last':5000}", "{'s':{'#plus':[5000,5001]},'last':5000}",
-                "{'s':{'#plus':[]},'last':5000}", "{'last':5000}", "{'s':{'#set':[5000,5001]},'last':5000}"}) {
-                grown(events, sharingFrom).event("a", "Add", "{'p':'a','k':5000}", state).diverges();
-            }
-            grown(events, sharingFrom).event("b", "Add", "{'k':5000}", "{'s':{'#plus':[5000]},'last':5001}").diverges();
+    void isFollowedAndNothingElseIs(int events) {
+        grown(events).event("a", "Add", "{'p':'a','k':5000}", "{'s':{'#plus':[5000]},'last':5000}").isOk();
+        // What is there already may be said to come; what does not come, or comes elsewhere, may not.
+        if (events > 0) {
+            grown(events).event("a", "Add", "{'p':'a','k':7}", "{'s':{'#plus':[7]},'last':7}").isOk();
+            grown(events).event("a", "Add", "{'p':'a','k':7}", "{'s':{'#plus':[5001]},'last':7}").diverges();
         }
+        for (String state : new String[] {"{'s':{'#plus':[5001]},'last':5000}", "{'s':{'#plus':[5000,5001]},'last':5000}",
+            "{'s':{'#plus':[]},'last':5000}", "{'last':5000}", "{'s':{'#set':[5000,5001]},'last':5000}"}) {
+            grown(events).event("a", "Add", "{'p':'a','k':5000}", state).diverges();
+        }
+        grown(events).event("b", "Add", "{'k':5000}", "{'s':{'#plus':[5000]},'last':5001}").diverges();
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 32})
-    void whatIsNoSetCannotGrow(int sharingFrom) {
-        assertThat(grown(40, sharingFrom).event("a", "Add", "{'p':'a','k':5000}",
+    @ValueSource(ints = {40, 2 * SetSizes.LARGE})
+    void whatIsNoSetCannotGrow(int events) {
+        assertThat(grown(events).event("a", "Add", "{'p':'a','k':5000}",
                 "{'s':{'#plus':[5000]},'last':{'#plus':[5000]}}").isMalformed()).contains("which is not a set");
     }
 }

@@ -7,14 +7,20 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.trace.reader.TraceReader;
 import dev.synod.trace.reader.TraceSource;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -73,10 +79,14 @@ class StateChangesTest {
         }
     }
 
-    private static Followed follow(String trace, int sharingFrom) {
+    private static Followed follow(String trace) {
+        return follow(Replayer.of(new SpecFolders(List.of(ROOT.resolve("specs")))), ROOT.resolve("traces").resolve(trace));
+    }
+
+    /** Follows a trace, and compares what the changes add up to with the whole state after every twentieth event. */
+    private static Followed follow(Replayer opened, Path trace) {
         Followed followed = new Followed();
-        try (Replayer replayer = Replayer.of(new SpecFolders(List.of(ROOT.resolve("specs")))).withSharingFrom(sharingFrom);
-                TraceSource source = TraceReader.of(ROOT.resolve("traces").resolve(trace))) {
+        try (Replayer replayer = opened; TraceSource source = TraceReader.of(trace)) {
             ReplayResult result = replayer.replay(source, (events, session) -> {
                 session.changes(followed);
                 if (events % 20 == 0) {
@@ -96,13 +106,35 @@ class StateChangesTest {
         "mutex/ricart-agrawala/calm.ndjson", "election/chang-roberts/worst.ndjson"})
     @Tag("sweep")
     void addUpToTheState(String trace) {
-        // Sets that share structure are compared in another way; the reports must be the same.
-        assertThat(follow(trace, 4).cells).isEqualTo(follow(trace, Integer.MAX_VALUE).cells);
+        assertThat(follow(trace).cells).isNotEmpty();
+    }
+
+    /** Large sets share their structure, and are compared in another way. */
+    @ParameterizedTest
+    @ValueSource(ints = {SetSizes.SMALL, SetSizes.LARGE})
+    void addUpToASetThatGainsAndLosesElements(int size, @TempDir Path folder) throws IOException {
+        SetSizes.assertOneOfEachRepresentation();
+        Path module = Files.writeString(folder.resolve("Window.tla"), """
+                ---- MODULE Window ----
+                EXTENDS Integers
+                VARIABLES n, s
+                Init == n = 0 /\\ s = {}
+                Slide == n' = n + 1 /\\ s' = (s \\cup {n'}) \\ {n' - %d}
+                Next == Slide
+                ====
+                """.formatted(size));
+        List<String> lines = new ArrayList<>(List.of("{'format':'synod-trace/1','spec':'Window','constants':{},'observed':[],'shared':['n']}"));
+        IntStream.rangeClosed(1, 2 * size).forEach(n -> lines.add("{'n':%d,'node':'a','action':'Slide','state':{'n':%1$d}}".formatted(n)));
+        lines.add("{'end':true,'events':" + 2 * size + "}");
+        Path trace = Files.writeString(folder.resolve("window.ndjson"), String.join("\n", lines).replace('\'', '"') + "\n");
+
+        assertThat(follow(Replayer.ofModule(module), trace).cells).containsEntry(List.of("s"),
+                IntStream.rangeClosed(size + 1, 2 * size).mapToObj(String::valueOf).collect(Collectors.toSet()));
     }
 
     @Test
     void areNotMoreThanWhatChanges() {
-        Followed followed = follow("paxos/synod/calm.ndjson", 4);
+        Followed followed = follow("paxos/synod/calm.ndjson");
         assertThat(followed.cells.get(List.of("msgs"))).asInstanceOf(org.assertj.core.api.InstanceOfAssertFactories.SET).isNotEmpty();
         assertThat(followed.calls).isLessThan(1_000);
     }

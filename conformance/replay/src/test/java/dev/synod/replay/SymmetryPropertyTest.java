@@ -98,7 +98,7 @@ class SymmetryPropertyTest {
     }
 
     private static ReplayResult replay(String spec, List<String> headers, List<String> events, ReplayLimits limits) {
-        TestTrace trace = TestTrace.of(spec).limits(limits).sharingFrom(limits.symmetryFrom() == 0 ? 0 : 32);
+        TestTrace trace = TestTrace.of(spec).limits(limits);
         headers.forEach(trace::header);
         for (String event : events) {
             String[] parts = event.split("\\|", -1);

@@ -43,7 +43,6 @@ final class TestTrace {
     private final List<String> headerParts = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
     private ReplayLimits limits = ReplayLimits.DEFAULT;
-    private int sharingFrom = 32;
     private UnaryOperator<Replayer> with = UnaryOperator.identity();
     private boolean changed;
 
@@ -103,11 +102,6 @@ final class TestTrace {
         return this;
     }
 
-    TestTrace sharingFrom(int size) {
-        sharingFrom = size;
-        return this;
-    }
-
     /** Has the trace replayed by a changed replayer. */
     TestTrace with(UnaryOperator<Replayer> change) {
         UnaryOperator<Replayer> before = with;
@@ -153,7 +147,7 @@ final class TestTrace {
     }
 
     private Replayer replayer() {
-        Loaded loaded = REPLAYERS.computeIfAbsent(List.of(module, text, limits, sharingFrom), k -> fresh());
+        Loaded loaded = REPLAYERS.computeIfAbsent(List.of(module, text, limits), k -> fresh());
         if (REPLAYERS.size() > MAX_LOADED) {
             REPLAYERS.remove(REPLAYERS.keySet().iterator().next()).close();
         }
@@ -163,7 +157,7 @@ final class TestTrace {
     private Loaded fresh() {
         ReusedClasses classes = IDLE.borrow();
         return new Loaded(with.apply(
-                Replayer.ofModule(module).withLimits(limits).withSharingFrom(sharingFrom).withClasses(classes)), classes);
+                Replayer.ofModule(module).withLimits(limits).withClasses(classes)), classes);
     }
 
     void isOk() {

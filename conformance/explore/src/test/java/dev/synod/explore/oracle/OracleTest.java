@@ -80,11 +80,10 @@ public class OracleTest {
      * specification for itself, which costs more than the traces; so two switches are turned at a time, one to each end.
      */
     private static final Map<String, UnaryOperator<Replayer>> WAYS = Map.of(
-            "without structural sharing, with symmetry from 2 states on, leaving out nothing", replayer -> replayer
-                    .withSharingFrom(Integer.MAX_VALUE).withLimits(ReplayLimits.DEFAULT.withSymmetryFrom(2).withoutReduction()),
-            "with structural sharing from 2 elements on, without symmetry, leaving out what cannot matter from the first hidden "
-                    + "step on", replayer -> replayer
-                    .withSharingFrom(2).withLimits(ReplayLimits.DEFAULT.withoutSymmetry().withReductionFrom(0)));
+            "with symmetry from 2 states on, leaving out nothing", replayer -> replayer
+                    .withLimits(ReplayLimits.DEFAULT.withSymmetryFrom(2).withoutReduction()),
+            "without symmetry, leaving out what cannot matter from the first hidden step on", replayer -> replayer
+                    .withLimits(ReplayLimits.DEFAULT.withoutSymmetry().withReductionFrom(0)));
 
     private static final Path SPEC =
             SpecFolders.near(Path.of("").toAbsolutePath()).module("synod/Synod");
