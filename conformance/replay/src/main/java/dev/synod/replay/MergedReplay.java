@@ -20,6 +20,9 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -59,6 +62,7 @@ final class MergedReplay {
     /** The notes on what is not judged of the properties. */
     private List<String> notes = List.of();
     private Supplier<StepCounts> counts = () -> null;
+    private Set<String> actions = Set.of();
     private TraceHeader header;
     private long steps;
     private long allowed;
@@ -76,6 +80,8 @@ final class MergedReplay {
     private long[] explained;
     /** For each log, the first event that no order has explained, if one was tried. */
     private Stop[] stops;
+    /** For each log, why its furthest event could not be read in some order, with its position. */
+    private final Map<Integer, Map.Entry<Long, TraceFormatException>> unreadable = new TreeMap<>();
 
     /**
      * A specification that is loaded.
@@ -125,11 +131,11 @@ final class MergedReplay {
      */
     private record Stop(long position, long behind, TraceEvent event, long line) {}
 
-    /** A cut, comparable by its counts. */
-    private record Cut(long[] counts) {
+    /** A cut, comparable by its counts and by the line that is half taken there, which may be null. */
+    private record Cut(long[] counts, Object line) {
         @Override
         public boolean equals(Object other) {
-            return other instanceof Cut cut && Arrays.equals(counts, cut.counts);
+            return other instanceof Cut cut && Arrays.equals(counts, cut.counts) && Objects.equals(line, cut.line);
         }
 
         @Override
@@ -181,6 +187,8 @@ final class MergedReplay {
             opinion = loaded.opinion();
             SpecChecker checker = loaded.checker();
             checker.checkNames(merge.names());
+            actions = checker.outline().actions().keySet();
+            LogFiles.expectActions(merge, actions);
             notes = checker.notes();
             counts = checker::steps;
             // Properties are judged on all behaviours; to explain the logs one is enough.
@@ -215,6 +223,7 @@ final class MergedReplay {
             steps = 0;
             allowed = maxSteps;
             try (CausalMerge again = logs.get()) {
+                LogFiles.expectActions(again, actions);
                 end = search(again, new Reached(new long[again.size()], origin), Long.MAX_VALUE);
                 return end != null ? ok(name, again, end, start) : failed(name, again, origin, start);
             }
@@ -322,7 +331,7 @@ final class MergedReplay {
      */
     private Reached search(CausalMerge merge, Reached from, long until) {
         Map<Cut, SpecChecker.Session> now = new LinkedHashMap<>();
-        now.put(new Cut(from.cut()), from.session());
+        now.put(new Cut(from.cut(), from.session().unfinishedLine()), from.session());
         level = from.events();
         while (level < until) {
             Map<Cut, SpecChecker.Session> next = new LinkedHashMap<>();
@@ -337,7 +346,7 @@ final class MergedReplay {
                     SpecChecker.Session session = way.getValue();
                     long[] cut = at.cut().clone();
                     cut[way.getKey()]++;
-                    SpecChecker.Session other = next.putIfAbsent(new Cut(cut), session);
+                    SpecChecker.Session other = next.putIfAbsent(new Cut(cut, session.unfinishedLine()), session);
                     candidates += session.candidates();
                     if (other != null) {
                         int before = other.candidates();
@@ -407,12 +416,16 @@ final class MergedReplay {
         long position = at.cut()[log];
         TraceEvent event = merge.event(log, position).withN(at.events() + 1);
         long line = merge.line(log, position);
+        if (!session.admits(event)) {
+            return false;
+        }
         TraceFormatException unfit = null;
         Verdict verdict = null;
         try {
             verdict = session.advance(event, line);
         } catch (TraceFormatException e) {
             unfit = e;
+            unreadable.merge(log, Map.entry(position, e), (one, other) -> one.getKey() >= other.getKey() ? one : other);
         }
         if (verdict == null && unfit == null) {
             explained[log] = Math.max(explained[log], position + 1);
@@ -455,8 +468,11 @@ final class MergedReplay {
             return result(name, merge, new Verdict.Unknown("no order that the clocks allow was found to be a behaviour, but "
                     + lost + ". " + stopped(merge), List.of()), origin, most, start);
         }
-        if (furthest.unfit() != null) {
-            return result(name, merge, new Verdict.Malformed(furthest.unfit().getMessage()), furthest.session(), level, start);
+        // An event that could not be read has refuted no order, unless another order shows that it is well-formed.
+        TraceFormatException unfit = unreadable.entrySet().stream().filter(e -> e.getValue().getKey() >= explained[e.getKey()])
+                .map(e -> e.getValue().getValue()).findFirst().orElse(furthest.unfit());
+        if (unfit != null) {
+            return result(name, merge, new Verdict.Malformed(unfit.getMessage()), furthest.session(), level, start);
         }
         Verdict verdict = furthest.session().accept(furthest.event(), furthest.line());
         return result(furthest.log(), merge, verdict, furthest.session(), furthest.level(), start,
@@ -493,7 +509,7 @@ final class MergedReplay {
         List<String> warnings = new ArrayList<>(notes);
         warnings.addAll(merge.notes());
         warnings.addAll(more);
-        warnings.addAll(TypeHints.of(verdict, merge.names()));
+        warnings.addAll(TypeHints.of(verdict, merge.names(), session));
         boolean complete = merge.complete();
         if (verdict instanceof Verdict.Ok) {
             merge.cutShort().forEach(log -> warnings.add("the last line of " + log + " is cut short and was left out"));

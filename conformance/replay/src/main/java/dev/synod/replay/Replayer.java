@@ -34,8 +34,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Replays traces against their specifications.
@@ -52,11 +52,8 @@ public final class Replayer implements Closeable {
     public static final int TIME_LIMIT_SECONDS = 60;
 
     private static final int MAX_LOADED = 4;
-    private static final Verdict STOPPED = new Verdict.Unknown("too many states to follow them all", List.of());
-    private static final Verdict CROWDED = new Verdict.Unknown("too costly to follow all states", List.of());
-    /** The reasons for an unknown verdict that a search for one behaviour can overcome. */
-    private static final Pattern TOO_MANY_STATES =
-            Pattern.compile("^(more than|no explanation was found).*the limit --(candidates|hidden-steps|hidden-reach) ");
+    private static final String OTHER_RELEASE = "a CHOOSE picks among records or functions with different domains, which the bundled "
+            + "TLC 2.18 and later releases order differently";
 
     private final SpecFolders folders;
     private final Path module;
@@ -67,9 +64,23 @@ public final class Replayer implements Closeable {
     private Examination examination = Examination.NONE;
     private KnownDivergences known = KnownDivergences.NONE;
     private Search search = Search.ALL;
+    /** Why the last pass over a trace ended as it did. */
+    private End end = End.VERDICT;
+    /** Whether choices follow the releases of TLC after the bundled one. */
+    private boolean laterTlc;
+    /** The replayer whose choices do; null until one is needed. */
+    private Replayer laterReleases;
+    /** The specification of the trace at hand; null before the first. */
+    private SpecChecker current;
 
     /** Which behaviours a pass over a trace follows. A pass over all may stop where a search for one is likely to be quicker. */
     private enum Search { ALL, ALL_UNTIL_CROWDED, ALL_UNTIL_DROPPED, ONE_BRIEFLY, ONE }
+    /** Why a pass ended. Only after {@link #VERDICT} is a search for one behaviour of no use. */
+    private enum End { VERDICT, CROWDED, DROPPED_STATES, TOO_MANY_STATES }
+
+    /** A pass over a trace. */
+    private record Pass(ReplayResult result, End end) {}
+
     /** The argument by whose value the events are separated, or null. */
     private String by;
     private SpecConfiguration configuration = SpecConfiguration.NONE;
@@ -100,6 +111,7 @@ public final class Replayer implements Closeable {
         examination = other.examination;
         known = other.known;
         by = other.by;
+        laterTlc = other.laterTlc;
         configuration = other.configuration;
     }
 
@@ -236,37 +248,72 @@ public final class Replayer implements Closeable {
 
     /** Replays the trace in a file of one of these formats. */
     public ReplayResult replay(Path trace, TraceFormats formats) {
-        if (formats.isUnordered(trace)) {
-            return replayMerged(List.of(trace), formats);
-        }
+        return formats.isUnordered(trace) ? replayMerged(List.of(trace), formats)
+                : inEitherRelease(replayer -> replayer.replayInOrder(trace, formats));
+    }
+
+    private ReplayResult replayInOrder(Path trace, TraceFormats formats) {
         boolean searchable = known == KnownDivergences.NONE && Files.isRegularFile(trace);
-        ReplayResult all = replayOnce(!searchable || !examination.properties().isEmpty() || examination.coverage() ? Search.ALL
+        Pass all = pass(!searchable || !examination.properties().isEmpty() || examination.coverage() ? Search.ALL
                 : examination.opinion() ? Search.ALL_UNTIL_DROPPED : Search.ALL_UNTIL_CROWDED, trace, formats);
-        if (all.verdict().equals(CROWDED)) {
-            ReplayResult quick = replayOnce(Search.ONE_BRIEFLY, trace, formats);
-            all = quick.verdict() instanceof Verdict.Unknown ? replayOnce(Search.ALL_UNTIL_DROPPED, trace, formats) : quick;
+        if (all.end() == End.CROWDED) {
+            Pass quick = pass(Search.ONE_BRIEFLY, trace, formats);
+            all = quick.result().verdict() instanceof Verdict.Unknown ? pass(Search.ALL_UNTIL_DROPPED, trace, formats) : quick;
         }
-        boolean stopped = all.verdict().equals(STOPPED);
-        ReplayResult one = stopped ? replayOnce(Search.ONE, trace, formats) : null;
+        ReplayResult one = all.end() == End.DROPPED_STATES ? pass(Search.ONE, trace, formats).result() : null;
         if (one != null && !(one.verdict() instanceof Verdict.Unknown)) {
             return one;
         }
-        ReplayResult first = stopped ? replayOnce(trace, formats) : all;
-        all = decided(replayer -> replayer == this ? first : replayer.replayOnce(trace, formats));
-        if (!searchable || !(all.verdict() instanceof Verdict.Unknown unknown) || !TOO_MANY_STATES.matcher(unknown.reason()).find()) {
-            return all;
+        Pass first = one != null ? pass(Search.ALL, trace, formats) : all;
+        ReplayResult best = decided(replayer -> replayer == this ? first.result() : replayer.replayOnce(trace, formats));
+        if (!searchable || !(best.verdict() instanceof Verdict.Unknown) || first.end() != End.TOO_MANY_STATES) {
+            return best;
         }
-        one = one != null ? one : replayOnce(Search.ONE, trace, formats);
-        return one.verdict() instanceof Verdict.Unknown && one.events() <= all.events() ? all : one;
+        one = one != null ? one : pass(Search.ONE, trace, formats).result();
+        return one.verdict() instanceof Verdict.Unknown && one.events() <= best.events() ? best : one;
     }
 
-    private ReplayResult replayOnce(Search how, Path trace, TraceFormats formats) {
+    private Pass pass(Search how, Path trace, TraceFormats formats) {
         search = how;
+        end = End.VERDICT;
         try {
-            return replayOnce(trace, formats);
+            ReplayResult result = replayOnce(trace, formats);
+            return new Pass(result, end);
         } finally {
             search = Search.ALL;
         }
+    }
+
+    /** Lets a trace fail only if it also fails with the choices of the other releases of TLC, where these differ. */
+    private ReplayResult inEitherRelease(Function<Replayer, ReplayResult> how) {
+        ReplayResult bundled = how.apply(this);
+        if (!dependsOnRelease(bundled)) {
+            return bundled;
+        }
+        laterReleases = laterReleases != null ? laterReleases : changed(copy -> copy.laterTlc = true);
+        ReplayResult later = how.apply(laterReleases);
+        if (later.exitCode() == 0 && bundled.verdict() instanceof Verdict.Diverged) {
+            return amended(later, later.verdict(), List.of(OTHER_RELEASE + ". The trace follows the later releases"));
+        } else if (later.verdict() instanceof Verdict.Malformed) {
+            return later;
+        }
+        return later.exitCode() == 1 ? bundled : undecidedByRelease(bundled);
+    }
+
+    private boolean dependsOnRelease(ReplayResult result) {
+        return (result.verdict() instanceof Verdict.Diverged || result.verdict() instanceof Verdict.Violated) && current != null
+                && current.dependsOnRelease();
+    }
+
+    private static ReplayResult undecidedByRelease(ReplayResult result) {
+        return amended(result, new Verdict.Unknown("the trace fails after " + result.events() + " events, but " + OTHER_RELEASE
+                + ". Make the choice unique", List.of()), List.of());
+    }
+
+    private static ReplayResult amended(ReplayResult of, Verdict verdict, List<String> warnings) {
+        return new ReplayResult(of.trace(), of.header(), verdict, of.complete(), of.events(), of.actions(),
+                Stream.concat(of.warnings().stream(), warnings.stream()).toList(), of.duration(), of.coverage(), of.second(), of.steps(),
+                of.open(), of.skipped());
     }
 
     /**
@@ -287,21 +334,13 @@ public final class Replayer implements Closeable {
 
     private ReplayResult replayOnce(Path trace, TraceFormats formats) {
         try (TraceSource reader = BackgroundReader.of(formats.open(trace), trace)) {
-            return withEitherVariants(replay(reader), reader);
+            return validate(ahead(reader), ReplayListener.NONE);
         } catch (TraceFormatException e) {
             return ReplayResult.unusable(trace.toString(), null, e.getMessage());
         } catch (UncheckedIOException e) {
             return ReplayResult.unusable(trace.toString(), null, trace + ": the file cannot be read ("
                     + Words.why(e.getCause()) + "). Check its name and permissions");
         }
-    }
-
-    /** ITF writes a variant as a record, whatever the specification's module Variants makes of it. So the other reading is tried too. */
-    private ReplayResult withEitherVariants(ReplayResult first, TraceSource reader) {
-        TraceSource other = first.verdict().exitCode() == 0 ? null : LogFiles.withVariants(reader);
-        ReplayResult second = other == null ? first : replay(other);
-        return second.verdict().exitCode() == 0 || second.events() > first.events()
-                || second.verdict() instanceof Verdict.Violated ? second : first;
     }
 
     /** Returns the argument by which the events of a trace are partitioned: the chosen one, or that of a history. Null for none. */
@@ -318,7 +357,7 @@ public final class Replayer implements Closeable {
      * @param formats how they are read
      */
     public ReplayResult replayMerged(List<Path> logs, TraceFormats formats) {
-        return decided(replayer -> replayer.mergeOnce(logs, formats));
+        return inEitherRelease(release -> release.decided(replayer -> replayer.mergeOnce(logs, formats)));
     }
 
     private ReplayResult mergeOnce(List<Path> logs, TraceFormats formats) {
@@ -345,12 +384,22 @@ public final class Replayer implements Closeable {
 
     /** Replays the rest of a trace; it stays open. */
     public ReplayResult replay(TraceSource reader) {
-        // Who listens wants to hear of an event as soon as it is there, and not when the last is.
-        return replay(by(reader.header()) == null ? reader : new ReadAhead(reader), ReplayListener.NONE);
+        return replay(ahead(reader), ReplayListener.NONE);
+    }
+
+    /** Who listens wants to hear of an event as soon as it is there, so only a trace without a listener is read ahead. */
+    private TraceSource ahead(TraceSource reader) {
+        return by(reader.header()) == null ? reader : new ReadAhead(reader);
     }
 
     /** Replays the rest of a trace, and tells the listener after each event; the trace stays open. */
     public ReplayResult replay(TraceSource reader, ReplayListener listener) {
+        ReplayResult result = validate(reader, listener);
+        // The trace cannot be read again.
+        return dependsOnRelease(result) ? undecidedByRelease(result) : result;
+    }
+
+    private ReplayResult validate(TraceSource reader, ReplayListener listener) {
         Watchdog watchdog = new Watchdog(timeLimit);
         AtomicLong explained = new AtomicLong(-1);
         ReplayListener counting = (events, session) -> {
@@ -370,10 +419,16 @@ public final class Replayer implements Closeable {
         try {
             header = configuration.applied(header);
             checker = checker(header, watchdog);
+            TraceSource plain = LogFiles.isItf(given) ? LogFiles.inTermsOf(given, checker.outline().variables(), checker::isFunctionVariant)
+                    : AliasedStates.plain(given, checker);
+            if (plain != given) {
+                header = configuration.applied(plain.header());
+                // Variants among the constants may have changed.
+                checker = checker(header, watchdog);
+            }
             checker.checkNames(reader.names());
             checker.expect(reader.expressions());
-            TraceSource plain = AliasedStates.plain(given, checker);
-            header = plain == given ? header : configuration.applied(plain.header());
+            LogFiles.expectActions(given, checker.outline().actions().keySet());
             reader = UntypedStates.restored(plain, checker, header);
             header = reader == plain ? header : reader.header();
             session = session(checker, reader.name(), header, reader instanceof ReadAhead ahead ? ahead.coming() : List.of());
@@ -383,7 +438,8 @@ public final class Replayer implements Closeable {
             return ReplayResult.unusable(reader.name(), header, e.getMessage());
         }
         long start = System.nanoTime();
-        Followed followed = follow(reader, header, session, listener, watchdog);
+        LineOrder order = new LineOrder(header);
+        Followed followed = follow(reader, header, session, listener, watchdog, order);
         Duration duration = Duration.ofNanos(System.nanoTime() - start);
         Verdict verdict = followed.verdict();
         List<String> warnings = new ArrayList<>(checker.notes());
@@ -391,7 +447,6 @@ public final class Replayer implements Closeable {
             warnings.add("the header fits an earlier version of the specification, which was used: " + earlier);
         }
         warnings.addAll(reader.notes());
-        warnings.addAll(TypeHints.of(verdict, reader.names()));
         String besides = verdict instanceof Verdict.Diverged diverged ? known.besides(header, diverged.divergence()) : null;
         if (besides != null) {
             warnings.add("that conjunct is a known divergence, but " + besides + " is false, too");
@@ -405,6 +460,8 @@ public final class Replayer implements Closeable {
                 warnings.add(reader.missingEnd() + ": it may be a prefix of the run");
             }
         }
+        warnings.addAll(TypeHints.of(verdict, reader.names(), session));
+        warnings.addAll(order.notes(verdict));
         return judged(new ReplayResult(reader.name(), header, verdict, reader.complete(), followed.events(), session.coverage(),
                 warnings, duration, session.places(), checker.steps()).leaving(session.unlogged().withGap(reader.gap()), reader.skipped()));
     }
@@ -420,7 +477,7 @@ public final class Replayer implements Closeable {
     private record Followed(Verdict verdict, long events, List<KnownDivergences.Met> met, boolean stopped) {}
 
     private Followed follow(TraceSource reader, TraceHeader header, SpecChecker.Session session, ReplayListener listener,
-            Watchdog watchdog) {
+            Watchdog watchdog, LineOrder order) {
         long events = 0;
         Verdict verdict;
         List<KnownDivergences.Met> met = new ArrayList<>();
@@ -437,7 +494,7 @@ public final class Replayer implements Closeable {
                 listener.explained(0, session);
             }
             if (verdict == null && (search == Search.ONE || search == Search.ONE_BRIEFLY)) {
-                return witnessed(reader, session, watchdog);
+                return witnessed(reader, session, watchdog, order);
             }
             for (TraceEvent event = verdict == null ? reader.next() : null; event != null;
                     event = verdict == null && !stopped ? reader.next() : null) {
@@ -445,9 +502,12 @@ public final class Replayer implements Closeable {
                 if (opinion != null) {
                     opinion.expect(event);
                 }
+                order.add(event, reader.line());
                 verdict = session.accept(event, reader.line());
-                verdict = verdict != null || search == Search.ALL ? verdict : session.hasDroppedStates() ? STOPPED
-                        : search == Search.ALL_UNTIL_CROWDED && session.isCrowded() ? CROWDED : null;
+                end = verdict == null ? reasonToStop(session) : End.VERDICT;
+                if (end != End.VERDICT) {
+                    verdict = new Verdict.Unknown("too many states to follow them all", List.of());
+                }
                 if (verdict == null) {
                     events++;
                     if (opinion != null && opinion.hasInvariants()) {
@@ -476,15 +536,27 @@ public final class Replayer implements Closeable {
             verdict = new Verdict.Malformed(reader.name() + ":" + reader.line() + ": " + e.getMessage());
         }
         watchdog.stop();
+        if (end == End.VERDICT && verdict instanceof Verdict.Unknown && session.hasTooManyStates()) {
+            end = End.TOO_MANY_STATES;
+        }
         return new Followed(verdict, events, met, stopped);
     }
 
-    private Followed witnessed(TraceSource reader, SpecChecker.Session session, Watchdog watchdog) {
+    /** Returns why a pass over all behaviours should give way to a search for one; {@link End#VERDICT} if it should go on. */
+    private End reasonToStop(SpecChecker.Session session) {
+        if (search != Search.ALL && session.hasDroppedStates()) {
+            return End.DROPPED_STATES;
+        }
+        return search == Search.ALL_UNTIL_CROWDED && session.isCrowded() ? End.CROWDED : End.VERDICT;
+    }
+
+    private Followed witnessed(TraceSource reader, SpecChecker.Session session, Watchdog watchdog, LineOrder order) {
         List<TraceEvent> events = new ArrayList<>();
         LongStream.Builder lines = LongStream.builder();
         for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
             events.add(event);
             lines.add(reader.line());
+            order.add(event, reader.line());
         }
         watchdog.start();
         SpecChecker.Witness found = session.witness(events, lines.build().toArray(), search == Search.ONE_BRIEFLY);
@@ -595,9 +667,9 @@ public final class Replayer implements Closeable {
         SpecChecker engine = loaded.get(key);
         if (engine == null) {
             watchdog.start();
-            engine = SpecCheckers.engine().load(new SpecSource(file, new Library(file, library, java), header, SpecBounds.NONE,
-                    configuration), limits,
-                    examination.properties(), examination.coverage());
+            engine = SpecCheckers.engine().load(new SpecSource(file, new Library(file, library, java),
+                    header.withSource(laterTlc ? Map.of(SpecChecker.LATER_TLC, Value.of(true)) : Map.of()), SpecBounds.NONE, configuration),
+                    limits, examination.properties(), examination.coverage());
             engine.judgedBesides(examination.second());
             watchdog.stop();
             loaded.put(key, engine);
@@ -616,11 +688,14 @@ public final class Replayer implements Closeable {
             opinion.begin();
         }
         watchdog.follow(engine::progress);
+        current = engine;
         return engine;
     }
 
     @Override
     public void close() {
+        current = null;
+        laterReleases = null;
         loaded.clear();
         modules.clear();
         opinions.clear();

@@ -33,6 +33,7 @@ final class SeparateSession implements SpecChecker.Session {
     /** The parts that need no further events: they are explained to their ends, or their end could not be guessed. */
     private final Set<Value> left = new HashSet<>();
     private Verdict.Unknown undecided;
+    private boolean tooManyStates;
     private boolean crowded;
 
     /**
@@ -89,6 +90,7 @@ final class SeparateSession implements SpecChecker.Session {
         if (verdict instanceof Verdict.Unknown unknown) {
             // Another part may still diverge, and then the trace does.
             left.add(value);
+            tooManyStates = undecided != null ? tooManyStates : part.hasTooManyStates();
             undecided = undecided != null ? undecided : new Verdict.Unknown(unknown.reason() + "; only events with "
                     + argument + " = " + value + " were looked at for that, and none of them from there on",
                     unknown.variables());
@@ -150,7 +152,17 @@ final class SeparateSession implements SpecChecker.Session {
 
     @Override
     public Verdict finish() {
-        return undecided;
+        return undecided != null ? undecided : fresh.finish();
+    }
+
+    @Override
+    public boolean hasTooManyStates() {
+        return tooManyStates;
+    }
+
+    @Override
+    public List<String> notes(Verdict verdict) {
+        return fresh.notes(verdict);
     }
 
     @Override

@@ -18,6 +18,19 @@ import java.util.Map;
  * A loaded specification with the constants of a trace. Not safe for use by several threads at once.
  */
 public interface SpecChecker {
+    /** The key of a header's source with which choices follow the releases of TLC after the bundled one. */
+    String LATER_TLC = "laterTlc";
+
+    /** Returns whether a choice was made since loading that depends on the release of TLC. */
+    default boolean dependsOnRelease() {
+        return false;
+    }
+
+    /** Returns whether the specification represents the variant with a tag as a function from the tag, and not as a record. */
+    default boolean isFunctionVariant(String tag) {
+        return false;
+    }
+
     /** Returns a number that grows with each event that a session tries. May be called by any thread. */
     default long progress() {
         return 0;
@@ -114,6 +127,26 @@ public interface SpecChecker {
         /** Returns whether there were more states than the limit on candidates, so that the trace can no longer be refuted. */
         default boolean hasDroppedStates() {
             return false;
+        }
+
+        /** Returns whether the last verdict is unknown only because of a limit on the states that are kept or on hidden steps. */
+        default boolean hasTooManyStates() {
+            return false;
+        }
+
+        /** Returns whether an event may come next in merged logs. It may not interrupt a line whose steps are yet to undo a change. */
+        default boolean admits(TraceEvent event) {
+            return true;
+        }
+
+        /** Returns what must be equal for a copy to be {@linkplain #join joined}: the line that is half taken, or null. */
+        default Object unfinishedLine() {
+            return null;
+        }
+
+        /** Returns warnings on the events so far, given the verdict. */
+        default List<String> notes(Verdict verdict) {
+            return List.of();
         }
 
         /**

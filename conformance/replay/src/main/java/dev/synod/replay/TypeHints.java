@@ -15,12 +15,18 @@ final class TypeHints {
 
     private TypeHints() {}
 
+    /** Returns the hints on a verdict, or else what the session has to add to it. */
+    static List<String> of(Verdict verdict, List<MappedName> names, SpecChecker.Session session) {
+        List<String> hints = of(verdict, names);
+        return hints.isEmpty() ? session.notes(verdict) : hints;
+    }
+
     /**
      * Returns a sentence for each variable of which the log gives another kind of value than the specification.
      *
      * @param names the names that the mapping uses; none if there is no mapping
      */
-    static List<String> of(Verdict verdict, List<MappedName> names) {
+    private static List<String> of(Verdict verdict, List<MappedName> names) {
         if (names.isEmpty() || !(verdict instanceof Verdict.Diverged diverged)) {
             return List.of();
         }

@@ -79,7 +79,7 @@ class RealLogsTest {
         expect(desk.replayMerged(List.of(folder.resolve("run.log")), mapped(keys)), 0);
         expect(replay(keys + ",'order':'clock'", clocks.formatted(0, 2)), 0);
         expect(replay(keys + ",'order':'clock'", clocks.formatted(2, 3)), 1);
-        expect(replay(KEYS + ",'order':'time','time':'/t'", RETURN + BORROW), 0);
+        expect(replay(KEYS + ",'order':'time','time':{'at':'/t','shuffled':true}", RETURN + BORROW), 0);
         String anonymous = "'action':'/e','order':'time','time':'/t','ignore':['']";
         expect(replay(anonymous, RETURN.replace("20", "10") + BORROW), 0);
         expect(replay(anonymous, RETURN.replace("20", "9") + BORROW), 1);

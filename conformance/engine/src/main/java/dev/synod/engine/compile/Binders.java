@@ -8,6 +8,7 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.LazyFunction;
 import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.Release;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.TupleValue;
@@ -50,7 +51,9 @@ final class Binders {
                 Term set = unit.set(range, bind.position(), scope, mode);
                 Pattern pattern = unit.pattern(range.symbols(), range.tuple(), scope);
                 Term body = unit.term(bind.body(), pattern.scope(), mode);
-                yield bind.binder() == Binder.CHOOSE ? f -> Choosing.choose(f, SetValue.cast(set.eval(f)), pattern, body, bind.position())
+                Release release = unit.globals.atoms.release();
+                yield bind.binder() == Binder.CHOOSE
+                        ? f -> Choosing.choose(f, SetValue.cast(set.eval(f)), pattern, body, bind.position(), release)
                         : filter(range.symbols().get(0).name(), set, pattern, body);
             }
             case TEMPORAL_EXISTS, TEMPORAL_FOR_ALL -> Term.failing("a temporal formula has no value in a state or step", bind.position());

@@ -2,6 +2,7 @@ package dev.synod.engine.compile;
 
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Order;
+import dev.synod.engine.value.Release;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
@@ -22,7 +23,7 @@ final class Choosing {
     private Choosing() {
     }
 
-    static Value choose(Frame f, SetValue set, Unit.Pattern pattern, Term body, Position at) {
+    static Value choose(Frame f, SetValue set, Unit.Pattern pattern, Term body, Position at, Release release) {
         Predicate<Value> holds = element -> {
             f.watch.tick();
             pattern.bind(f, element);
@@ -30,7 +31,7 @@ final class Choosing {
         };
         try {
             Value chosen = Sets.isAscending(set) && (!f.watch.isThorough() || Sets.staysLazy(set)) ? first(set, holds)
-                    : least(f, set, holds, at);
+                    : least(f, set, holds, at, release);
             if (chosen == null) {
                 throw new EvalException("no element of " + ValueText.brief(set) + " satisfies the condition of CHOOSE");
             }
@@ -49,7 +50,7 @@ final class Choosing {
     }
 
     /** An element for which the condition fails counts as a candidate: TLC would fail there unless it has chosen before. */
-    private static @Nullable Value least(Frame f, SetValue set, Predicate<Value> holds, Position at) {
+    private static @Nullable Value least(Frame f, SetValue set, Predicate<Value> holds, Position at, Release release) {
         List<Value> candidates = new ArrayList<>();
         Map<Value, EvalException> failures = new HashMap<>(0);
         set.forEach(element -> {
@@ -65,15 +66,16 @@ final class Choosing {
         if (candidates.isEmpty()) {
             return null;
         }
-        Order order = new Order();
+        Order order = release.order();
         Value chosen = Collections.min(candidates, order);
         if (order.hasGuessed()) {
-            Order again = new Order();
+            Order again = release.order();
             candidates.forEach(other -> again.compare(chosen, other));
             if (again.hasGuessed()) {
                 throw new EvalException.UndeterminedChoice();
             }
         }
+        release.compare(order, chosen, other -> Collections.min(candidates, other));
         EvalException failure = failures.isEmpty() ? null : failures.get(chosen);
         if (failure != null) {
             throw failure;

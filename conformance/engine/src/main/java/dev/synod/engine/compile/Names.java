@@ -262,7 +262,10 @@ final class Names {
             if (set.bound() > 1) {
                 frame.watch.note(new Watch.Choice(null, set, false));
             }
-            return new Order().sort(set);
+            Order order = atoms.release().order();
+            List<Value> sorted = order.sort(set);
+            atoms.release().compare(order, sorted, other -> other.sort(set));
+            return sorted;
         }
     }
 }

@@ -11,9 +11,16 @@ public final class Atoms {
     private final Map<String, Integer> ranks = new HashMap<>();
     private final Map<String, Atom> strings = new ConcurrentHashMap<>();
     private final Map<String, Atom> models = new ConcurrentHashMap<>();
+    private final Release release;
 
     /** Ranks the words in this order. */
     public Atoms(Iterable<String> words) {
+        this(words, new Release(false));
+    }
+
+    /** Ranks the words in this order, for choices that follow a given release of TLC. */
+    public Atoms(Iterable<String> words, Release release) {
+        this.release = release;
         words.forEach(word -> ranks.putIfAbsent(word, ranks.size()));
     }
 
@@ -26,6 +33,11 @@ public final class Atoms {
         Integer rank = ranks.get(text);
         return rank == null ? new Atom(Value.Kind.STRING, text, Atom.UNRANKED)
                 : strings.computeIfAbsent(text, key -> new Atom(Value.Kind.STRING, key, rank));
+    }
+
+    /** Returns the release that decides the order of other values. */
+    public Release release() {
+        return release;
     }
 
     /** Returns a model value. */

@@ -14,13 +14,14 @@ import org.jspecify.annotations.NullMarked;
 public final class Order implements Comparator<Value> {
     private final boolean domainsFirst;
     private boolean guessed;
+    private boolean comparedDomains;
 
     /** Creates the order of CHOOSE. */
     public Order() {
         this(false);
     }
 
-    private Order(boolean domainsFirst) {
+    Order(boolean domainsFirst) {
         this.domainsFirst = domainsFirst;
     }
 
@@ -39,6 +40,11 @@ public final class Order implements Comparator<Value> {
     /** Returns whether a comparison has met two strings whose order in TLC depends on the run. They are ordered alphabetically. */
     public boolean hasGuessed() {
         return guessed;
+    }
+
+    /** Returns whether a comparison has met functions with different domains, which releases order differently. */
+    boolean hasComparedDomains() {
+        return comparedDomains;
     }
 
     @Override
@@ -76,6 +82,7 @@ public final class Order implements Comparator<Value> {
                     : lists(Arrays.asList(left.values()), Arrays.asList(right.values()));
         }
         if (!a.domain().equals(b.domain())) {
+            comparedDomains = true;
             return !domainsFirst && a.domain().isEnumerable() && b.domain().isEnumerable() ? entries(a, b)
                     : compare(a.domain(), b.domain());
         }

@@ -10,6 +10,7 @@ import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.explanation.Explainer;
 import dev.synod.replay.engine.search.EventReader;
 import dev.synod.replay.engine.search.InitialStates;
+import dev.synod.replay.engine.search.Miss;
 import dev.synod.replay.engine.search.PropertyTracker;
 import dev.synod.replay.engine.search.ReducedStates;
 import dev.synod.replay.engine.search.TraceSearch;
@@ -44,6 +45,7 @@ public final class ReplaySession implements SpecChecker.Session {
     private final TraceSearch search;
     /** Whether the event taken last may come before others. */
     private boolean mayComeFirst;
+    private boolean tooManyStates;
     /** The difference that was reported last between the states; null where none was. */
     private StateDifference difference;
 
@@ -106,10 +108,12 @@ public final class ReplaySession implements SpecChecker.Session {
 
     private Verdict take(TraceEvent event, long line, boolean explain) {
         mayComeFirst = false;
+        tooManyStates = false;
         specification.progress().lazySet(specification.progress().get() + 1);
         try {
             TraceSearch.Outcome outcome = search.take(event, line);
             if (outcome instanceof TraceSearch.Undecided undecided) {
+                tooManyStates = undecided.cause() != Miss.Cause.OTHER;
                 return undecided.verdict();
             }
             if (assignment.independence() != null && EventReader.isDetailed(event)) {
@@ -141,6 +145,30 @@ public final class ReplaySession implements SpecChecker.Session {
     @Override
     public boolean hasDroppedStates() {
         return search.hasDroppedStates();
+    }
+
+    @Override
+    public boolean hasTooManyStates() {
+        return tooManyStates;
+    }
+
+    @Override
+    public boolean admits(TraceEvent event) {
+        return search.admits(event);
+    }
+
+    @Override
+    public Object unfinishedLine() {
+        return search.unfinishedLine();
+    }
+
+    @Override
+    public List<String> notes(Verdict verdict) {
+        if (verdict.exitCode() == 0) {
+            return search.reader().notes();
+        }
+        String namesake = verdict.exitCode() == 1 ? search.reader().namesake() : null;
+        return namesake == null ? List.of() : List.of(namesake);
     }
 
     @Override
@@ -193,7 +221,10 @@ public final class ReplaySession implements SpecChecker.Session {
                 undecided.add(judged.open());
             }
         }
-        if (!violations.isEmpty()) {
+        String namesake = search.reader().namesake();
+        if (namesake != null) {
+            return new Verdict.Unknown(namesake, List.of());
+        } else if (!violations.isEmpty()) {
             return new Verdict.Violated(violations, undecided);
         }
         return undecided.isEmpty() ? null : new Verdict.Unknown(String.join("; ", undecided), search.toBlame());

@@ -16,6 +16,7 @@ import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.MappedNames;
 import dev.synod.replay.engine.specification.SourceText;
 import dev.synod.replay.engine.specification.SpecLoader;
+import dev.synod.replay.engine.specification.VariantShapes;
 import dev.synod.replay.engine.stepping.Stepper;
 import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.source.PropertyChoice;
@@ -51,6 +52,7 @@ public final class SpecEngine implements SpecChecker {
     private Independence independence;
     /** Who else judges each step; null for nobody. */
     private StepJudge second;
+    private VariantShapes variants;
 
     /**
      * Loads a specification.
@@ -125,6 +127,17 @@ public final class SpecEngine implements SpecChecker {
     }
 
     @Override
+    public boolean dependsOnRelease() {
+        return specification.engine().atoms().release().hasMattered();
+    }
+
+    @Override
+    public boolean isFunctionVariant(String tag) {
+        variants = variants != null ? variants : new VariantShapes(specification);
+        return variants.isFunction(tag);
+    }
+
+    @Override
     public long progress() {
         return specification.progress().get();
     }
@@ -168,6 +181,7 @@ public final class SpecEngine implements SpecChecker {
 
     private Session session(String trace, TraceHeader header, Independence independence, Footprints footprints) {
         questionsBefore = specification.questions();
+        specification.values().forgetNamesakes();
         return new ReplaySession(new TraceSearch.Assignment(specification, limits, properties, places,
                 new SecondJudge(specification, second), independence, footprints), trace, header);
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The logs of several processes of one run, ordered by their vector clocks and their times.
@@ -31,7 +32,12 @@ import java.util.Set;
 public class CausalMerge implements Closeable {
     private final List<Log> logs = new ArrayList<>();
     private final Map<String, Integer> byNode = new HashMap<>();
+    /** The readers of the logs that have a mapping. Several logs may be parts of one file. */
+    private final List<MappedReader> mapped;
     private final TraceHeader header;
+    private final boolean periodic;
+    /** A node whose missing events are waited for, although skipped lines may count them; null if there is none. */
+    private String doubted;
     private boolean oneLogANode = true;
 
     /**
@@ -69,6 +75,9 @@ public class CausalMerge implements Closeable {
             }
         }
         header = first.withInitial(initial);
+        mapped = sources.stream().map(ForwardingTrace::origin).filter(MappedReader.class::isInstance).map(MappedReader.class::cast)
+                .distinct().toList();
+        periodic = mapped.stream().anyMatch(log -> log.span().isPeriodic());
     }
 
     /** Adds what a log says of the initial state to what others say of it. */
@@ -137,12 +146,37 @@ public class CausalMerge implements Closeable {
 
     /** Returns the lines of all logs that a mapping skips, as far as these have been read. */
     public SkippedLines skipped() {
-        return logs.stream().map(log -> log.source.skipped().of(log.source.name())).reduce(SkippedLines::and).orElse(SkippedLines.NONE);
+        SkippedLines lines = logs.stream().map(log -> log.source.skipped().of(log.source.name())).reduce(SkippedLines::and)
+                .orElse(SkippedLines.NONE);
+        if (lines.step() == null && doubted != null) {
+            return new SkippedLines(lines.kinds(), lines.unmet(), "events were left out because their clocks count more events of "
+                    + doubted + " than its log has, but skipped lines without a clock may be these. Log the clock in every line "
+                    + "that it counts", lines.ending());
+        }
+        return mapped.isEmpty() ? lines : use().suspecting(lines, isRead());
+    }
+
+    /** Returns the readers of the logs that have a mapping. */
+    List<MappedReader> mapped() {
+        return mapped;
+    }
+
+    private MappingUse use() {
+        return MappingUse.of(mapped.stream().map(MappedReader::use).toList());
+    }
+
+    private boolean isRead() {
+        return mapped.stream().allMatch(MappedReader::isRead);
+    }
+
+    private long skippedCount(String node) {
+        return mapped.stream().mapToLong(log -> log.clocks().count(node)).max().orElse(0);
     }
 
     /** Returns what the user should know about how the logs were read. */
     public List<String> notes() {
-        return logs.stream().flatMap(log -> log.source.notes().stream()).distinct().toList();
+        return Stream.concat(logs.stream().flatMap(log -> log.source.notes().stream()),
+                mapped.isEmpty() || !isRead() ? Stream.empty() : use().notes().stream()).distinct().toList();
     }
 
     /** Returns whether the events of different logs are known to be those of different nodes. */
@@ -180,6 +214,9 @@ public class CausalMerge implements Closeable {
      * @throws TraceFormatException if the clocks contradict each other; the message names two events
      */
     public List<Integer> enabled(long[] cut) {
+        if (periodic) {
+            TimeSpan.requireOnePeriod(mapped);
+        }
         List<Integer> enabled = new ArrayList<>(cut.length);
         boolean waiting = false;
         boolean missing = false;
@@ -219,12 +256,14 @@ public class CausalMerge implements Closeable {
             if (next != null && next.own <= known[i]) {
                 return i;
             }
-            if (next == null && logs.get(i).last < known[i]) {
+            if (next == null && logs.get(i).last < known[i] && skippedCount(logs.get(i).node()) < known[i]) {
                 if (logs.get(i).source.complete()) {
                     throw new TraceFormatException(name(own), entry.line, 0,
                             entry.event.node() + " knowing of event " + known[i] + " of " + logs.get(i).node(),
                             "no more than the " + logs.get(i).last + " that " + name(i) + " has",
                             "The clocks contradict each other: these are logs of different runs, or events are lost");
+                } else if (ForwardingTrace.origin(logs.get(i).source) instanceof MappedReader reader && reader.clocks().mayCountMore()) {
+                    doubted = logs.get(i).node();
                 }
                 return i;
             }
@@ -248,7 +287,9 @@ public class CausalMerge implements Closeable {
                     continue;
                 }
                 Integer log = byNode.get(e.getKey());
-                if (log == null) {
+                if (log == null && e.getValue() <= skippedCount(e.getKey())) {
+                    continue;
+                } else if (log == null) {
                     throw new TraceFormatException(name(own), entry.line, 0,
                             entry.event.node() + " knowing of event " + e.getValue() + " of " + e.getKey(),
                             "only events of " + String.join(", ", byNode.keySet().stream().sorted().toList()),
@@ -420,7 +461,7 @@ public class CausalMerge implements Closeable {
             }
             if (time != null && latest != null && time.isBefore(latest, skew())) {
                 throw error("the time " + time.end() + " behind the time " + latest.start(), "times that go back by no more than the skew",
-                        "Raise the skew, or let the mapping sort the lines (\"order\":\"time\")");
+                        Lanes.TIME_GOES_BACK);
             }
             latest = time != null && (latest == null || time.start() > latest.start()) ? time : latest;
             if (clock == null) {

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
 /**
  * Checks that a sequence of events fits its vector clocks: it must be a linear extension of happened-before (Mattern 1989; Fidge
@@ -19,6 +20,7 @@ final class CausalOrder {
     private final String trace;
     /** Each node's place in the arrays below, by name. */
     private final Map<String, Integer> places = new HashMap<>();
+    private final List<String> names = new ArrayList<>();
     /** The number of events of each node so far. */
     private long[] seen = new long[4];
     /** The last clock of each node, and the same by places; null where there was none. */
@@ -38,6 +40,11 @@ final class CausalOrder {
      * @throws TraceFormatException if the event cannot come at this place
      */
     void check(TraceEvent event, long line) {
+        check(event, line, node -> 0);
+    }
+
+    /** Checks the same in a log with skipped lines, given the count that each node has reached in these. */
+    void check(TraceEvent event, long line, ToLongFunction<String> skipped) {
         Map<String, Long> clock = event.clock();
         if (clock == null) {
             return;
@@ -53,8 +60,9 @@ final class CausalOrder {
         seen[node] = counts[node];
         long[] before = last[node];
         for (int i = 0; i < counts.length; i++) {
-            if (counts[i] > seen[i] || before != null && i < before.length && counts[i] < before[i]) {
-                throw contradiction(event, node, line);
+            if (counts[i] > seen[i] && counts[i] > skipped.applyAsLong(names.get(i))
+                    || before != null && i < before.length && counts[i] < before[i]) {
+                throw contradiction(event, node, line, skipped);
             }
         }
         last[node] = counts;
@@ -99,6 +107,7 @@ final class CausalOrder {
         }
         int place = places.size();
         places.put(node, place);
+        names.add(node);
         if (place == seen.length) {
             seen = Arrays.copyOf(seen, place * 2);
             last = Arrays.copyOf(last, place * 2);
@@ -108,9 +117,9 @@ final class CausalOrder {
     }
 
     /** Returns what is wrong with the clock: it knows too much, or it has forgotten something. */
-    private TraceFormatException contradiction(TraceEvent event, int node, long line) {
+    private TraceFormatException contradiction(TraceEvent event, int node, long line, ToLongFunction<String> skipped) {
         for (Map.Entry<String, Long> e : event.clock().entrySet()) {
-            long came = seen[place(e.getKey())];
+            long came = Math.max(seen[place(e.getKey())], skipped.applyAsLong(e.getKey()));
             if (e.getValue() > came) {
                 return new TraceFormatException(trace, line, 0,
                         event.node() + " knowing of event " + e.getValue() + " of " + e.getKey(),

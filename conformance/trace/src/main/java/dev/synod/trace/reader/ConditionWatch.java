@@ -23,16 +23,25 @@ final class ConditionWatch {
 
     /** Notes which conditions an event's line satisfies; the rule is null for a line that none matches. */
     void met(@Nullable Rule rule, JsonNode line) {
+        // A rule counts only where it is chosen, since an earlier one may take all of its lines.
+        if (failed.isEmpty()) {
+            keys.rules.forEach(other -> failed.add(other.when()));
+        }
         keys.expressions.checks().forEach(check -> look(check.when(), line));
         if (rule == null) {
-            keys.rules.forEach(other -> look(other.when(), line));
             return;
         }
-        look(rule.when(), line);
+        held.add(rule.when());
         for (Rule.Step step : rule.steps()) {
             look(step.when(), line);
             step.expressions().checks().forEach(check -> look(check.when(), line));
         }
+    }
+
+    /** Adds what was noted of another log. */
+    void add(ConditionWatch other) {
+        held.addAll(other.held);
+        failed.addAll(other.failed);
     }
 
     private void look(Condition condition, JsonNode line) {

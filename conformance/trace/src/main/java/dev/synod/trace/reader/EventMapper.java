@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.trace.EventDetails;
 import dev.synod.trace.Fields;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Turns the lines of a log into events, as a {@link Mapping} says. */
@@ -59,6 +61,11 @@ final class EventMapper {
      * @param rule the rule for the line, or null
      */
     List<TraceEvent> events(long n, JsonNode json, long line, Rule rule) {
+        try {
+            mapping.keys().syntax.requireWholeWords(json);
+        } catch (Mismatch e) {
+            throw new TraceFormatException(trace, line, 0, e.found(), e.expected(), "Let the group take all of it, or match the rest too");
+        }
         String logged = rule == null ? logged(json, line) : null;
         if (rule == null && logged == null && !mapping.keys().rules.isEmpty()) {
             throw new TraceFormatException(trace, line, 0, "a line that no rule matches", "a rule for each line",
@@ -82,14 +89,25 @@ final class EventMapper {
         }
         Map<String, Value> state = state(json, line, action);
         List<TraceEvent> events = new ArrayList<>(taken.size());
+        // What such a line omits is unchanged from before its first step to after its last.
+        boolean grouped = taken.size() > 1 && !mapping.absentIsUnlogged() && mapping.variables().stream().anyMatch(variable ->
+                !state.containsKey(variable.name()) || variable.loggedAs() == LoggedAs.NODE && !mapping.keys().options.othersOpen());
+        boolean othersOpen = grouped && taken.stream().anyMatch(Step::othersOpen);
         for (Step step : taken) {
             boolean first = events.isEmpty();
-            boolean last = events.size() == taken.size() - 1;
+            int following = taken.size() - 1 - events.size();
             Map<String, Value> args = steps.arguments(mapping.arguments(step), json, line);
+            EventDetails details = steps.details(step, first, following == 0, json, line);
             events.add(new TraceEvent(n + events.size(), node, first ? clock(json, line) : null, step.action(), args,
-                    last ? state : Fields.of(state, value -> Value.UNLOGGED), steps.details(step, first, last, json, line)));
+                    following == 0 ? state : Fields.of(state, value -> Value.UNLOGGED),
+                    grouped ? new StepGroup(line, following).marking(details, othersOpen) : details));
         }
         return events;
+    }
+
+    /** Returns the last action of the steps of a line, which selects the places of its node and variables; null if there is none. */
+    static String lastAction(List<TraceEvent> steps) {
+        return steps.stream().map(TraceEvent::action).filter(Objects::nonNull).reduce((earlier, later) -> later).orElse(null);
     }
 
     /** Returns the steps of a rule that a line has. A stuttering step carries what an optional step at either end cannot. */
@@ -138,7 +156,11 @@ final class EventMapper {
     /** Returns the node of a line that may have none. */
     String nodeOrNone(JsonNode json, String action) {
         Place place = mapping.keys().node == null ? null : mapping.keys().node.of(action);
-        return place == null ? TraceEvent.NOBODY : place.at() == null ? place.is().asText() : json.at(place.at()).asText();
+        try {
+            return place == null || place.in(json).isMissingNode() ? TraceEvent.NOBODY : node(json, 0, action);
+        } catch (TraceFormatException e) {
+            return TraceEvent.NOBODY;
+        }
     }
 
     private String node(JsonNode json, long line, String action) {
@@ -154,7 +176,7 @@ final class EventMapper {
         if (found.isMissingNode()) {
             return TraceEvent.NOBODY;
         }
-        if (place.type() instanceof ValueType.Adapted) {
+        if (place.type() != ValueType.Any.ANY && (place.type() instanceof ValueType.Adapted || !found.isNull())) {
             Value value = steps.read(place, found, line);
             return value instanceof Value.Str text ? text.value() : value.toString();
         } else if (found.size() == 1 && found.path("#model").isTextual()) {
@@ -183,7 +205,8 @@ final class EventMapper {
         return mapping.logged(json);
     }
 
-    private Map<String, Long> clock(JsonNode json, long line) {
+    /** Returns the vector clock of a line; null if it has none. */
+    Map<String, Long> clock(JsonNode json, long line) {
         Place place = mapping.keys().clock;
         JsonNode found = found(place, json, line, "clock");
         if (found.isMissingNode()) {

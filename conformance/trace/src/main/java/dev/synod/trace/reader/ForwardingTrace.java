@@ -18,6 +18,11 @@ public abstract class ForwardingTrace implements TraceSource {
         this.source = source;
     }
 
+    /** Returns the reader behind all forwarding traces. */
+    static TraceSource origin(TraceSource trace) {
+        return trace instanceof ForwardingTrace forwarding ? origin(forwarding.source) : trace;
+    }
+
     @Override
     public String name() {
         return source.name();

@@ -1,6 +1,7 @@
 package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -62,6 +63,7 @@ final class HistoryReader implements TraceSource {
         private final JsonNode invocation;
         private final long invoked;
         private JsonNode value;
+        private JsonNode returned = MissingNode.getInstance();
         private String outcome = "info";
         private long completed;
         private boolean started;
@@ -101,6 +103,7 @@ final class HistoryReader implements TraceSource {
         independent = calls.stream().allMatch(call -> isPair(call.invocation.path("value")) && !call.invocation.has("key"))
                 && calls.stream().anyMatch(call -> call.function.equals("cas") ? isPair(call.invocation.at("/value/1"))
                         : call.reads() && call.invocation.at("/value/1").isNull());
+        calls.forEach(this::requireSameOperation);
         withoutEffect = calls.stream().allMatch(call -> call.outcome.equals("fail"));
         Map<String, Value> all = new LinkedHashMap<>();
         all.put("Key", Value.set(calls.isEmpty() ? List.of(Value.of(ONLY_KEY))
@@ -169,10 +172,28 @@ final class HistoryReader implements TraceSource {
         }
         call.outcome = record.path("type").asText();
         call.completed = at;
+        call.returned = record.path("value");
         if (call.outcome.equals("ok")) {
             call.value = call.reads() || record.hasNonNull("value") ? record.path("value") : call.value;
             moments.add(call);
             call.end = moments.size();
+        }
+    }
+
+    /** Refuses a completion that names another key than its invocation, or says that another value was written. */
+    private void requireSameOperation(Call call) {
+        JsonNode invoked = call.invocation.path("value");
+        JsonNode returned = call.returned;
+        boolean ok = call.outcome.equals("ok");
+        boolean given = !returned.isMissingNode() && !returned.isNull();
+        if (independent && (isPair(returned) ? !returned.get(0).equals(invoked.get(0)) : ok && given)) {
+            throw error(call.completed, "a completion with the value " + returned, "the key " + invoked.get(0)
+                    + " of the invocation in line " + call.invoked + " and a value", "The history has lost lines; record it again");
+        }
+        JsonNode written = independent ? invoked.path(1) : invoked;
+        if (ok && given && !call.reads() && !written.isNull() && !written.isMissingNode() && !returned.equals(invoked)) {
+            throw error(call.completed, "a completion of " + call.function + " with the value " + returned,
+                    invoked + ", as in the invocation in line " + call.invoked, "The history has lost lines; record it again");
         }
     }
 

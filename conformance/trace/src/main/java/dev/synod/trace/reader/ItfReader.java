@@ -2,7 +2,6 @@ package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -18,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Reads a behaviour in the Informal Trace Format (ITF) of Apalache and Quint, in which each state gives every variable.
@@ -30,17 +30,19 @@ import java.util.Set;
 @SuppressWarnings("deprecation") // The supertype is its former name.
 public final class ItfReader implements dev.synod.trace.ItfReader {
     private static final String MODEL_VALUES = "modelValues";
+    /** The prefix of the variables in which Quint records the action and its choices. */
+    private static final String METADATA = "mbt::";
 
     private final String name;
     /** The mapping by which the file is read; null if there is none. */
     private final Mapping given;
-    private final JsonNode root;
-    private final Map<String, Value> constants;
     private final TraceHeader header;
     private final EventMapper mapper;
     private final List<JsonNode> states = new ArrayList<>();
     private final List<Integer> numbers = new ArrayList<>();
-    private final Set<String> modelValues;
+    private final ValueRewriter modelValues;
+    private final MappingUse use;
+    private final List<String> notes = new ArrayList<>();
     private int next = 1;
 
     ItfReader(InputStream in, String name, Mapping given, Map<String, Value> constants) {
@@ -50,8 +52,6 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
     private ItfReader(JsonNode root, String name, Mapping given, Map<String, Value> constants) {
         this.name = name;
         this.given = given;
-        this.root = root;
-        this.constants = constants;
         for (Map.Entry<String, JsonNode> e : root.properties()) {
             if (!Set.of("#meta", "params", "vars", "states", "loop").contains(e.getKey())) {
                 throw error(1, "the key \"" + e.getKey() + '"', "one of #meta, params, vars, states, loop", "Correct the key");
@@ -59,7 +59,8 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
         }
         Set<String> declared = new HashSet<>(names(root, "vars"));
         List<String> params = names(root, "params");
-        this.modelValues = new HashSet<>(strings(root.path("#meta").path(MODEL_VALUES)));
+        Set<String> models = new HashSet<>(strings(root.path("#meta").path(MODEL_VALUES)));
+        this.modelValues = new ValueRewriter(v -> v instanceof Value.Str s && models.contains(s.value()) ? new Value.Model(s.value()) : v);
         JsonNode all = root.path("states");
         if (!all.isArray() || all.isEmpty()) {
             throw error(1, all.isArray() ? "no states" : "no \"states\"", "an array of one state or more",
@@ -81,9 +82,17 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
                 numbers.remove(last);
             }
         }
-        List<String> variables = names(root, "vars").stream().filter(v -> !v.contains("::")).toList();
-        Mapping mapping = given != null ? given : Mapping.ofStates(name, variables,
-                declared.stream().filter(v -> v.contains("::")).toList());
+        List<String> variables = names(root, "vars").stream().filter(v -> !v.startsWith(METADATA) && !params.contains(v)).toList();
+        List<String> metadata = names(root, "vars").stream().filter(v -> v.startsWith(METADATA)).toList();
+        Mapping mapping = given != null ? given : Mapping.ofStates(name, variables, metadata);
+        if (given == null && variables.isEmpty()) {
+            throw error(1, "no variable of a specification under \"vars\"", "at least one", "Write the file again");
+        } else if (given == null && !metadata.isEmpty()) {
+            notes.add("not checked: " + String.join(", ", metadata) + ". A mapping can read the action and its arguments there");
+        } else if (!mapping.expressions().isEmpty()) {
+            notes.add("the checks of the mapping apply to steps, and not to the first state");
+        }
+        this.use = new MappingUse(mapping);
         this.mapper = new EventMapper(mapping, name);
         Map<String, Value> values = new LinkedHashMap<>(constants);
         for (String param : params) {
@@ -109,7 +118,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
             said = said.withSource(root.path("#meta").has(TlcCounterexample.UNTYPED)
                     ? Map.of("tool", Value.of("TLC"), "values", Value.of("untyped")) : Map.of("tool", Value.of("TLC")));
         }
-        this.header = modelValues.isEmpty() ? said : Models.in(said, modelValues);
+        this.header = modelValues.in(said);
     }
 
     /**
@@ -154,25 +163,6 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
         }
     }
 
-    /** Returns the behaviour with each variant as a function from its tag to its value; null if it has no variant. */
-    ItfReader withVariants() {
-        JsonNode converted = variants(root);
-        return converted.equals(root) ? null : new ItfReader(converted, name, given, constants);
-    }
-
-    private static JsonNode variants(JsonNode json) {
-        if (json.size() == 2 && json.path("tag").isTextual() && json.has("value")) {
-            return JsonTrees.tagged(json.get("tag").textValue(), variants(json.get("value")));
-        } else if (json.isArray()) {
-            ArrayNode array = JsonTrees.NODES.arrayNode();
-            json.forEach(element -> array.add(variants(element)));
-            return array;
-        }
-        ObjectNode object = JsonTrees.NODES.objectNode();
-        json.properties().forEach(e -> object.set(e.getKey(), variants(e.getValue())));
-        return json.isObject() ? object : json;
-    }
-
     private void add(JsonNode state, int number, Set<String> declared, List<String> params) {
         if (!state.isObject()) {
             throw error(number, state.toString(), "a state, {\"variable\":value,...}", "Correct the state");
@@ -201,7 +191,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
 
     private Value constant(JsonNode json, String param) {
         try {
-            return Models.in(ValueType.Any.ANY.read(json), modelValues);
+            return modelValues.in(ValueType.Any.ANY.read(json));
         } catch (Mismatch e) {
             throw error(1, e.found() + " as " + param, e.expected(), "Correct the value");
         }
@@ -257,7 +247,18 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
         }
         int at = next++;
         TraceEvent event = mapper.events(at, states.get(at), numbers.get(at), null).get(0);
-        return modelValues.isEmpty() ? event : Models.in(event, modelValues);
+        use.met(null, List.of(event), states.get(at));
+        return modelValues.in(event);
+    }
+
+    @Override
+    public List<String> notes() {
+        return complete() ? Stream.concat(notes.stream(), use.notes().stream()).toList() : notes;
+    }
+
+    @Override
+    public SkippedLines skipped() {
+        return use.suspecting(SkippedLines.NONE, complete());
     }
 
     @Override

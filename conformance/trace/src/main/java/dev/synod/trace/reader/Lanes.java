@@ -6,12 +6,14 @@ import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.ListedTrace.Entry;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class Lanes {
     /** The most events of a log that is sorted in memory. */
     static final int MOST_EVENTS = 5_000_000;
+    static final String TIME_GOES_BACK = "If the node's clock was set back or has passed midnight, raise the skew or log better times. If "
+            + "the lines are not in the order in which it wrote them, say \"order\":\"time\", and \"shuffled\":true under \"time\"";
     private static final int MOST_LANES = 1_000;
+    /** A file is evidently shuffled if its times go back repeatedly, and at least at one in so many lines. */
+    private static final int SHUFFLED = 4;
 
     private Lanes() {}
 
@@ -45,12 +51,54 @@ final class Lanes {
             byNode.computeIfAbsent(event.node(), node -> new ArrayList<>()).add(entry);
             previous = entry;
         }
+        MappedReader mapped = ForwardingTrace.origin(log) instanceof MappedReader reader ? reader : null;
+        TimeSpan.requireOnePeriod(Stream.ofNullable(mapped).toList());
+        List<String> notes = new ArrayList<>();
+        boolean shuffled = mapped != null && mapped.isShuffled() || isEvidentlyShuffled(byNode.values(), log, notes);
         List<TraceSource> lanes = new ArrayList<>();
         for (List<Entry> entries : byNode.values()) {
-            entries.sort(Comparator.comparing(entry -> ranks.getOrDefault(entry, 0L)));
-            sequences(entries, log).forEach(lane -> lanes.add(new ListedTrace(log, lane, lanes.isEmpty())));
+            if (!shuffled && hasOwnOrder(entries)) {
+                lanes.add(new ListedTrace(log, entries, lanes.isEmpty(), notes));
+            } else {
+                entries.sort(Comparator.comparing(entry -> ranks.getOrDefault(entry, 0L)));
+                sequences(entries, log).forEach(lane -> lanes.add(new ListedTrace(log, lane, lanes.isEmpty(), notes)));
+            }
         }
         return lanes.isEmpty() ? List.of(new ListedTrace(log, List.of(), true)) : lanes;
+    }
+
+    /** Returns whether these are the lines of one node with a timestamp each. Their order is better evidence than its clock. */
+    private static boolean hasOwnOrder(List<Entry> entries) {
+        return entries.stream().map(Entry::event).allMatch(event -> event.hasNode() && event.clock() == null
+                && event.details().time() != null && event.details().time().start() == event.details().time().end());
+    }
+
+    /** Returns whether times go back too often for a clock that was set back, and refuses a log in which they do so only rarely. */
+    private static boolean isEvidentlyShuffled(Collection<List<Entry>> nodes, TraceSource log, List<String> notes) {
+        List<Entry> back = new ArrayList<>();
+        long pairs = 0;
+        for (List<Entry> entries : nodes.stream().filter(Lanes::hasOwnOrder).toList()) {
+            for (int i = 1; i < entries.size(); i++) {
+                Entry earlier = entries.get(i - 1);
+                pairs += isFurtherStep(entries.get(i), earlier) ? 0 : 1;
+                if (time(entries.get(i)).isBefore(time(earlier), log.header().options().skew())) {
+                    back.add(entries.get(i));
+                }
+            }
+        }
+        if (back.isEmpty()) {
+            return false;
+        } else if (back.size() == 1 || (long) SHUFFLED * back.size() < pairs) {
+            throw new TraceFormatException(log.name(), back.get(0).line(), 0, "a time of " + back.get(0).event().node()
+                    + " before that of its previous line", "times that go back by no more than the skew", TIME_GOES_BACK);
+        }
+        notes.add("the time of a node goes back in " + back.size() + " lines of " + log.name() + ", first in line " + back.get(0).line()
+                + ", so the lines of each node were sorted too. If that is right, say \"shuffled\":true under \"time\"");
+        return true;
+    }
+
+    private static EventDetails.Time time(Entry entry) {
+        return Objects.requireNonNull(entry.event().details().time());
     }
 
     private static boolean isFurtherStep(Entry entry, @Nullable Entry previous) {
@@ -103,6 +151,6 @@ final class Lanes {
             throw new TraceFormatException(log.name(), 1, 0, "events whose clocks count events that the log does not have", "a whole log",
                     "Replay it instead: that validates the other events");
         }
-        return new ListedTrace(log, entries, true);
+        return new ListedTrace(log, entries, true, merge.notes().stream().filter(note -> !log.notes().contains(note)).toList());
     }
 }

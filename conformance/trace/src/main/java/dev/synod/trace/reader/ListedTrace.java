@@ -4,6 +4,7 @@ import dev.synod.trace.TraceEvent;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class ListedTrace extends ForwardingTrace {
     private final Iterator<Entry> entries;
     private final boolean countsSkipped;
+    private final List<String> notes;
     private long events;
     private long line = 1;
     private boolean over;
@@ -21,7 +23,13 @@ final class ListedTrace extends ForwardingTrace {
 
     /** Creates the trace; of the parts of one source, only one counts its skipped lines. */
     ListedTrace(TraceSource source, List<Entry> entries, boolean countsSkipped) {
+        this(source, entries, countsSkipped, List.of());
+    }
+
+    /** Creates the trace with further notes. */
+    ListedTrace(TraceSource source, List<Entry> entries, boolean countsSkipped, List<String> notes) {
         super(source);
+        this.notes = notes;
         this.entries = entries.iterator();
         this.countsSkipped = countsSkipped;
     }
@@ -45,6 +53,11 @@ final class ListedTrace extends ForwardingTrace {
     @Override
     public boolean complete() {
         return over && source.complete();
+    }
+
+    @Override
+    public List<String> notes() {
+        return Stream.concat(source.notes().stream(), notes.stream()).toList();
     }
 
     @Override

@@ -9,12 +9,13 @@ import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Recognises the format of a trace by its content, and opens it. */
 @NullMarked
@@ -113,11 +114,30 @@ public final class LogFiles {
         return Lanes.sorted(log);
     }
 
+    /** Tells the reader of a log which actions the specification has, so that it reports a skipped line that begins like one. */
+    public static void expectActions(TraceSource log, Collection<String> actions) {
+        if (ForwardingTrace.origin(log) instanceof MappedReader reader) {
+            reader.expectActions(actions);
+        }
+    }
+
+    /** Tells the same to the readers of several logs. */
+    public static void expectActions(CausalMerge logs, Collection<String> actions) {
+        logs.mapped().forEach(log -> log.expectActions(actions));
+    }
+
+    /** Returns whether a trace is read from a file in the Informal Trace Format. */
+    public static boolean isItf(TraceSource trace) {
+        return ForwardingTrace.origin(trace) instanceof ItfReader && !trace.header().source().containsKey("tool");
+    }
+
     /**
-     * Returns the other reading of a behaviour in the Informal Trace Format: each record with the fields {@code tag} and {@code value}
-     * is a function from the tag to the value, as Apalache's module Variants defines it. Null if there is no such record.
+     * Returns such a trace in the terms of a specification.
+     *
+     * @param variables  its variables
+     * @param isFunction whether it represents the variant with a tag as a function from the tag, as Apalache's module Variants does
      */
-    public static @Nullable TraceSource withVariants(TraceSource states) {
-        return states instanceof ItfReader reader ? reader.withVariants() : null;
+    public static TraceSource inTermsOf(TraceSource states, List<String> variables, Predicate<String> isFunction) {
+        return new ItfStates(states, variables, isFunction);
     }
 }

@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -56,11 +57,18 @@ record LogSyntax(String log, @Nullable NamedGroups pattern, boolean prefixed, @N
         for (Embedded field : embedded) {
             JsonNode found = record.at(field.at());
             JsonNode parsed = found.isTextual() ? parsed(field, found.textValue()) : null;
-            if (parsed != null && record.at(field.at().head()) instanceof ArrayNode array) {
-                array.set(field.at().last().getMatchingIndex(), parsed);
-            } else if (parsed != null && record.at(field.at().head()) instanceof ObjectNode object) {
-                object.set(field.at().last().getMatchingProperty(), parsed);
+            if (parsed != null) {
+                replace(record, field.at(), parsed);
             }
+        }
+    }
+
+    /** Replaces a field of a record. */
+    static void replace(JsonNode record, JsonPointer at, JsonNode value) {
+        if (record.at(at.head()) instanceof ArrayNode array) {
+            array.set(at.last().getMatchingIndex(), value);
+        } else if (record.at(at.head()) instanceof ObjectNode object) {
+            object.set(at.last().getMatchingProperty(), value);
         }
     }
 
@@ -89,6 +97,25 @@ record LogSyntax(String log, @Nullable NamedGroups pattern, boolean prefixed, @N
         }
         requireUnambiguous(repeated.stream().map(field.at()::append).toList());
         return parsed;
+    }
+
+    /** Refuses a record in which a group that the mapping uses has taken only a part of a number or a word. */
+    void requireWholeWords(JsonNode record) throws Mismatch {
+        if (pattern != null || prefix != null) {
+            requireWholeWords(record, JsonPointer.empty());
+        }
+        for (Embedded field : embedded) {
+            requireWholeWords(record.at(field.at()), field.at());
+        }
+    }
+
+    private void requireWholeWords(JsonNode groups, JsonPointer at) throws Mismatch {
+        for (Map.Entry<String, JsonNode> group : groups.properties()) {
+            if (group.getValue() instanceof BareWord word && word.cutFrom() != null && reads(at.appendProperty(group.getKey()))) {
+                throw new Mismatch(word.cutFrom() + ", of which the group " + group.getKey() + " takes only " + word.textValue(),
+                        "a pattern that reads whole numbers and words");
+            }
+        }
     }
 
     /** Refuses a key with two values, unless the mapping does not use it. */

@@ -1,25 +1,23 @@
 package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Reads a log that another program wrote, as a mapping says. Of a log with one record a line it holds one line in memory.
  */
 public final class MappedReader implements TraceSource {
-    /** An expression without a name other than these two says nothing about a state. */
-    private static final Pattern NAME = Pattern.compile("(?<![\\\\\\w])(?!(?:TRUE|FALSE)\\b)\\d*[A-Za-z_]");
-
     private final Records records;
     private final String name;
     private final Mapping mapping;
@@ -29,13 +27,12 @@ public final class MappedReader implements TraceSource {
     private final boolean live;
     private final Queue<TraceEvent> coming = new ArrayDeque<>();
     private final SkipWatch skips;
-    private final PointerWatch pointers;
-    private final ConditionWatch conditions;
+    private final MappingUse use;
+    private final SkippedClocks clocks;
+    private final TimeSpan span = new TimeSpan();
     private final boolean part;
     private long events;
     private boolean complete;
-    /** Whether some event says anything about its step. */
-    private boolean constrains;
     private boolean endSeen;
     private boolean exhausted;
 
@@ -47,12 +44,10 @@ public final class MappedReader implements TraceSource {
         this.mapper = new EventMapper(mapping, name);
         this.header = mapping.header(constants, Map.of());
         this.skips = new SkipWatch(mapping, mapper);
-        this.pointers = new PointerWatch(mapping);
-        this.conditions = new ConditionWatch(mapping.keys());
+        this.use = new MappingUse(mapping);
+        this.clocks = new SkippedClocks(mapping, mapper);
         this.part = part;
         this.live = live;
-        // A variable that no line gives has not changed.
-        this.constrains = !mapping.variables().isEmpty() && !mapping.absentIsUnlogged();
         this.order = part || mapping.isUnordered() ? null : new CausalOrder(name);
     }
 
@@ -115,20 +110,37 @@ public final class MappedReader implements TraceSource {
             if (json == null) {
                 exhausted = true;
                 complete = endSeen || records.isWhole() && mapping.keys().end == null;
-            } else if (json.isTextual()) {
-                skips.text(records instanceof LineRecords lines ? lines.recordIn(json.textValue()) : null, line());
             } else {
-                try {
-                    mapping.keys().syntax.parseEmbedded(json);
-                    take(json);
-                } catch (Mismatch e) {
-                    throw new TraceFormatException(name, line(), 0, e.found(), e.expected(), "Look at the line, or correct the mapping");
-                } catch (Condition.Undecided e) {
-                    throw new TraceFormatException(name, line(), 0, e.getMessage(), "a simpler regular expression", "Correct the mapping");
-                }
+                read(json);
             }
         }
         return coming.poll();
+    }
+
+    private void read(JsonNode json) {
+        try {
+            if (json.isTextual()) {
+                text(json.textValue());
+            } else {
+                mapping.keys().syntax.parseEmbedded(json);
+                take(json);
+            }
+        } catch (Mismatch e) {
+            throw new TraceFormatException(name, line(), 0, e.found(), e.expected(), "Look at the line, or correct the mapping");
+        } catch (Condition.Undecided e) {
+            throw new TraceFormatException(name, line(), 0, e.getMessage(), "a simpler regular expression", "Correct the mapping");
+        }
+    }
+
+    /** Says which actions the specification has, so that a skipped line which begins like one of them is reported. */
+    void expectActions(Collection<String> actions) {
+        skips.expect(actions);
+    }
+
+    private void text(String text) {
+        JsonNode hidden = records instanceof LineRecords lines ? lines.recordIn(text) : null;
+        skips.text(text, hidden, line());
+        clocks.skipped(MissingNode.getInstance(), line());
     }
 
     private void take(JsonNode json) {
@@ -136,6 +148,7 @@ public final class MappedReader implements TraceSource {
         if (mapping.ends(json)) {
             endSeen = true;
             skips.ended(json, line);
+            clocks.skipped(json, line);
             // In a log without order, the line that ends it need not be the last.
             complete = !mapping.isUnordered();
             if (complete) {
@@ -147,25 +160,44 @@ public final class MappedReader implements TraceSource {
         Mapping.Skipped skipped = mapping.skipped(json, rule);
         if (skipped != null) {
             skips.skipped(skipped, json, line);
+            clocks.skipped(json, line);
             return;
         }
         List<TraceEvent> steps = mapper.events(events + 1, json, line, rule);
         TraceEvent last = steps.get(steps.size() - 1);
         skips.met(last, json);
-        pointers.met(last.action(), json);
-        conditions.met(rule, json);
-        if (order != null) {
-            order.check(steps.get(0), line);
+        use.met(rule, steps, json);
+        clocks.met(last);
+        if (mapping.keys().time != null) {
+            span.add(mapping.keys().time, json, last);
         }
-        constrains = constrains || steps.stream().anyMatch(MappedReader::constrains);
+        if (order != null) {
+            order.check(steps.get(0), line, clocks::count);
+        }
         events += steps.size();
         coming.addAll(steps);
     }
 
-    private static boolean constrains(TraceEvent event) {
-        return !event.details().optional() && (event.action() != null || event.args() != null
-                || event.details().checks().stream().anyMatch(check -> NAME.matcher(check.expression()).find())
-                || event.state().values().stream().anyMatch(value -> value != Value.UNLOGGED));
+    MappingUse use() {
+        return use;
+    }
+
+    SkippedClocks clocks() {
+        return clocks;
+    }
+
+    TimeSpan span() {
+        return span;
+    }
+
+    /** Returns whether all lines were read. */
+    boolean isRead() {
+        return exhausted || complete;
+    }
+
+    /** Returns whether the mapping says that even the lines of one node are in no order. */
+    boolean isShuffled() {
+        return mapping.keys().shuffled;
     }
 
     private void requireEnd() {
@@ -174,15 +206,14 @@ public final class MappedReader implements TraceSource {
                 throw new TraceFormatException(name, line(), 0, "another line", "the end of the file after the line that ends the log",
                         "Correct the mapping's \"end\", or write one file a run");
             }
-            skips.text(null, line());
+            text(more.textValue());
         }
     }
 
     @Override
     public List<String> notes() {
-        // Another log of the same run may satisfy a condition.
-        return part || !exhausted && !complete ? records.notes()
-                : Stream.concat(records.notes().stream(), conditions.notes().stream()).toList();
+        // Another log of the same run may use what this one does not, so the merge reports on parts.
+        return part || !isRead() ? records.notes() : Stream.concat(records.notes().stream(), use.notes().stream()).toList();
     }
 
     @Override
@@ -217,17 +248,7 @@ public final class MappedReader implements TraceSource {
 
     @Override
     public SkippedLines skipped() {
-        SkippedLines lines = skips.lines();
-        if (lines.step() != null) {
-            return lines;
-        }
-        // Another log of the same run may have what one process never logs.
-        String suspect = pointers.suspect(order != null && (exhausted || complete));
-        if (suspect == null && events > 0 && !constrains) {
-            suspect = "no event gives an action, an argument, a variable or an expression, so any steps would match the log. "
-                    + "Map at least one of them";
-        }
-        return new SkippedLines(lines.kinds(), lines.unmet(), suspect, lines.ending());
+        return part ? skips.lines() : use.suspecting(skips.lines(), isRead());
     }
 
     /** The clocks of lines that are skipped count them, too. */

@@ -246,6 +246,8 @@ public final class Mapping implements dev.synod.trace.Mapping {
                 TraceHeader.of(keys.spec).withConstants(given).withNullConstant(keys.nullConstant).withSelf(keys.self)
                         .withObserved(named(LoggedAs.NODE)).withShared(shared()).withHidden(keys.hidden).withInitial(before)
                         .withOptions(keys.options);
+        List<String> kinds = keys.nodeKinds();
+        header = kinds.isEmpty() ? header : header.withSource(Map.of("nodeTypes", Value.set(kinds.stream().map(Value::of).toList())));
         return keys.absentIsUnlogged ? header.asSampled() : header;
     }
 
@@ -327,6 +329,12 @@ public final class Mapping implements dev.synod.trace.Mapping {
             return keys.action.optional() ? null : new Skipped("no " + keys.action.at(), false);
         }
         return keys.actionNames.containsKey(logged) ? null : new Skipped(SkippedLines.named(logged), false);
+    }
+
+    /** Returns the fields that say what kind of line it is: those of the action, or else those that rules test first. */
+    List<JsonPointer> kindFields() {
+        return Stream.concat(Stream.concat(Stream.ofNullable(keys.action), keys.actionRest.stream()).map(Place::at),
+                keys.rules.stream().flatMap(rule -> rule.when().places().stream().limit(1))).toList();
     }
 
     /** Returns whether the mapping lists lines that are no events. */

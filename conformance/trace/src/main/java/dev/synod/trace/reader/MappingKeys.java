@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,6 +46,8 @@ final class MappingKeys {
     @Nullable Timestamps time;
     /** Whether the lines are not in the order of the events, which their clocks or times give. */
     boolean unordered;
+    /** Whether that is so even for the lines of one node. */
+    boolean shuffled;
     boolean rotated;
     HeaderOptions options = HeaderOptions.DEFAULT;
     @Nullable Place action;
@@ -111,7 +114,7 @@ final class MappingKeys {
         nullConstant = name(root, "null");
         self = name(root, "self");
         hidden = text.strings(root, "hidden");
-        constants = values(root, "constants", "an object with a value for each constant", name -> ValueType.Any.ANY);
+        constants = values(root, "constants", "an object with a value for each constant", (name, json) -> ValueType.Any.ANY);
         node = root.has("node") ? node(root.get("node")) : null;
         clock(root.path("clock"));
         action(root.path("action"));
@@ -120,18 +123,63 @@ final class MappingKeys {
         expressions = ruleKeys.expressions(root, "");
         variables(root.path("variables"));
         rules = text.each(root.path("rules"), "/rules", ruleKeys::rule);
-        // Whole, also where a line gives the value at one node, which is of another type.
-        initial = values(root, "initial", "an object with the value that each variable has before the first event",
-                name -> variables.stream().filter(v -> v.name().equals(name) && v.loggedAs() != LoggedAs.NODE).map(Variable::type)
-                        .findFirst().orElse(ValueType.Any.ANY));
+        order(root);
+        initial = values(root, "initial", "an object with the value that each variable has before the first event", this::initialType);
         absentIsUnlogged = text.oneOf(root, "", "absent", "unchanged", "any").equals("any");
         before = text.strings(root, "before");
         skip = text.each(root.path("skip"), "/skip", ruleKeys::condition);
         ignore = text.each(root.path("ignore"), "/ignore", text::unusedPointer);
         end = root.has("end") ? ruleKeys.condition(root.get("end"), "/end") : null;
         rotated = text.flag(root, "", "rotated");
-        order(root);
         checkConsistent(root);
+    }
+
+    /** Returns the type of a variable's initial value. It is whole, also where a line gives only the entry of its node. */
+    private ValueType initialType(String name, JsonNode json) {
+        Variable variable = variables.stream().filter(v -> v.name().equals(name)).findFirst().orElse(null);
+        if (variable == null) {
+            return ValueType.Any.ANY;
+        }
+        boolean typedByAction = variable.type() == ValueType.Any.ANY;
+        ValueType type = typedByAction ? commonType(variable.places()) : variable.type();
+        if (variable.loggedAs() != LoggedAs.NODE) {
+            return options.midRun() || typedByAction ? type.whole() : type;
+        }
+        ValueType key = node == null ? ValueType.Any.ANY : commonType(node);
+        if (json.isArray() || json.has("#tup")) {
+            return new ValueType.Seq(type.whole());
+        }
+        return json.isObject() ? new ValueType.Fun(key, type.whole()) : ValueType.Any.ANY;
+    }
+
+    private static ValueType commonType(Places places) {
+        List<ValueType> types = places.byAction().values().stream().map(Place::type).filter(type -> type != ValueType.Any.ANY).distinct()
+                .toList();
+        return types.size() == 1 ? types.get(0) : ValueType.Any.ANY;
+    }
+
+    /** Returns the kinds of values that nodes are declared to be; none unless every place of the node has a type. */
+    List<String> nodeKinds() {
+        Set<String> kinds = new TreeSet<>();
+        for (Place place : node == null ? List.<Place>of() : node.byAction().values()) {
+            ValueType type = place.type();
+            if (type instanceof ValueType.Adapted adapted) {
+                type = adapted.type();
+                adapted.values().values().forEach(value -> kinds.add(kind(value)));
+            }
+            if (type == ValueType.Any.ANY) {
+                return List.of();
+            }
+            kinds.add(type instanceof ValueType.Model ? "model" : type == ValueType.Int.INT ? "integer" : "string");
+        }
+        return List.copyOf(kinds);
+    }
+
+    private static String kind(Value node) {
+        if (node instanceof Value.Model) {
+            return "model";
+        }
+        return node instanceof Value.Str ? "string" : "integer";
     }
 
     private @Nullable String name(JsonNode root, String key) {
@@ -143,6 +191,7 @@ final class MappingKeys {
         time = root.has("time") ? SyntaxKeys.time(root.get("time"), text) : null;
         String order = text.oneOf(root, "", "order", "file", "clock", "time");
         unordered = !order.equals("file");
+        shuffled = text.flag(root.path("time"), "/time", "shuffled");
         if (unordered && !root.has(order)) {
             throw text.error("/order", "an order by \"" + order + "\", and no such key", '"' + order + "\": \"/pointer\"",
                     "Say where it stands");
@@ -183,10 +232,10 @@ final class MappingKeys {
         }
     }
 
-    private Map<String, Value> values(JsonNode root, String key, String expected, Function<String, ValueType> types) {
+    private Map<String, Value> values(JsonNode root, String key, String expected, BiFunction<String, JsonNode, ValueType> types) {
         Map<String, Value> values = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> e : text.entries(root.path(key), "/" + key, expected)) {
-            ValueType type = e.getValue().has("#tla") ? ValueType.Any.ANY : types.apply(e.getKey());
+            ValueType type = e.getValue().has("#tla") ? ValueType.Any.ANY : types.apply(e.getKey(), e.getValue());
             values.put(e.getKey(), text.value(type, e.getValue(), "/" + key + "/" + e.getKey()));
         }
         return values;
@@ -265,7 +314,10 @@ final class MappingKeys {
             Places places = v.has("actions") ? byAction(v, here, (place, at) -> changed(place, at, type))
                     : Places.everywhere(new Place(states && !v.has("at") ? JsonPointer.empty().appendProperty(e.getKey())
                             : text.pointer(v.path("at"), e.getValue().isTextual() ? here : here + "/at"), null, type, !states));
-            if (states || VARIABLE.matcher(e.getKey()).matches()) {
+            if (v.has("initially") && loggedAs != LoggedAs.UPDATES) {
+                throw text.error(here + "/initially", "\"initially\" for a variable that is not logged as updates", "no such key",
+                        "Give first values under \"initial\"");
+            } else if (states || VARIABLE.matcher(e.getKey()).matches()) {
                 variables.add(new Variable(e.getKey(), places, type, loggedAs, v.get("initially")));
             } else {
                 expression(e.getKey(), v.has("actions") ? null : places.of(null), loggedAs, here);

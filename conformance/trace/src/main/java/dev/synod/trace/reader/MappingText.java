@@ -154,10 +154,19 @@ final class MappingText {
         }
         Map<String, Value> values = new HashMap<>();
         for (Map.Entry<String, JsonNode> e : entries(json.path("values"), here + "/values", "an object from logged values to values")) {
-            values.put(e.getKey(), value(e.getValue().isObject() ? ValueType.Any.ANY : type, e.getValue(), here + "/values/" + e.getKey()));
+            values.put(e.getKey(), translation(type, e.getValue(), here + "/values/" + e.getKey()));
         }
         boolean partial = flag(json, here, "partial");
         return values.isEmpty() && !partial ? type : new ValueType.Adapted(type, values, partial);
+    }
+
+    /** Reads an entry of a table of values. An object may be of another type than the field, as a model value among numbers is. */
+    private Value translation(ValueType type, JsonNode json, String here) {
+        try {
+            return (json.has("#tla") ? ValueType.Any.ANY : type).read(json);
+        } catch (Mismatch e) {
+            return value(json.isObject() ? ValueType.Any.ANY : type, json, here);
+        }
     }
 
     Value value(ValueType type, JsonNode json, String here) {

@@ -3,9 +3,11 @@ package dev.synod.trace.reader;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class NamedGroups {
     private static final Pattern TOKEN = Pattern.compile(
             "\\\\Q.*?\\\\E|\\\\[pPx]\\{\\w*}|\\\\.|\\[\\^?]?(?:\\\\.|[^]\\\\])*+]|\\{\\d+(?:,\\d*)?}|(\\{)|\\(\\?P?<([A-Za-z_][\\w.-]*)>");
+    private static final Pattern BRACKET = Pattern.compile(
+            "\\\\Q.*?\\\\E|\\\\.|\\[\\^?]?(?:\\\\.|[^]\\\\])*+]|\\((?:\\?P?<([A-Za-z_][\\w.-]*)>)?|\\)");
+    private static final Pattern WORD = Pattern.compile("\\p{L}{2}");
     /** How many characters a match may look at, besides this many for each character of the text. */
     private static final long STEPS = 20_000_000;
     private static final long STEPS_A_CHARACTER = 1_000;
@@ -50,22 +55,74 @@ final class NamedGroups {
 
     /** Returns the first match from an index on; null if there is none. */
     @Nullable Match find(String text, int from) throws Mismatch {
-        Matcher matcher = pattern.matcher(new Metered(text));
-        try {
-            if (!matcher.find(from)) {
-                return null;
-            }
-        } catch (StackOverflowError | IllegalStateException e) {
-            throw new Mismatch("text on which " + source + " backtracks too much", "a simpler regular expression");
+        Matcher matcher = match(text, from);
+        if (matcher == null) {
+            return null;
         }
         ObjectNode fields = JsonTrees.NODES.objectNode();
         for (int i = 0; i < names.size(); i++) {
             String group = matcher.group("g" + i);
             if (group != null) {
-                fields.set(names.get(i), new BareWord(group));
+                fields.set(names.get(i), new BareWord(group, cutFrom(text, matcher, "g" + i)));
             }
         }
         return new Match(fields, matcher.start(), matcher.end());
+    }
+
+    private @Nullable Matcher match(String text, int from) throws Mismatch {
+        Matcher matcher = pattern.matcher(new Metered(text));
+        try {
+            return matcher.find(from) ? matcher : null;
+        } catch (StackOverflowError | IllegalStateException e) {
+            throw new Mismatch("text on which " + source + " backtracks too much", "a simpler regular expression");
+        }
+    }
+
+    /** Returns the number or word of which a group has taken a part while the pattern ignores the rest; null if there is none. */
+    private @Nullable String cutFrom(String text, Matcher found, String group) throws Mismatch {
+        for (int rest : Tokens.continuations(text, found.start(group), found.end(group), found.end())) {
+            if (IntStream.range(0, names.size()).noneMatch(i -> found.start("g" + i) <= rest && rest < found.end("g" + i))
+                    && isIgnored(text, rest, found, group)) {
+                return Tokens.around(text, found.start(group), found.end(group));
+            }
+        }
+        return null;
+    }
+
+    /** Returns whether the match would be the same with any other character at an index. */
+    private boolean isIgnored(String text, int index, Matcher found, String group) throws Mismatch {
+        Matcher other = match(text.substring(0, index) + '\u0001' + text.substring(index + 1), found.start());
+        return other != null && other.start() == found.start() && other.end() == found.end() && other.start(group) == found.start(group)
+                && other.end(group) == found.end(group);
+    }
+
+    /**
+     * Returns a pattern that more lines match.
+     *
+     * @param last    the group after which it ends; null if it is not to end early
+     * @param relaxed the groups that may also match any other word
+     */
+    NamedGroups loosened(@Nullable String last, Predicate<String> relaxed) throws Mismatch {
+        StringBuilder text = new StringBuilder();
+        List<String> open = new ArrayList<>();
+        Matcher token = BRACKET.matcher(source);
+        while (token.find()) {
+            token.appendReplacement(text, "");
+            if (token.group().startsWith("(")) {
+                open.add(token.group(1) == null ? "" : token.group(1));
+            }
+            String closed = token.group().equals(")") && !open.isEmpty() ? open.remove(open.size() - 1) : "";
+            text.append(!closed.isEmpty() && relaxed.test(closed) ? "|\\S*)" : token.group());
+            if (closed.equals(last)) {
+                return new NamedGroups(text + ")".repeat(open.size()));
+            }
+        }
+        return new NamedGroups(token.appendTail(text).toString());
+    }
+
+    /** Returns whether the pattern spells out a word outside of its named groups. */
+    boolean hasWords() {
+        return WORD.matcher(source.replaceAll("\\(\\?P?<[^)]*+\\)|\\\\.|\\[[^]]*+]", " ")).find();
     }
 
     @Override

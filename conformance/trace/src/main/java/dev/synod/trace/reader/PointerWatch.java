@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -37,16 +39,32 @@ final class PointerWatch {
     }
 
     /** Notes which pointers an event's line has. */
-    void met(@Nullable String action, JsonNode line) {
-        if (mapping.ignored().isEmpty()) {
-            return;
-        }
+    void met(@Nullable Rule rule, @Nullable String action, JsonNode line) {
         mapping.variables().forEach(variable -> look(variable.places().of(action), line));
-        mapping.arguments(action).values().forEach(place -> look(place, line));
+        if (rule == null) {
+            mapping.arguments(action).values().forEach(place -> look(place, line));
+        } else {
+            rule.steps().stream().filter(step -> step.when().holds(line))
+                    .flatMap(step -> Stream.concat(mapping.arguments(step).values().stream(), step.expressions().places()))
+                    .forEach(place -> look(place, line));
+        }
         look(mapping.keys().node == null ? null : mapping.keys().node.of(action), line);
         mapping.keys().expressions.places().forEach(place -> look(place, line));
         look(mapping.keys().action, line);
         look(mapping.keys().clock, line);
+    }
+
+    /** Adds what was noted of another log. */
+    void add(PointerWatch other) {
+        found.addAll(other.found);
+        other.missing.forEach((pointer, state) -> missing.merge(pointer, state, (one, two) -> one.similar != null ? one : two));
+        missing.keySet().removeAll(found);
+    }
+
+    /** Returns a warning that lists the pointers which no event has, or none. */
+    List<String> notes() {
+        return missing.isEmpty() ? List.of() : List.of("no event has these fields, which the mapping reads: "
+                + missing.keySet().stream().map(JsonPointer::toString).collect(Collectors.joining(", ")));
     }
 
     private void look(@Nullable Place place, JsonNode line) {

@@ -66,14 +66,19 @@ final class RuleKeys {
         return json.has("when") ? condition(json.get("when"), here + "/when") : Condition.ALWAYS;
     }
 
+    /** Each rule has a condition of its own, so that one which is never chosen can be reported. */
+    private Condition ruleCondition(JsonNode json, String here) {
+        return json.has("when") ? when(json, here) : new Condition(record -> true, List.of(), "any other line (" + here + ")");
+    }
+
     Rule rule(JsonNode json, String here) {
         if (!json.has("steps")) {
             List<Rule.Step> steps = steps(json, here, Condition.ALWAYS);
-            return new Rule(when(json, here), steps);
+            return new Rule(ruleCondition(json, here), steps);
         }
         text.object(json, here, "when", "steps");
-        return new Rule(when(json, here), text.each(json.get("steps"), here + "/steps", (step, at) -> steps(step, at, when(step, at)))
-                .stream().flatMap(List::stream).toList());
+        return new Rule(ruleCondition(json, here), text.each(json.get("steps"), here + "/steps",
+                (step, at) -> steps(step, at, when(step, at))).stream().flatMap(List::stream).toList());
     }
 
     /** Reads a step; one that may be repeated is as many optional steps. */

@@ -1,13 +1,17 @@
 package dev.synod.trace.reader;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.Mapping.Skipped;
 import dev.synod.trace.reader.Mapping.StepField;
 import dev.synod.trace.reader.MappingKeys.LoggedAs;
 import dev.synod.trace.reader.MappingKeys.Variable;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,6 +33,8 @@ final class SkipWatch {
     private static final int MOST_KINDS = 1_000;
     private static final Pattern ACTION = Pattern.compile("\"\\w+\"");
     private static final int MOST_SHOWN = 80;
+    private static final int MOST_NEAR_NAMES = 100_000;
+    private static final String WIDEN_PATTERN = "Let the pattern match such lines; if they are not steps, list them under \"skip\" too";
 
     /** A variable, or its value at one node. */
     private record Part(String variable, String node) {
@@ -53,6 +59,13 @@ final class SkipWatch {
     private boolean stepIsListed;
     /** The action of that line as the log has it; null if it has none. */
     private String stepName;
+    /** Whether that line is skipped because a pattern does not match all of it. */
+    private boolean stepIsText;
+    private NearMatches nearLines;
+    private List<NearMatches> nearFields;
+    /** The names that such lines have in the place of an action, each with its first line. Only the specification knows which are one. */
+    private final Map<String, Long> nearNames = new LinkedHashMap<>();
+    private final Set<String> actions = new HashSet<>();
     /** Whether that line ends the log. */
     private boolean stepEnds;
     /** The action of the line that ends the log; null if it has none, or the mapping lists it as no event. */
@@ -81,6 +94,9 @@ final class SkipWatch {
 
     /** Takes note of a line that is an event. */
     void met(TraceEvent event, JsonNode json) {
+        if (event.action() != null) {
+            actions.add(event.action());
+        }
         if (!unmet.isEmpty()) {
             unmet.remove(mapping.logged(json));
         }
@@ -112,6 +128,10 @@ final class SkipWatch {
                 listed.putIfAbsent(name, kind);
             }
         }
+        if (!skipped.meant()) {
+            embeddedPatterns().stream().filter(near -> json.at(near.at()).isTextual())
+                    .forEach(near -> nearly(near.records(json.at(near.at()).textValue(), json), line));
+        }
         if (step != null) {
             return;
         }
@@ -128,11 +148,55 @@ final class SkipWatch {
      *
      * @param hidden the record that it holds behind other text; null if there is none
      */
-    void text(JsonNode hidden, long line) {
+    void text(String text, JsonNode hidden, long line) {
+        NamedGroups pattern = mapping.keys().syntax.pattern();
+        if (pattern != null && nearLines == null) {
+            nearLines = new NearMatches(pattern, JsonPointer.empty(), mapping.kindFields());
+        }
+        nearly(pattern == null ? List.of() : nearLines.records(text, MissingNode.getInstance()), line);
         kinds.merge("of other text", 1L, Long::sum);
         if (step == null && hidden != null && (field(hidden) != null || mapping.loggedName(hidden) != null)) {
             step = "line " + line + " has a record after other text: it may be a step. If text may precede a record, say \"prefix\":true";
         }
+    }
+
+    private List<NearMatches> embeddedPatterns() {
+        if (nearFields == null) {
+            nearFields = mapping.keys().syntax.embedded().stream().filter(field -> field.pattern() != null)
+                    .map(field -> new NearMatches(field.pattern(), field.at(), mapping.kindFields())).toList();
+        }
+        return nearFields;
+    }
+
+    /** Takes note of the records that a skipped line would be with a looser pattern. */
+    private void nearly(List<JsonNode> records, long line) {
+        for (JsonNode record : records) {
+            Rule rule = mapping.rule(record);
+            Skipped skipped = mapping.skipped(record, rule);
+            String name = mapping.loggedName(record);
+            if (skipped != null && skipped.meant() || mapping.ends(record)) {
+                break;
+            }
+            boolean isStep = rule != null || (name == null ? mapping.kindFields().isEmpty() : mapping.names(name));
+            if (isStep && step == null) {
+                step = "line " + line + " begins like a step, but the rest of it does not match the pattern: it may be a step";
+                stepIsText = true;
+            } else if (!isStep && name != null && nearNames.size() < MOST_NEAR_NAMES) {
+                nearNames.putIfAbsent(name, line);
+            }
+        }
+    }
+
+    /** Adds names that the specification has for actions. */
+    void expect(Collection<String> names) {
+        actions.addAll(names);
+    }
+
+    /** Returns why a skipped line that begins like an action may be a step; null if there is none. */
+    private String nearAction() {
+        return nearNames.entrySet().stream().filter(near -> actions.contains(near.getKey())).findFirst()
+                .map(near -> "line " + near.getValue() + " begins like a step " + near.getKey()
+                        + ", but the rest of it does not match the pattern: it may be a step. " + WIDEN_PATTERN).orElse(null);
     }
 
     /** Takes note of the line that ends the log. It is no event, and the last step of the run if the mapping takes that for the end. */
@@ -185,12 +249,15 @@ final class SkipWatch {
         listed.keySet().retainAll(unmet);
         Set<String> missing = new LinkedHashSet<>(unmet);
         missing.removeAll(listed.keySet());
-        return new SkippedLines(kinds, missing, step != null ? step + ". " + remedy(missing) : contradiction(), ending);
+        String why = step != null ? step + ". " + remedy(missing) : nearAction();
+        return new SkippedLines(kinds, missing, why != null ? why : contradiction(), ending);
     }
 
     /** @param missing the names that no line has, of which one is likely to be misspelt */
     private String remedy(Set<String> missing) {
-        if (stepEnds) {
+        if (stepIsText) {
+            return WIDEN_PATTERN;
+        } else if (stepEnds) {
             return SkippedLines.OWN_END;
         }
         if (stepIsListed) {

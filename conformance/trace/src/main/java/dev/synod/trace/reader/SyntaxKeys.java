@@ -68,7 +68,7 @@ final class SyntaxKeys {
             JsonPointer at = text.pointer(json, "/time");
             return new Timestamps(at, at, 0, null, 0, Timestamps.Needs.NOTHING);
         }
-        text.object(json, "/time", "at", "start", "end", "unit", "format", "skew");
+        text.object(json, "/time", "at", "start", "end", "unit", "format", "skew", "shuffled");
         if (json.has("at") == (json.has("start") || json.has("end"))) {
             throw text.wrong("/time", json, "either \"at\", or \"start\" and \"end\"");
         }

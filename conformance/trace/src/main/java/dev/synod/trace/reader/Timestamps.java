@@ -41,6 +41,38 @@ record Timestamps(JsonPointer start, JsonPointer end, long nanos, @Nullable Date
     /** What a skew without a common unit demands of the times. */
     enum Needs { NOTHING, INTEGERS, TEXT }
 
+    /** After how long a kind of time starts again. */
+    enum Period {
+        NONE(0), DAY(1), YEAR(366);
+
+        private final int days;
+
+        Period(int days) {
+            this.days = days;
+        }
+
+        long nanos() {
+            return days * 86_400L * SECOND;
+        }
+    }
+
+    /** Returns the period of the time of a record, which must be readable. */
+    Period period(JsonNode record) {
+        JsonNode field = record.at(start);
+        if (format == null && Condition.number(field) != null) {
+            return Period.NONE;
+        }
+        TemporalAccessor fields = fields(field.asText());
+        if (fields.query(TemporalQueries.localDate()) != null) {
+            return Period.NONE;
+        }
+        return fields.isSupported(ChronoField.MONTH_OF_YEAR) ? Period.YEAR : Period.DAY;
+    }
+
+    private TemporalAccessor fields(String text) {
+        return format != null ? format.parse(text) : USUAL.parse(text.replace(',', '.'));
+    }
+
     EventDetails.Time of(JsonNode record) throws Mismatch {
         long from = time(record, start);
         long to = end.equals(start) ? from : time(record, end);
@@ -71,7 +103,7 @@ record Timestamps(JsonPointer start, JsonPointer end, long nanos, @Nullable Date
     }
 
     private long parsed(String text) {
-        TemporalAccessor fields = format != null ? format.parse(text) : USUAL.parse(text.replace(',', '.'));
+        TemporalAccessor fields = fields(text);
         LocalDate date = fields.query(TemporalQueries.localDate());
         if (date == null) {
             // Without a year, as in syslog, a leap year has every day.

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,6 +30,11 @@ sealed interface ValueType {
 
     /** Returns the value that JSON other than {@code null} stands for. */
     Value value(JsonNode json) throws Mismatch;
+
+    /** Returns this type for values of which nothing is left out. */
+    default ValueType whole() {
+        return this;
+    }
 
     /** Returns the value that an object's key stands for, where this is the type of a function's arguments. */
     default Value key(String key) throws Mismatch {
@@ -439,16 +445,35 @@ sealed interface ValueType {
 
         @Override
         public Value value(JsonNode json) throws Mismatch {
-            return partial ? opened(type.value(json)) : type.value(json);
+            return partial ? opened(type.read(json)) : type.read(json);
+        }
+
+        @Override
+        public Value key(String key) throws Mismatch {
+            return values.containsKey(key) ? values.get(key) : type.key(key);
+        }
+
+        @Override
+        public ValueType whole() {
+            return new Adapted(type.whole(), values, false);
         }
 
         private static Value opened(Value value) {
             if (value instanceof Value.Rec record) {
                 return new Value.Partial(record.fields().entrySet().stream()
                         .map(e -> new Value.Entry(Value.of(e.getKey()), opened(e.getValue()))).toList());
+            } else if (value instanceof Value.Fun function) {
+                return new Value.Partial(function.entries().stream().map(e -> new Value.Entry(e.key(), opened(e.value()))).toList());
+            } else if (value instanceof Value.Tup tuple) {
+                return opened(value, tuple.elements(), "#tup", Value::tup);
             }
-            return value instanceof Value.Fun function
-                    ? new Value.Partial(function.entries().stream().map(e -> new Value.Entry(e.key(), opened(e.value()))).toList()) : value;
+            return value instanceof Value.SetOf set ? opened(value, set.elements(), "#set", Value::set) : value;
+        }
+
+        /** A sequence or set keeps its size, and is partial only if one of its elements is. */
+        private static Value opened(Value whole, List<Value> elements, String key, Function<List<Value>, Value> of) {
+            List<Value> opened = elements.stream().map(Adapted::opened).toList();
+            return opened.equals(elements) ? whole : new Value.Partial(List.of(new Value.Entry(Value.of(key), of.apply(opened))));
         }
 
         @Override

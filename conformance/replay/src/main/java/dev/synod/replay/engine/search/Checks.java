@@ -171,6 +171,11 @@ public final class Checks {
                 use -> Objects.requireNonNull(parsed.get(definition(check, event, plan)))));
     }
 
+    /** Returns whether a check so far spells out a string, or makes strings of values. */
+    boolean mayHaveString(String text) {
+        return words.keySet().stream().anyMatch(check -> check.contains('"' + text + '"') || check.contains("ToString"));
+    }
+
     /** Returns whether a check of an event so far depends on a variable. */
     boolean mention(String variable) {
         return mentioned.contains(variable);

@@ -15,9 +15,4 @@ import java.util.Map;
  * @param plans the disjuncts that may explain it; none where its action is no disjunct of the next-state relation
  * @param hints the values in the event, each with its parts; empty until somebody asks for them
  */
-public record DecodedEvent(TraceEvent event, Value node, Map<String, Value> args, List<Plan> plans, List<Value> hints) {
-    /** Returns whether the step may not have happened in a state, given whether it is known to be impossible there. */
-    boolean mayBeLeftOut(boolean impossible) {
-        return event.details().optional() && (impossible || !event.details().ifEnabled());
-    }
-}
+public record DecodedEvent(TraceEvent event, Value node, Map<String, Value> args, List<Plan> plans, List<Value> hints) {}

@@ -50,6 +50,7 @@ public final class EventReader {
     private final TraceValues values;
     private final Function<dev.synod.trace.Value, Value> decoding;
     private final Checks checks;
+    private final OptionalSteps optional;
     private final String trace;
     private final TraceHeader header;
     private final List<Variable> observed = new ArrayList<>();
@@ -68,6 +69,9 @@ public final class EventReader {
     /** The variables that the header lists and that no event has given so far, if each event gives only some. */
     private final Set<String> awaited = new LinkedHashSet<>();
 
+    /** The values at the start of the line that the present event belongs to; null unless it has several steps. */
+    private State lineStart;
+
     private record Fitting(String[] args, List<Plan> plans) {
         boolean isFor(String[] others) {
             return others == args || Arrays.equals(others, args);
@@ -76,14 +80,15 @@ public final class EventReader {
 
     /** @param trace what errors call it */
     public EventReader(LoadedSpecification specification, String trace, TraceHeader header) {
-        this(specification, trace, header, new Checks(specification));
+        this(specification, trace, header, new Checks(specification), new OptionalSteps());
     }
 
-    private EventReader(LoadedSpecification specification, String trace, TraceHeader header, Checks checks) {
+    private EventReader(LoadedSpecification specification, String trace, TraceHeader header, Checks checks, OptionalSteps optional) {
         this.specification = specification;
         this.values = specification.values();
         this.decoding = values::pattern;
         this.checks = checks;
+        this.optional = optional;
         this.trace = trace;
         this.header = header;
         header.observed().forEach(v -> observed.add(specification.variables().get(v)));
@@ -97,7 +102,7 @@ public final class EventReader {
 
     /** Creates a reader that has seen the same events as another and continues independently. */
     public EventReader(EventReader other) {
-        this(other.specification, other.trace, other.header, other.checks);
+        this(other.specification, other.trace, other.header, other.checks, other.optional);
         nodes.putAll(other.nodes);
         acting.putAll(other.acting);
         other.open.forEach((action, arguments) -> open.put(action, new TreeSet<>(arguments)));
@@ -129,6 +134,11 @@ public final class EventReader {
                     header.self() + " = " + node, "The header says that " + header.self() + " is the acting node");
         }
         List<Plan> plans = event.details().stutter() ? List.of(specification.stuttering()) : plans(event, args, line);
+        if (plans.isEmpty() && event.details().optional() && !specification.isUndivided(event.action())) {
+            throw new TraceFormatException(trace, line, 0, "the optional step " + event.action() + ", which the next-state relation "
+                    + "never takes", "one of its actions: " + String.join(", ", specification.actions()),
+                    "Correct the step, or name a next-state relation that has it");
+        }
         if (!event.details().checks().isEmpty()) {
             plans = withChecked(event, args.keySet(), plans);
             plans.forEach(plan -> checks.prepare(event, plan));
@@ -147,6 +157,59 @@ public final class EventReader {
         inside.addAll(args);
         List<Plan> divided = specification.binding(action, inside);
         return divided.isEmpty() ? plans : divided;
+    }
+
+    /**
+     * Returns whether an event's step may not have happened in a state.
+     *
+     * @param taken whether a step was found that agrees with all that the event says
+     */
+    boolean mayBeLeftOut(DecodedEvent event, boolean taken, State from, Successors successors, SearchNotes notes) {
+        return event.event().details().optional()
+                && optional.mayBeLeftOut(event.event(), taken, () -> isEnabled(event, from, successors, notes), notes);
+    }
+
+    private boolean isEnabled(DecodedEvent event, State from, Successors successors, SearchNotes notes) {
+        boolean[] found = {false};
+        if (Arrays.stream(logged(from, event.event(), event.node(), 0)).anyMatch(Objects::nonNull)) {
+            for (Plan plan : event.plans()) {
+                successors.find(new Successors.Question(plan, event.event().action(), arguments(event, plan), () -> hints(event), from,
+                        specification.unknown(), null, demands(event, List.of())), notes, (next, places, context) -> found[0] = true);
+            }
+        }
+        return found[0];
+    }
+
+    /** Returns warnings on the events so far. */
+    public List<String> notes() {
+        return optional.notes();
+    }
+
+    /** Returns what to say of a logged string that has the name of a model value and cannot occur itself; null if there is none. */
+    public String namesake() {
+        return values.namesakes().stream().filter(name -> !specification.mayHaveString(name) && !specification.fields().contains(name)
+                && !checks.mayHaveString(name)).findFirst().map(name -> "the trace has the string \"" + name + "\", which occurs nowhere "
+                + "in the specification and differs from its model value " + name + ". Write {\"#model\":\"" + name + "\"}, or give the "
+                + "field a type in capitals in the mapping, such as \"type\":\"NODE\"").orElse(null);
+    }
+
+    /** Sets the values at the start of the line that the next event belongs to; null if it is read on its own. */
+    void lineStartsWith(State start) {
+        lineStart = start;
+    }
+
+    /** Returns whether a state has what the steps of a line so far say of it, so that the line can be interrupted there. */
+    boolean isSettled(OpenLine line, State state) {
+        Value[] logged = compared(overlaid(state, line.start()), line.last(), node(line.last()), 0);
+        return specification.variables().values().stream().allMatch(variable -> logged[variable.index()] == null
+                || Partial.matches(logged[variable.index()], state.get(variable)));
+    }
+
+    private static State overlaid(State state, State known) {
+        Value[] values = known.toArray();
+        Value[] others = state.toArray();
+        Arrays.setAll(values, i -> values[i] != null ? values[i] : others[i]);
+        return new State(values);
     }
 
     /** Returns what evaluates the events' checks. */
@@ -304,7 +367,7 @@ public final class EventReader {
                 throw notAFunction(variable, function, line);
             }
             for (Value key : Order.sorted(fcn.keys())) {
-                if (isCalled(key, text)) {
+                if (isCalled(key, text) && NodeValues.isDeclared(header, key)) {
                     nodes.put(text, key);
                     return key;
                 }
@@ -312,9 +375,19 @@ public final class EventReader {
             domains.add(ValueText.brief(fcn.domain()));
         }
         // A coordinator or a client has no value of its own in what the others observe; it just changes nothing there.
-        List<String> logged = observed.stream().map(variable -> variable.name())
-                .filter(event.state()::containsKey).toList();
-        if (!logged.isEmpty() || !observed.isEmpty() && !mayBeAnywhere(event)) {
+        List<String> logged = observed.stream().map(Variable::name)
+                .filter(name -> event.state().getOrDefault(name, dev.synod.trace.Value.UNLOGGED) != dev.synod.trace.Value.UNLOGGED).toList();
+        List<String> key = Arrays.asList(event.action(), text);
+        if (logged.isEmpty() && named == null && acting.containsKey(key)) {
+            return acting.get(key);
+        } else if (observed.isEmpty() && named != null && isCalled(named, text) && NodeValues.isDeclared(header, named)) {
+            return named;
+        }
+        List<Value> readings = NodeValues.readings(specification, header, text);
+        List<Plan> plans = event.action() == null ? specification.plans() : specification.named(event.action());
+        Value taken = header.self() == null || plans == null || readings.size() == 1 && observed.isEmpty() ? null
+                : NodeValues.taken(specification, readings, plans, event.action(), header.self(), state);
+        if (!logged.isEmpty() || !observed.isEmpty() && taken == null && !mayBeAnywhere(event)) {
             if (!event.hasNode()) {
                 String whose = String.join(" and ", logged.isEmpty()
                         ? observed.stream().map(variable -> variable.name()).toList() : logged);
@@ -327,12 +400,14 @@ public final class EventReader {
                     "Correct the node, or the header's constants" + (logged.isEmpty() ? ""
                             : "; or log " + String.join(" and ", logged) + " whole, as \"shared\""));
         }
-        if (named != null || header.self() == null) {
-            return named != null && isCalled(named, text) ? named : values.string(text);
+        if (readings.isEmpty()) {
+            throw new TraceFormatException(trace, line, 0, "the node \"" + text + "\"", "a value of the type that is declared for nodes",
+                    "Correct the node or its type, or the constants");
         }
-        List<Plan> plans = event.action() == null ? specification.plans() : specification.named(event.action());
-        return acting.computeIfAbsent(Arrays.asList(event.action(), text),
-                key -> NodeValues.of(specification, text, plans == null ? List.of() : plans, event.action(), header.self(), state));
+        Value node = taken != null ? taken : NodeValues.likely(specification, readings, text);
+        node = named != null && readings.contains(named) ? named : node;
+        acting.put(key, node);
+        return node;
     }
 
     /** Returns whether the header leaves open which node takes the step: it names no acting node, or none of this action. */
@@ -367,6 +442,19 @@ public final class EventReader {
 
     /** Returns for each variable what the event says of its next value: all of it, a {@link Partial} one, or null. */
     public Value[] logged(State from, TraceEvent event, Value node, long line) {
+        if (lineStart == null) {
+            return compared(from, event, node, line);
+        }
+        Value[] given = compared(overlaid(from, lineStart), event, node, line);
+        if (OpenLine.isContinued(event)) {
+            Value[] deferred = lineStart.toArray();
+            Arrays.setAll(given, i -> deferred[i] == null ? given[i] : null);
+        }
+        return given;
+    }
+
+    /** Returns the same for an event whose changes are relative to a given state. */
+    private Value[] compared(State from, TraceEvent event, Value node, long line) {
         Value[] given = listed(from);
         Map<String, dev.synod.trace.Value> logged = event.state();
         boolean othersOpen = header.leavesOthersOpen(event);
@@ -374,7 +462,7 @@ public final class EventReader {
             dev.synod.trace.Value change = logged.get(variable.name());
             Value before = from.get(variable);
             if (change == dev.synod.trace.Value.UNLOGGED) {
-                given[variable.index()] = null;
+                given[variable.index()] = othersOpen || !OpenLine.isContinued(event) ? null : othersUnchanged(before, node);
             } else if (change != null) {
                 given[variable.index()] = changedAt(variable, before, node, change, othersOpen, line);
             } else if (othersOpen) {
@@ -392,14 +480,28 @@ public final class EventReader {
         return given;
     }
 
+    private static Value othersUnchanged(Value before, Value node) {
+        if (!(before instanceof FunctionValue function)) {
+            return null;
+        }
+        Map<Value, Value> entries = new HashMap<>();
+        function.keys().forEach(key -> entries.put(key, function.get(key)));
+        entries.remove(node);
+        return new Partial(entries);
+    }
+
     /** Returns what an event says of a step besides the whole values of a state that {@link #given} has returned. */
     public Successors.Demands demands(DecodedEvent decoded, State from, State given, long line) {
         TraceEvent event = decoded.event();
-        if (event.details().checks().isEmpty() && (given.isComplete() || !header.leavesOthersOpen(event) && !hasPartial(event.state()))) {
+        if (event.details().checks().isEmpty() && (given.isComplete()
+                || !header.leavesOthersOpen(event) && !hasPartial(event.state()) && !OpenLine.isContinued(event))) {
             return Successors.Demands.NONE;
         }
-        List<Predicate<Value>> filters = Arrays.stream(logged(from, event, decoded.node(), line))
-                .<Predicate<Value>>map(known -> known instanceof Partial ? value -> Partial.matches(known, value) : null).toList();
+        return demands(decoded, Arrays.stream(logged(from, event, decoded.node(), line))
+                .<Predicate<Value>>map(known -> known instanceof Partial ? value -> Partial.matches(known, value) : null).toList());
+    }
+
+    private Successors.Demands demands(DecodedEvent decoded, List<Predicate<Value>> filters) {
         return new Successors.Demands() {
             @Override
             public List<Predicate<Value>> filters() {
@@ -578,7 +680,8 @@ public final class EventReader {
 
     /** Returns whether an event says something that the analyses of the specification's text and of its symmetry do not account for. */
     public static boolean isDetailed(TraceEvent event) {
-        return !event.details().checks().isEmpty() || event.details().optional() || event.details().stutter();
+        return !event.details().checks().isEmpty() || event.details().optional() || event.details().stutter()
+                || OpenLine.isContinued(event);
     }
 
     /** Returns whether an event has a partial value. */

@@ -30,7 +30,7 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
      * @param missed       why states may be missing, or null
      * @param mayComeFirst whether the event may come before all later events of other nodes, as far as is known
      */
-    record Taken(ReducedStates states, List<String> actions, String missed, boolean mayComeFirst) {}
+    record Taken(ReducedStates states, List<String> actions, Miss missed, boolean mayComeFirst) {}
 
     /**
      * Returns the states behind an event.
@@ -58,7 +58,7 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
         private final PropertyTracker.Occasion occasion;
         private final StateSet after = new StateSet();
         private final List<String> actions = new ArrayList<>(1);
-        private String missed;
+        private Miss missed;
         private boolean mayComeFirst;
         /** Whether the event's changes make sense in some state. */
         private boolean fits;
@@ -101,7 +101,7 @@ record EventSteps(Successors successors, EventReader reader, SymmetryWatch symme
                     }
                 }
             }
-            if (event.mayBeLeftOut(!explained && notes.missed() == null)) {
+            if (reader.mayBeLeftOut(event, explained, state, successors, notes)) {
                 State kept = after.keep(state);
                 if (histories != null) {
                     histories.step(state, kept, occasion, new int[0]);

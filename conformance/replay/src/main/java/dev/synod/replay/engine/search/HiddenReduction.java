@@ -84,8 +84,8 @@ public final class HiddenReduction {
                         continue;
                     }
                     if (depth == steps) {
-                        notes.miss("only " + depth + " hidden actions were tried between two events "
-                                + ReplayLimits.limit("hidden-reach", limits.hiddenReach()));
+                        notes.miss(Miss.hiddenSteps("only " + depth + " hidden actions were tried between two events", "hidden-reach",
+                                limits.hiddenReach()));
                         break;
                     }
                     for (Plan plan : hidden) {
@@ -104,8 +104,7 @@ public final class HiddenReduction {
                 layer = next;
             }
         } catch (SearchEnd.TooManyStates e) {
-            notes.miss("hidden actions lead to more than " + limits.candidates() + " states "
-                    + ReplayLimits.limit("candidates", limits.candidates()));
+            notes.miss(Miss.hiddenStates(limits));
         }
         return frontier;
     }

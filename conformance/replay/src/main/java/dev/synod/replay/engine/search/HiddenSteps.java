@@ -63,8 +63,8 @@ record HiddenSteps(LoadedSpecification specification, List<Plan> plans, ReplayLi
         symmetry.begin(from);
         for (int depth = 0; !frontier.isEmpty(); depth++) {
             if (depth == limits.hiddenSteps()) {
-                notes.miss("only " + depth + " hidden actions were tried in every direction between two events "
-                        + ReplayLimits.limit("hidden-steps", depth));
+                notes.miss(Miss.hiddenSteps("only " + depth + " hidden actions were tried in every direction between two events",
+                        "hidden-steps", depth));
                 edge = frontier;
                 break;
             }

@@ -1,6 +1,7 @@
 package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
+import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
@@ -9,6 +10,8 @@ import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,32 +28,38 @@ final class NodeValues {
 
     private NodeValues() {}
 
-    /**
-     * Returns the value that the acting node's argument has for a name.
-     *
-     * <p>It is the reading that the argument can take in one of the disjuncts. Where that does not decide, as for a set that depends on
-     * other arguments, it is the string only if the specification or its constants can produce that string.
-     *
-     * @param plans the disjuncts that the event may be
-     * @param self  the argument that is the acting node
-     */
-    static Value of(LoadedSpecification specification, String name, List<Plan> plans, @Nullable String action, String self,
-            State state) {
-        Value string = specification.values().string(name);
-        List<Value> readings = new ArrayList<>(List.of(string));
-        if (NUMBER.matcher(name).matches() ) {
+    /** Returns whether the header allows a value as a node: it declares no types of nodes, or that of this value. */
+    static boolean isDeclared(TraceHeader header, Value node) {
+        String kind = node instanceof IntValue ? "integer" : Atom.isString(node) ? "string" : "model";
+        return !(header.source().get("nodeTypes") instanceof dev.synod.trace.Value.SetOf kinds)
+                || kinds.elements().contains(dev.synod.trace.Value.of(kind));
+    }
+
+    /** Returns the values that a name can stand for, as far as the header allows them. */
+    static List<Value> readings(LoadedSpecification specification, TraceHeader header, String name) {
+        List<Value> readings = new ArrayList<>(List.of(specification.values().string(name)));
+        if (NUMBER.matcher(name).matches()) {
             readings.add(IntValue.of(new BigInteger(name)));
         }
         Optional.ofNullable(specification.values().model(name)).ifPresent(readings::add);
-        if (readings.size() == 1) {
-            return string;
-        }
-        for (Value reading : readings) {
-            if (plans.stream().anyMatch(plan -> takes(specification, plan, plan.target(action, self), reading, state))) {
-                return reading;
-            }
-        }
-        return specification.mayHaveString(name) ? string : readings.get(1);
+        readings.removeIf(reading -> !name.equals(TraceEvent.NOBODY) && !isDeclared(header, reading));
+        return readings;
+    }
+
+    /**
+     * Returns the reading that the acting node's argument can take in one of the disjuncts that an event may be; null if there is none,
+     * or that does not decide, as for a set that depends on other arguments.
+     */
+    static @Nullable Value taken(LoadedSpecification specification, List<Value> readings, List<Plan> plans, @Nullable String action,
+            String self, State state) {
+        return readings.stream().filter(reading -> plans.stream()
+                .anyMatch(plan -> takes(specification, plan, plan.target(action, self), reading, state))).findFirst().orElse(null);
+    }
+
+    /** Returns the reading where nothing else decides: the string only if the specification or its constants can produce it. */
+    static Value likely(LoadedSpecification specification, List<Value> readings, String name) {
+        boolean isForeign = readings.size() > 1 && Atom.isString(readings.get(0)) && !specification.mayHaveString(name);
+        return readings.get(isForeign ? 1 : 0);
     }
 
     private static boolean takes(LoadedSpecification specification, Plan plan, Plan.@Nullable Target target, Value value, State state) {

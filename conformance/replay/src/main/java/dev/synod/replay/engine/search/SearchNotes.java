@@ -3,18 +3,23 @@ package dev.synod.replay.engine.search;
 
 /** Notes on a search for next states: whether it may have missed some, and whether it depends on the order of the events. */
 public final class SearchNotes {
-    private String missed;
+    private Miss missed;
     private boolean dependsOnElements;
 
     /** Notes that states may be missing. Of several reasons the first is kept. */
     public void miss(String why) {
+        miss(Miss.other(why));
+    }
+
+    /** Notes the same with a reason of any kind. */
+    void miss(Miss why) {
         if (missed == null) {
             missed = why;
         }
     }
 
     /** Returns why states may be missing, or null if all were found. */
-    public String missed() {
+    public Miss missed() {
         return missed;
     }
 

@@ -66,8 +66,8 @@ public final class TraceSearch {
     /** Some states explain the event. */
     public record Explained() implements Outcome {}
 
-    /** It is not known whether a state explains the event. */
-    public record Undecided(Verdict.Unknown verdict) implements Outcome {}
+    /** It is not known whether a state explains the event, for a reason of some kind. */
+    public record Undecided(Verdict.Unknown verdict, Miss.Cause cause) implements Outcome {}
 
     /**
      * No state explains the event.
@@ -110,7 +110,9 @@ public final class TraceSearch {
     private int failedLooks;
     private int wait;
     /** Why the candidates may not be all states that explain the trace; null as long as they are. */
-    private String lost;
+    private Miss lost;
+    /** The line of which only some steps were taken; null if there is none. */
+    private OpenLine openLine;
     private final boolean allLogged;
     /** What is known of the ways to the candidates; null where nothing is judged and counted. */
     private final PropertyTracker histories;
@@ -144,6 +146,7 @@ public final class TraceSearch {
         candidates = other.candidates;
         symmetric = other.symmetric;
         lost = other.lost;
+        openLine = other.openLine;
         reduced = other.reduced;
         detailed = other.detailed;
     }
@@ -188,7 +191,7 @@ public final class TraceSearch {
         lost = lost == null ? other.lost : lost;
         reduced |= other.reduced;
         if (own == null || others == null) {
-            lost = lost == null ? "more than " + limits.candidates() + " states explain it " + candidatesLimit() : lost;
+            lost = lost == null ? Miss.candidates("more than " + limits.candidates() + " states explain it", limits) : lost;
             return;
         }
         StateSet all = new StateSet();
@@ -223,7 +226,7 @@ public final class TraceSearch {
 
     /** Returns whether states were dropped because there were too many. Those that a reduction leaves out do not count. */
     public boolean hasDroppedStates() {
-        return lost != null && !reduced && (lost.contains(candidatesLimit()) || candidates.states().size() > limits.candidates() / 2);
+        return lost != null && !reduced && (lost.cause() == Miss.Cause.CANDIDATES || candidates.states().size() > limits.candidates() / 2);
     }
 
     /** Returns whether following all states has become so costly that a search for one behaviour is worth a try. */
@@ -260,7 +263,7 @@ public final class TraceSearch {
 
     /** Returns the judgements on the properties that not every way to the states has kept. */
     public List<PropertyTracker.Judged> judged() {
-        return histories == null ? List.of() : histories.judged(candidates.states(), lost);
+        return histories == null ? List.of() : histories.judged(candidates.states(), lost == null ? null : lost.text());
     }
 
     /** Returns the variables in which the states differ; if there are none, those that the trace does not log. */
@@ -303,9 +306,52 @@ public final class TraceSearch {
      * @throws TraceFormatException if the event names what the specification does not know
      */
     public Outcome take(TraceEvent event, long line) {
+        ReducedStates before = states();
+        State lineStart = null;
+        if (openLine != null && openLine.continuesWith(event)) {
+            lineStart = openLine.start();
+        } else if (openLine != null) {
+            candidates = settled();
+            if (candidates.states().isEmpty()) {
+                candidates = before;
+                throw new SpecException("an event between the steps of a line");
+            }
+        }
+        if (lineStart == null && OpenLine.isContinued(event)) {
+            lineStart = candidates.plain() ? OpenLine.common(candidates.states()) : specification.unknown();
+        }
+        reader.lineStartsWith(lineStart);
+        Outcome outcome = null;
+        try {
+            outcome = takeStep(event, line);
+            return outcome;
+        } finally {
+            if (outcome instanceof Explained) {
+                openLine = OpenLine.isContinued(event) ? new OpenLine(lineStart, event) : null;
+            } else if (openLine != null) {
+                candidates = before;
+            }
+        }
+    }
+
+    /** Returns whether an event may come next: it does not interrupt a line, or some state allows that. */
+    public boolean admits(TraceEvent event) {
+        return openLine == null || openLine.continuesWith(event) || !settled().states().isEmpty();
+    }
+
+    private ReducedStates settled() {
+        return candidates.with(candidates.states().stream().filter(state -> reader.isSettled(openLine, state)).toList());
+    }
+
+    /** Returns what is equal for searches that are in the same line; null between lines. */
+    public Object unfinishedLine() {
+        return openLine == null ? null : openLine.key();
+    }
+
+    private Outcome takeStep(TraceEvent event, long line) {
         mayComeFirst = false;
         ReducedStates before = states();
-        String lostBefore = lost;
+        Miss lostBefore = lost;
         try {
             return advance(event, line);
         } catch (SearchEnd.NoSymmetry e) {
@@ -313,7 +359,7 @@ public final class TraceSearch {
             symmetric = false;
             lost = lostBefore;
             candidates = before.dissolved(limits.candidates());
-            return candidates == null ? new Undecided(tooMany(event, before)) : advance(event, line);
+            return candidates == null ? tooMany(event, before) : advance(event, line);
         } finally {
             symmetry.end();
         }
@@ -335,7 +381,7 @@ public final class TraceSearch {
                 throw new SpecException("a logged expression, which may tie together the parts that --by separates");
             }
             detailed = true;
-            lost = reduced && lost == null ? "hidden steps were left out that a logged expression may depend on" : lost;
+            lost = reduced && lost == null ? Miss.other("hidden steps were left out that a logged expression may depend on") : lost;
         }
         if (symmetric && (detailed || (!hidden.isEmpty() || !allLogged || header.leavesOthersOpen(event))
                 && EventReader.isPartial(event))) {
@@ -344,17 +390,16 @@ public final class TraceSearch {
         if (!candidates.plain()) {
             ReducedStates fewer = candidates.respecting(reader.alike(event), limits.candidates());
             if (fewer == null) {
-                return new Undecided(tooMany(event, candidates));
+                return tooMany(event, candidates);
             }
             candidates = fewer;
         }
         DecodedEvent decoded = read != null ? read : reader.read(event, line, candidates.states().get(0));
         if (decoded.plans().isEmpty()) {
-            if (event.details().optional()) {
-                return EXPLAINED;
-            } else if (specification.isUndivided(event.action())) {
+            if (specification.isUndivided(event.action())) {
                 return new Undecided(new Verdict.Unknown("event " + event.n() + " is called " + event.action()
-                        + ", which is applied inside of another action in a way that the replay cannot take apart", List.of()));
+                        + ", which is applied inside of another action in a way that the replay cannot take apart", List.of()),
+                        Miss.Cause.OTHER);
             }
             mayComeFirst = assignment.independence() != null;
             return new Refused(decoded, candidates);
@@ -378,10 +423,10 @@ public final class TraceSearch {
             }
         } catch (SearchEnd.TooManyStates e) {
             if (!reduced) {
-                return new Undecided(tooMany(event, e.states()));
+                return tooMany(event, e.states());
             }
             // Some of them may explain the rest; that none does nobody will know.
-            lost = lost == null ? tooMany(event, e.states()).reason() : lost;
+            lost = lost == null ? new Miss(Miss.Cause.CANDIDATES, tooMany(event, e.states()).verdict().reason()) : lost;
             after = e.states();
         }
         if (after.states().isEmpty()) {
@@ -389,7 +434,7 @@ public final class TraceSearch {
                 // Not a divergence: perhaps a state that was not looked at explains the event.
                 mayComeFirst = false;
                 return new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " ("
-                        + event.describe() + "), but " + lost, reader.unobserved()));
+                        + event.describe() + "), but " + lost, reader.unobserved()), lost.cause());
             }
             return new Refused(decoded, known);
         }
@@ -427,15 +472,10 @@ public final class TraceSearch {
         return true;
     }
 
-    private Verdict.Unknown tooMany(TraceEvent event, ReducedStates states) {
-        return new Verdict.Unknown("more than " + limits.candidates() + " states explain the trace up to event "
-                + event.n() + (states.plain() ? "" : ", even where those that differ only in names count as one") + " "
-                + candidatesLimit(),
-                differing(states));
-    }
-
-    private String candidatesLimit() {
-        return ReplayLimits.limit("candidates", limits.candidates());
+    private Undecided tooMany(TraceEvent event, ReducedStates states) {
+        Miss miss = Miss.candidates("more than " + limits.candidates() + " states explain the trace up to event " + event.n()
+                + (states.plain() ? "" : ", even where those that differ only in names count as one"), limits);
+        return new Undecided(new Verdict.Unknown(miss.text(), differing(states)), miss.cause());
     }
 
     private List<String> differing(ReducedStates states) {
@@ -523,7 +563,7 @@ public final class TraceSearch {
                 }
             }
             symmetry.check(e.states());
-            notes.miss("hidden actions lead to more than " + limits.candidates() + " states " + candidatesLimit());
+            notes.miss(Miss.hiddenStates(limits));
             lost = lost == null ? notes.missed() : lost;
             return new HiddenSteps.Reached(e.states(), List.of());
         } finally {
@@ -557,8 +597,8 @@ public final class TraceSearch {
         ReducedStates after = around.with(List.of());
         for (int depth = limits.hiddenSteps(); !frontier.isEmpty() && after.states().isEmpty(); depth++) {
             if (depth >= limits.hiddenReach()) {
-                lost = "only " + Math.max(depth, limits.hiddenSteps()) + " hidden actions were tried towards it "
-                        + ReplayLimits.limit("hidden-reach", limits.hiddenReach());
+                lost = Miss.hiddenSteps("only " + Math.max(depth, limits.hiddenSteps()) + " hidden actions were tried towards it",
+                        "hidden-reach", limits.hiddenReach());
                 break;
             }
             List<State> next = new ArrayList<>();
@@ -569,7 +609,7 @@ public final class TraceSearch {
             try {
                 hiddenSteps.take(new HiddenSteps.Layer(around, frontier, all, next, steps, false), towards, hiddenArguments, notes);
             } catch (SearchEnd.TooManyStates e) {
-                lost = "hidden actions lead to more than " + limits.candidates() + " states " + candidatesLimit();
+                lost = Miss.hiddenStates(limits);
                 full = true;
             }
             symmetry.check(around);
@@ -704,13 +744,18 @@ public final class TraceSearch {
         if (last == null) {
             candidates = ReducedStates.of(search.furthestStates());
             TraceEvent event = events.get(at);
-            return new Searched(at, search.isRefuted() ? new Refused(steps.decoded(at, candidates.states().get(0)), candidates)
-                    : new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " (" + event.describe()
-                            + "), but " + notes.missed(), toBlame())));
+            // This search compares an omitted variable at every step of a line, which is more than the line says.
+            boolean strict = events.subList(0, at + 1).stream().anyMatch(OpenLine::isContinued);
+            if (search.isRefuted() && !strict) {
+                return new Searched(at, new Refused(steps.decoded(at, candidates.states().get(0)), candidates));
+            }
+            notes.miss("variables that change and change back within one line were not followed");
+            return new Searched(at, new Undecided(new Verdict.Unknown("no explanation was found for event " + event.n() + " ("
+                    + event.describe() + "), but " + notes.missed(), toBlame()), notes.missed().cause()));
         }
         steps.follow(last, histories, action -> explained.computeIfAbsent(action, a -> new long[1])[0]++);
         candidates = ReducedStates.of(List.of(last.state()));
-        lost = "only one behaviour that explains the trace was followed";
+        lost = Miss.other("only one behaviour that explains the trace was followed");
         return new Searched(at, EXPLAINED);
     }
 
@@ -743,7 +788,7 @@ public final class TraceSearch {
             candidates = plain;
             return new Rest(onward, null);
         } else if (left.isEmpty() || open != null) {
-            return new Rest(null, open == null ? lost : open);
+            return new Rest(null, open == null ? lost.text() : open);
         }
         candidates = ReducedStates.of(left);
         return new Rest(null, null);
@@ -752,7 +797,7 @@ public final class TraceSearch {
     /** Returns whether hidden steps lead from a state to one in which nothing can happen any more. */
     private Quiescence.Outcome behindHiddenSteps(Quiescence quiescence, State state) {
         ReducedStates all;
-        String before = lost;
+        Miss before = lost;
         try {
             all = behindHiddenSteps(ReducedStates.of(List.of(state)), null, false, new SearchNotes()).states();
         } catch (SearchEnd.TooManyStates e) {
@@ -766,6 +811,6 @@ public final class TraceSearch {
             }
             best = best == null || best.plan() != null && outcome.plan() == null ? outcome : best;
         }
-        return lost != before && best.plan() != null ? new Quiescence.Outcome(null, null, lost) : best;
+        return lost != before && best.plan() != null ? new Quiescence.Outcome(null, null, lost.text()) : best;
     }
 }

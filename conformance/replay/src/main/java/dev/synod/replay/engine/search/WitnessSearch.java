@@ -115,8 +115,7 @@ final class WitnessSearch {
                 impossible = true;
                 break;
             } else if (stored > effort) {
-                notes.miss("a search for one explanation gave up after " + stored + " states without progress "
-                        + ReplayLimits.limit("candidates", limits.candidates()));
+                notes.miss(Miss.candidates("a search for one explanation gave up after " + stored + " states without progress", limits));
                 break;
             }
             int at = next();
@@ -175,8 +174,8 @@ final class WitnessSearch {
                 position.tasks.add(new Task(from, true, task.cost() + 1, tasks++));
             }
         } else if (from.depth() >= Math.max(limits.hiddenSteps(), limits.hiddenReach())) {
-            notes.miss("only " + from.depth() + " hidden actions were tried between two events "
-                    + ReplayLimits.limit("hidden-reach", limits.hiddenReach()));
+            notes.miss(Miss.hiddenSteps("only " + from.depth() + " hidden actions were tried between two events", "hidden-reach",
+                    limits.hiddenReach()));
         } else {
             steps.hidden(from.state(), (to, action, places) ->
                     add(at, new Node(to, from, action, places, from.depth() + 1, changes(from, to))));

@@ -87,6 +87,7 @@ final class WitnessSteps implements WitnessSearch.Steps {
             return;
         } else if (event.plans().isEmpty() && specification.isUndivided(Objects.requireNonNull(event.event().action()))) {
             notes.miss(event.event().action() + " is applied inside of another action in a way that the replay cannot take apart");
+            return;
         }
         SearchNotes own = new SearchNotes();
         boolean[] taken = {false};
@@ -104,11 +105,11 @@ final class WitnessSteps implements WitnessSearch.Steps {
         } catch (SpecException | TraceFormatException e) {
             own.miss("the changes of event " + event.event().n() + " do not fit a state: " + e.getMessage());
         }
+        if (reader.mayBeLeftOut(event, taken[0], from, successors, own)) {
+            found.step(from, "", new int[0]);
+        }
         if (own.missed() != null) {
             notes.miss(own.missed());
-        }
-        if (event.mayBeLeftOut(!taken[0] && own.missed() == null)) {
-            found.step(from, "", new int[0]);
         }
     }
 

@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -55,6 +56,7 @@ public final class LoadedSpecification {
     /** Operators of the modules TLC and Randomization whose value may differ each time. */
     private static final Set<String> UNSTEADY = Set.of("RandomElement", "JavaTime", "TLCGet", "TLCSet", "RandomSubset",
             "RandomSetOfSubsets", "RandomSubsetSet", "Any");
+    private static final int MOST_EXTENSIONS = 16;
     private static final int MOST_INITIAL = 2_000_000;
 
     private final SpecSource source;
@@ -74,6 +76,8 @@ public final class LoadedSpecification {
     private final Map<List<Object>, List<Plan>> divided = new ConcurrentHashMap<>();
     private final Map<List<Object>, Optional<CompiledAction>> bound = new HashMap<>();
     private final Map<String, Boolean> producible = new HashMap<>();
+    /** The traces of one mapping have the same checks, and parsing them takes longer than validating a short trace. */
+    private final Map<String, Engine> extensions = new HashMap<>();
     private final AtomicLong progress = new AtomicLong();
     private final List<Expr> constraints;
     private final List<Expr> actionConstraints;
@@ -127,17 +131,21 @@ public final class LoadedSpecification {
     public boolean mayHaveString(String string) {
         return producible.computeIfAbsent(string, wanted -> {
             boolean[] found = {source.header().constants().toString().contains('"' + wanted + '"')};
-            Set<Definition> entered = new HashSet<>();
-            Stream.concat(Stream.of(behaviours.next()), behaviours.initial().stream().map(Item::expr))
-                    .forEach(root -> Exprs.reach(root, entered, part -> found[0] |= part.is(Builtin.STRING)
-                            || part instanceof Expr.Literal literal && literal.value().equals(wanted)
-                            || part instanceof Expr.Call call && call.symbol().name().equals("ToString")));
+            reach(part -> found[0] |= part.is(Builtin.STRING) || part instanceof Expr.Literal literal && literal.value().equals(wanted)
+                    || part instanceof Expr.Call call && call.symbol().name().equals("ToString"));
             return found[0];
         });
     }
 
+    /** Visits every expression that the initial predicate or the next-state relation uses. */
+    void reach(Consumer<Expr> visitor) {
+        Set<Definition> entered = new HashSet<>();
+        Stream.concat(Stream.of(behaviours.next()), behaviours.initial().stream().map(Item::expr))
+                .forEach(root -> Exprs.reach(root, entered, visitor));
+    }
+
     /** Returns the fields of the records that the module's definitions write. */
-    Set<String> fields() {
+    public Set<String> fields() {
         Set<String> fields = new TreeSet<>();
         Set<Definition> entered = new HashSet<>();
         engine().spec().names().values().stream().filter(Definition.class::isInstance).map(Definition.class::cast)
@@ -303,7 +311,10 @@ public final class LoadedSpecification {
 
     /** Returns an engine for the specification with further definitions. It has the same variables and constants. */
     public Engine extended(String definitions) {
-        return loader.extended(definitions);
+        if (extensions.size() == MOST_EXTENSIONS && !extensions.containsKey(definitions)) {
+            extensions.clear();
+        }
+        return extensions.computeIfAbsent(definitions, loader::extended);
     }
 
     public Context top() {

@@ -7,7 +7,9 @@ import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.Release;
 import dev.synod.engine.value.Value;
+import dev.synod.replay.SpecChecker;
 import dev.synod.replay.SpecModel;
 import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.engine.values.RecordShapes;
@@ -126,7 +128,7 @@ public final class SpecLoader {
         header.constants().values().forEach(value -> words(value, strings::add, name -> { }));
         configuration.valuesWithin().values().forEach(value -> words(value, strings::add, name -> { }));
         words.addAll(strings);
-        atoms = new Atoms(words);
+        atoms = new Atoms(words, new Release(header.source().containsKey(SpecChecker.LATER_TLC)));
         values = new TraceValues(atoms, models, new RecordShapes(spec, strings));
         java = library.hasCode() ? new JavaOverrides(library::read, atoms) : definition -> null;
         decodeConstants(spec);

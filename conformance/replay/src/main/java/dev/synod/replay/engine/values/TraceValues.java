@@ -31,7 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +51,8 @@ public final class TraceValues {
 
     private final Atoms atoms;
     private final RecordShapes records;
-    private final Map<String, Value> models = new TreeMap<>();
+    private final Map<String, Value> models = new HashMap<>();
+    private final Set<String> namesakes = new TreeSet<>();
     private final @Nullable Shape[] shapes = new Shape[SHAPES];
     private final Map<ArraySet, ArraySet> domains = new HashMap<>();
     /** The values that were decoded last. A reader gives the same object for the same text. */
@@ -90,6 +91,12 @@ public final class TraceValues {
         if (!(value instanceof dev.synod.trace.Value.Partial partial)) {
             return decode(value);
         }
+        Entry only = partial.entries().size() == 1 ? partial.entries().get(0) : null;
+        if (only != null && only.key().equals(new Str("#tup")) && only.value() instanceof Tup tuple) {
+            return Partial.sequence(tuple.elements().stream().map(this::pattern).toList());
+        } else if (only != null && only.key().equals(new Str("#set")) && only.value() instanceof SetOf set) {
+            return Partial.set(set.elements().stream().map(this::pattern).toList());
+        }
         Map<Value, Value> entries = new LinkedHashMap<>();
         partial.entries().forEach(entry -> entries.put(decode(entry.key()), pattern(entry.value())));
         return new Partial(entries);
@@ -107,7 +114,7 @@ public final class TraceValues {
             }
             return nullValue;
         } else if (value instanceof Str string) {
-            return atoms.string(string.value());
+            return logged(string.value());
         }
         int slot = System.identityHashCode(value) & SLOTS - 1;
         if (encoded[slot] != value) {
@@ -115,6 +122,27 @@ public final class TraceValues {
             encoded[slot] = value;
         }
         return decoded[slot];
+    }
+
+    private Value logged(String text) {
+        if (models.containsKey(text)) {
+            namesakes.add(text);
+        }
+        return atoms.string(text);
+    }
+
+    /** Returns the strings and names of fields that were decoded and have the name of a model value. */
+    public Set<String> namesakes() {
+        return namesakes;
+    }
+
+    /** Begins another trace, for which those are collected anew. */
+    public void forgetNamesakes() {
+        if (!namesakes.isEmpty()) {
+            namesakes.clear();
+            Arrays.fill(encoded, null);
+            Arrays.fill(shapes, null);
+        }
     }
 
     private Value made(dev.synod.trace.Value value) {
@@ -140,7 +168,7 @@ public final class TraceValues {
             Value known = models.get(model.name());
             if (known == null) {
                 throw new SpecException("the model value " + model.name() + ", which none of the constants holds. The model values are "
-                        + (models.isEmpty() ? "none" : String.join(", ", models.keySet())));
+                        + (models.isEmpty() ? "none" : String.join(", ", new TreeSet<>(models.keySet()))));
             }
             return known;
         }
@@ -167,7 +195,7 @@ public final class TraceValues {
         int slot = Arrays.hashCode(names) & SHAPES - 1;
         Shape shape = shapes[slot];
         if (shape == null || !Arrays.equals(shape.names(), names)) {
-            ArraySet made = ArraySet.of(Arrays.stream(names).map(atoms::string).toList());
+            ArraySet made = ArraySet.of(Arrays.stream(names).map(this::logged).toList());
             ArraySet domain = domains.size() < SLOTS ? domains.computeIfAbsent(made, key -> key) : made;
             shape = new Shape(names, domain, Arrays.stream(names).mapToInt(name -> domain.indexOf(atoms.string(name))).toArray());
             shapes[slot] = shape;

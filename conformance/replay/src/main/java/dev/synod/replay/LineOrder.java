@@ -1,0 +1,44 @@
+package dev.synod.replay;
+
+import dev.synod.replay.result.Verdict;
+import dev.synod.trace.EventDetails;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceHeader;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Warns where the times of a trace that is validated in the order of its lines allow, or demand, another order. */
+@NullMarked
+final class LineOrder {
+    private static final String REMEDY = "To order the events by their times, use --merge, or \"order\":\"time\" in a mapping";
+
+    private final long skew;
+    private EventDetails.@Nullable Time latest;
+    private long contradicting;
+
+    LineOrder(TraceHeader header) {
+        skew = header.options().skew();
+    }
+
+    /** Notes the next event. */
+    void add(TraceEvent event, long line) {
+        EventDetails.Time time = event.details().time();
+        if (time != null && latest != null && contradicting == 0 && time.isBefore(latest, skew)) {
+            contradicting = line;
+        }
+        if (time != null && (latest == null || time.start() > latest.start())) {
+            latest = time;
+        }
+    }
+
+    /** Returns the warnings for a verdict. */
+    List<String> notes(Verdict verdict) {
+        if (contradicting > 0) {
+            return List.of("the events were validated in the order of their lines, but by its time line " + contradicting
+                    + " comes before an earlier line. " + REMEDY);
+        }
+        return latest == null || verdict.exitCode() != 1 ? List.of()
+                : List.of("the events were validated in the order of their lines, which may not be that of the steps. " + REMEDY);
+    }
+}

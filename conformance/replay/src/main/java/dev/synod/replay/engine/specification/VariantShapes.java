@@ -1,0 +1,43 @@
+package dev.synod.replay.engine.specification;
+
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Definition;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides from the text of a specification how it represents the variants that the Informal Trace Format writes as records with the
+ * fields {@code tag} and {@code value}. Apalache's own module Variants defines them as functions from the tag.
+ */
+@NullMarked
+public final class VariantShapes {
+    private static final Set<String> FIELDS = Set.of("tag", "value");
+
+    private final Set<String> words = new HashSet<>();
+    /** The tags that are given to an operator Variant which makes functions. */
+    private final Set<String> functionTags = new HashSet<>();
+    private boolean writesRecords;
+
+    /** Looks at what the initial predicate and the next-state relation use. */
+    public VariantShapes(LoadedSpecification specification) {
+        specification.reach(this::note);
+    }
+
+    private void note(Expr expr) {
+        if (expr instanceof Expr.Fields record) {
+            writesRecords |= Set.copyOf(record.names()).equals(FIELDS);
+        } else if (expr instanceof Expr.Literal literal && literal.value() instanceof String word) {
+            words.add(word);
+        } else if (expr instanceof Expr.Call call && call.symbol() instanceof Definition operator && operator.is("Variants", "Variant")
+                && !(operator.body() instanceof Expr.Fields) && call.parts().get(0) instanceof Expr.Literal literal
+                && literal.value() instanceof String tag) {
+            functionTags.add(tag);
+        }
+    }
+
+    /** Returns whether the variant with a tag is a function. */
+    public boolean isFunction(String tag) {
+        return functionTags.contains(tag) || !writesRecords && !words.contains("tag");
+    }
+}

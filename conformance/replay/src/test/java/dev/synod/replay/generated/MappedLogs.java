@@ -1,0 +1,286 @@
+package dev.synod.replay.generated;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.synod.trace.Value;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** A run as logs, with a random syntax and random features of mappings. */
+@NullMarked
+final class MappedLogs {
+    static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final List<String> FIELDS = Stream.concat(Stream.of("n", "vc", "ts", "updates"),
+            Stream.of(Var.values()).map(variable -> variable.id)).toList();
+
+    /** How the lines are spread over files. */
+    enum Layout { ONE_FILE, ORDERED, MERGED }
+
+    /** How a line gives a variable. */
+    private enum Encoding { VALUE, PARTIAL, CHECK, UPDATES, NONE }
+
+    private enum Order { CLOCK, TIME, TIME_OF_DAY, PAST_MIDNIGHT }
+
+    /** Whether the mapping has a condition that no line satisfies. */
+    final boolean unusedCondition;
+    /** Whether the mapping has a first state with strings in the place of model values. */
+    final boolean untypedInitial;
+    private final Run run;
+    private final Random random;
+    private final LineSyntax syntax;
+    private final Order order;
+    private final boolean absentIsAny;
+    private final boolean hasEnd;
+    private final int skew;
+    private final Map<Var, Encoding> encodings = new EnumMap<>(Var.class);
+    private final ObjectNode mapping = JSON.objectNode().put("format", "synod-mapping/1");
+    /** The text of each line, with its node. */
+    private final List<Map.Entry<String, String>> lines = new ArrayList<>();
+
+    MappedLogs(Run run, Random random) {
+        this.run = run;
+        this.random = random;
+        syntax = LineSyntax.values()[random.nextInt(LineSyntax.values().length)];
+        order = random.nextBoolean() ? Order.CLOCK : Order.values()[1 + random.nextInt(3)];
+        absentIsAny = random.nextInt(4) == 0;
+        hasEnd = random.nextBoolean();
+        skew = random.nextInt(3) * 2;
+        unusedCondition = random.nextInt(8) == 0;
+        untypedInitial = run.midRun && run.spec.nodeType.equals("NODE") && run.initial.containsKey(Var.SEATED)
+                && !GeneratedSpec.elements(run.initial.get(Var.SEATED)).isEmpty() && !run.evidence.contains(Var.SEATED)
+                && random.nextBoolean();
+        run.spec.variables.forEach(variable -> encodings.put(variable, encoding(variable)));
+        syntax.describe(mapping, FIELDS);
+        describeSteps();
+        describeOrder();
+        encodings.forEach(this::describe);
+        describeChecks();
+        if (run.midRun || random.nextInt(4) == 0) {
+            describeInitial();
+        }
+        write();
+    }
+
+    /** Returns whether the times cannot order the lines, so that the logs may be refused. */
+    boolean passesMidnight() {
+        return order == Order.PAST_MIDNIGHT;
+    }
+
+    boolean hasTimes() {
+        return order != Order.CLOCK;
+    }
+
+    private Encoding encoding(Var variable) {
+        boolean needed = run.evidence.contains(variable);
+        if (variable == Var.SEATED && untypedInitial || !needed && random.nextInt(6) == 0) {
+            return Encoding.NONE;
+        } else if (random.nextBoolean()) {
+            return Encoding.VALUE;
+        }
+        return switch (variable) {
+            case JOURNAL -> Encoding.PARTIAL;
+            case BOX -> needed ? Encoding.VALUE : Encoding.PARTIAL;
+            case TOTAL -> run.severalSteps || random.nextBoolean() ? Encoding.CHECK : Encoding.UPDATES;
+            default -> Encoding.VALUE;
+        };
+    }
+
+    private ObjectNode nodeField() {
+        return JSON.objectNode().put("at", "/n").put("type", run.spec.nodeType);
+    }
+
+    private void describeSteps() {
+        mapping.set("node", random.nextBoolean() ? nodeField() : TextNode.valueOf("/n"));
+        ObjectNode arguments = mapping.putObject("arguments").putObject("*");
+        arguments.set("u", random.nextBoolean() ? TextNode.valueOf("/u") : JSON.objectNode().put("at", "/u").put("type", "Int"));
+        if (random.nextBoolean()) {
+            mapping.put("self", "n");
+        }
+        if (!mapping.has("self") || random.nextBoolean()) {
+            arguments.set("n", nodeField());
+        }
+        ObjectNode names = mapping.putObject("action").put("at", "/e").putObject("names");
+        boolean rules = random.nextBoolean();
+        Map<String, Run.Line> kinds = new TreeMap<>();
+        run.lines.stream().filter(line -> line.form() != Run.Form.PLAIN).forEach(line -> kinds.put(line.name(), line));
+        kinds.forEach((name, line) -> {
+            if (rules) {
+                ObjectNode rule = mapping.withArrayProperty("rules").addObject();
+                rule.putObject("when").put("/e", name);
+                rule.set("steps", steps(line));
+            } else {
+                names.set(name, steps(line));
+            }
+        });
+        mapping.putArray("skip").addObject().putArray("/e").add("end").add("heartbeat");
+        if (hasEnd) {
+            mapping.putObject("end").put("/e", "end");
+        }
+        mapping.put("absent", absentIsAny ? "any" : "unchanged");
+    }
+
+    private static ArrayNode steps(Run.Line line) {
+        ArrayNode steps = JSON.arrayNode();
+        if (line.form() == Run.Form.LOCKED) {
+            return steps.add("Lock").add(line.action().name()).add("Unlock");
+        }
+        steps.addObject().put("action", line.form() == Run.Form.SPARE ? "Spare" : "Adopt").put("ifEnabled", true);
+        return steps.add(line.action().name());
+    }
+
+    private void describeOrder() {
+        if (order == Order.CLOCK) {
+            mapping.put("clock", "/vc");
+        } else {
+            mapping.putObject("time").put("at", "/ts").put("unit", "ms").put("skew", skew);
+        }
+    }
+
+    private String type(Var variable, Encoding encoding) {
+        return variable.type.replace("NODE", run.spec.nodeType).replace(encoding == Encoding.PARTIAL ? ", size: Int" : "#", "");
+    }
+
+    private void describe(Var variable, Encoding encoding) {
+        ObjectNode field = JSON.objectNode().put("at", "/" + variable.id).put("type", type(variable, encoding));
+        switch (encoding) {
+            case CHECK -> mapping.withArrayProperty("checks").add(field.put("expr", variable.id).put("optional", true));
+            case UPDATES -> mapping.withObjectProperty("variables").set(variable.id, field.put("at", "/updates").put("as", "updates"));
+            case VALUE, PARTIAL -> mapping.withObjectProperty("variables").set(variable.id,
+                    field.put("as", variable == Var.OWN ? "node" : "value").put("partial", encoding == Encoding.PARTIAL));
+            default -> { }
+        }
+    }
+
+    private void describeChecks() {
+        if (random.nextInt(6) == 0) {
+            mapping.putObject("let").set("actor", nodeField());
+            mapping.withArrayProperty("checks").add("actor = node");
+        }
+        if (unusedCondition) {
+            mapping.withArrayProperty("checks").addObject().put("expr", "FALSE").putObject("when").put("/e", "misspelt");
+        }
+    }
+
+    /** A variable with a type is written as the logs write it, and any other with the types in it. */
+    private void describeInitial() {
+        mapping.put("start", run.midRun ? "mid-run" : "init");
+        ObjectNode initial = mapping.putObject("initial");
+        run.initial.forEach((variable, value) -> {
+            boolean typed = encodings.get(variable) == Encoding.VALUE && (variable != Var.OWN || mapping.get("node").isObject());
+            if (variable == Var.SEATED && untypedInitial) {
+                initial.putObject(variable.id).set("#set", plain(value, false));
+            } else if (typed || encodings.get(variable) == Encoding.PARTIAL && !run.midRun) {
+                initial.set(variable.id, plain(value, !typed));
+            } else if (encodings.get(variable) != Encoding.PARTIAL) {
+                initial.set(variable.id, StateFiles.itf(value));
+            } else {
+                initial.putObject(variable.id).put("#tla", value.toString());
+            }
+        });
+    }
+
+    /** Returns a value as a program logs it, with no sets or model values. A partial one lacks the sizes. */
+    private static JsonNode plain(Value value, boolean partial) {
+        if (value instanceof Value.Int number) {
+            return JSON.numberNode(number.value());
+        } else if (value instanceof Value.SetOf || value instanceof Value.Tup) {
+            return JSON.arrayNode().addAll(GeneratedSpec.elements(value).stream().map(element -> plain(element, partial)).toList());
+        }
+        ObjectNode object = JSON.objectNode();
+        if (value instanceof Value.Rec record) {
+            record.fields().forEach((name, field) -> object.set(name, plain(field, partial)));
+            return partial ? object.without("size") : object;
+        } else if (value instanceof Value.Fun function) {
+            function.entries().forEach(e -> object.set(GeneratedSpec.name(e.key()), plain(e.value(), partial)));
+            return object;
+        }
+        return TextNode.valueOf(GeneratedSpec.name(value));
+    }
+
+    private void write() {
+        Stamps stamps = new Stamps(random, skew);
+        for (Run.Line line : run.lines) {
+            while (random.nextInt(4) == 0) {
+                Value node = run.spec.nodes.get(random.nextInt(run.spec.nodes.size()));
+                add(node, record("heartbeat", node, stamps.next(GeneratedSpec.name(node), Set.of())).put("u", 0));
+            }
+            if (syntax.skipsText() && order != Order.CLOCK && random.nextInt(8) == 0) {
+                lines.add(Map.entry(GeneratedSpec.name(line.node()), "INFO retrying: at Service.call(Service.java:1)"));
+            }
+            ObjectNode record = record(line.name(), line.node(), stamps.next(GeneratedSpec.name(line.node()), line.touched()));
+            line.touched().forEach(variable -> log(variable, line, record));
+            add(line.node(), record.put("u", line.argument()));
+        }
+    }
+
+    private void add(Value node, ObjectNode record) {
+        lines.add(Map.entry(GeneratedSpec.name(node), syntax.line(record, FIELDS)));
+    }
+
+    private ObjectNode record(String name, Value node, Stamps.Stamp stamp) {
+        ObjectNode record = JSON.objectNode().put("e", name).set("n", plain(node, false));
+        if (order == Order.CLOCK) {
+            stamp.clock().forEach(record.putObject("vc")::put);
+        } else if (order == Order.TIME) {
+            record.put("ts", stamp.time());
+        } else {
+            LocalTime start = order == Order.TIME_OF_DAY ? LocalTime.NOON : LocalTime.of(23, 59, 59, 895_000_000);
+            record.put("ts", start.plusNanos(stamp.time() * 1_000_000).format(DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT)));
+        }
+        return record;
+    }
+
+    private void log(Var variable, Run.Line line, ObjectNode record) {
+        Encoding encoding = encodings.get(variable);
+        Value before = line.before().get(variable);
+        Value after = line.after().get(variable);
+        if (encoding == Encoding.NONE || !absentIsAny && encoding != Encoding.CHECK && before.equals(after) && random.nextInt(4) > 0) {
+            return;
+        } else if (encoding == Encoding.UPDATES) {
+            record.putArray("updates").addObject().put("op", "Add").putArray("args")
+                    .add(GeneratedSpec.number(after) - GeneratedSpec.number(before));
+            return;
+        }
+        JsonNode whole = plain(after, encoding == Encoding.PARTIAL);
+        record.set(variable.id, variable == Var.OWN ? whole.get(GeneratedSpec.name(line.node())) : whole);
+    }
+
+    String mapping(Layout layout) {
+        return layout != Layout.ORDERED ? mapping.toString()
+                : mapping.deepCopy().put("order", order == Order.CLOCK ? "clock" : "time").toString();
+    }
+
+    /** Returns the text of each file. An ordered one has the nodes' lines in any interleaving, and with clocks in any order. */
+    List<String> files(Layout layout) {
+        Map<String, List<String>> byNode = new TreeMap<>();
+        lines.forEach(line -> byNode.computeIfAbsent(line.getKey(), node -> new ArrayList<>()).add(line.getValue()));
+        if (layout == Layout.MERGED) {
+            return byNode.values().stream().map(this::file).toList();
+        }
+        List<Map.Entry<String, String>> all = new ArrayList<>(lines);
+        if (layout == Layout.ORDERED) {
+            Collections.shuffle(all, random);
+        }
+        List<String> texts = new ArrayList<>();
+        all.forEach(line -> texts.add(order == Order.CLOCK ? line.getValue() : byNode.get(line.getKey()).remove(0)));
+        return List.of(file(texts));
+    }
+
+    private String file(List<String> texts) {
+        return String.join("\n", texts) + "\n" + (hasEnd ? syntax.line(JSON.objectNode().put("e", "end").put("u", 0), FIELDS) + "\n" : "");
+    }
+}

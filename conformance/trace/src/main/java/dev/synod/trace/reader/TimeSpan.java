@@ -1,0 +1,55 @@
+package dev.synod.trace.reader;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.EventDetails;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceFormatException;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of the day, or of the year, in which a log has times without a date or a year. A run that has only very early and very
+ * late ones has probably passed midnight or New Year, and its times would put its end first.
+ */
+@NullMarked
+final class TimeSpan {
+    private static final int PARTS = 24;
+    private static final int WIDEST_GAP = 16;
+
+    private final SortedSet<Long> parts = new TreeSet<>();
+    private Timestamps.@Nullable Period period;
+
+    /** Notes the time of an event. */
+    void add(Timestamps times, JsonNode record, TraceEvent event) {
+        period = period != null ? period : times.period(record);
+        EventDetails.Time time = event.details().time();
+        if (period != Timestamps.Period.NONE && time != null) {
+            parts.add(time.start() / (period.nanos() / PARTS));
+        }
+    }
+
+    /** Refuses to order logs whose times seem to start again, as far as they were read. */
+    static void requireOnePeriod(List<MappedReader> logs) {
+        SortedSet<Long> all = new TreeSet<>();
+        logs.forEach(log -> all.addAll(log.span().parts));
+        long previous = all.isEmpty() ? 0 : all.first();
+        for (long part : all) {
+            if (part - previous > WIDEST_GAP) {
+                MappedReader log = logs.stream().filter(each -> each.span().parts.contains(part)).findFirst().orElseThrow();
+                boolean days = log.span().period == Timestamps.Period.DAY;
+                throw new TraceFormatException(log.name(), log.line(), 0,
+                        "times without a " + (days ? "date that pass midnight" : "year that pass New Year"), "times that order the events",
+                        "Log the whole date, or order the events by a vector clock or by their lines");
+            }
+            previous = part;
+        }
+    }
+
+    /** Returns whether the log has times that start again at some point. */
+    boolean isPeriodic() {
+        return !parts.isEmpty();
+    }
+}

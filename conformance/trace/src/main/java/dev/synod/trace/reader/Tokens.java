@@ -1,0 +1,75 @@
+package dev.synod.trace.reader;
+
+import dev.synod.trace.Printable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds where a number or a word of a line goes on beyond a part of it. */
+@NullMarked
+final class Tokens {
+    private static final Pattern NUMBER = Pattern.compile("-?\\d++(?:\\.\\d++)?");
+    /** What continues a number. The last character is the one that shows it. */
+    private static final Pattern MORE_OF_A_NUMBER = Pattern.compile("\\.?\\d|[eE][+-]?\\d|(?<=\\b0)[xX]\\p{XDigit}");
+    private static final Pattern SEPARATED_DIGITS = Pattern.compile("[,_']\\d");
+
+    private Tokens() {}
+
+    /**
+     * Returns the indices of the characters that show that a part of a text is not a whole number or word.
+     *
+     * @param matchEnd where the match ends that the part belongs to
+     */
+    static List<Integer> continuations(String text, int start, int end, int matchEnd) {
+        if (start == end || isBlank(text, start - 1) && isBlank(text, end)) {
+            return List.of();
+        }
+        List<Integer> indices = new ArrayList<>();
+        if (!NUMBER.matcher(text).region(start, end).matches()) {
+            if (isWord(text, start - 1) && isWord(text, start)) {
+                indices.add(start - 1);
+            }
+            if (isWord(text, end - 1) && isWord(text, end)) {
+                indices.add(end);
+            }
+            return indices;
+        }
+        Matcher more = MORE_OF_A_NUMBER.matcher(text).region(end, text.length()).useTransparentBounds(true);
+        if (more.lookingAt() || end == matchEnd && more.usePattern(SEPARATED_DIGITS).lookingAt()) {
+            indices.add(more.end() - 1);
+        }
+        if (isDigit(text, start) && (isDigit(text, start - 1) || text.startsWith("-", start - 1) && !isWord(text, start - 2))) {
+            indices.add(start - 1);
+        } else if (text.startsWith(".", start - 1) && isDigit(text, start - 2)) {
+            indices.add(start - 2);
+        }
+        return indices;
+    }
+
+    /** Returns a part of a text with the characters around it that are no blanks, for a message. */
+    static String around(String text, int start, int end) {
+        int from = start;
+        int to = end;
+        while (!isBlank(text, from - 1)) {
+            from--;
+        }
+        while (!isBlank(text, to)) {
+            to++;
+        }
+        return Printable.line(text.substring(from, to), 60);
+    }
+
+    private static boolean isBlank(String text, int index) {
+        return index < 0 || index >= text.length() || Character.isWhitespace(text.charAt(index));
+    }
+
+    private static boolean isWord(String text, int index) {
+        return !isBlank(text, index) && Character.isLetterOrDigit(text.charAt(index));
+    }
+
+    private static boolean isDigit(String text, int index) {
+        return !isBlank(text, index) && Character.isDigit(text.charAt(index));
+    }
+}
