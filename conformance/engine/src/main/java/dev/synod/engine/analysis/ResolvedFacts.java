@@ -5,6 +5,7 @@ import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.ReductionSearch;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
+import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -32,6 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The facts about one model. */
@@ -136,6 +138,26 @@ final class ResolvedFacts implements ModelFacts {
                         .isPresent())
                 .findFirst().map(entry -> "TLC may draw different random values for " + entry.getKey() + " and " + entry.getValue()
                         + " despite TLCEval, so the violation may be spurious (tlaplus/tlaplus#648)");
+    }
+
+    @Override
+    public View view() {
+        for (Expr view : formulas(Keyword.VIEW).values()) {
+            if (!components(view).toList().containsAll(spec.variables())) {
+                return uses(view, source -> source.name().equals("TLCGet")) ? View.REDUCING_WITH_LEVEL : View.REDUCING;
+            }
+        }
+        return View.COMPLETE;
+    }
+
+    /** Returns the symbols that an expression lists, in nested tuples and records. */
+    private static Stream<Symbol> components(Expr expr) {
+        if (expr instanceof Expr.Call call && call.arguments().isEmpty()) {
+            return call.symbol() instanceof Definition definition && definition.kind() == Definition.Kind.OPERATOR
+                    ? components(definition.body()) : Stream.of(call.symbol());
+        }
+        return expr.is(Builtin.TUPLE) || expr instanceof Expr.Fields fields && !fields.set()
+                ? expr.parts().stream().flatMap(ResolvedFacts::components) : Stream.empty();
     }
 
     @Override

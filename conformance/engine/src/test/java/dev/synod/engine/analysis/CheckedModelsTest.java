@@ -58,7 +58,10 @@ class CheckedModelsTest {
                 Refines == S!Still
                 Grows == [][n' >= n]_n
                 Alike == Permutations(P)
-                Both == <<x, n>>
+                Both == <<x, n + 0>>
+                Complete == [state |-> <<x, n>>, level |-> TLCGet("level")]
+                Leveled == <<x, TLCGet("level")>>
+                Shallow == TLCGet("level") < 4
                 OnlyX == x
                 ====
                 """);
@@ -77,6 +80,8 @@ class CheckedModelsTest {
             AS_EXPECTED | SPECIFICATION Lean SYMMETRY Alike VIEW Both  | searched without SYMMETRY]
             UNEXPECTED  | INVARIANT Unticked VIEW OnlyX                | (x = {}, n = 0) and (x = {}, n = 1), but only the second violates
             UNEXPECTED  | PROPERTY Picks VIEW OnlyX                    | liveness check is unsound with VIEW
+            UNEXPECTED  | PROPERTY Picks VIEW Complete CONSTRAINT Shallow | liveness failure] []
+            UNDECIDED   | PROPERTY Picks VIEW Leveled CONSTRAINT Shallow  | cannot be searched without it
             AS_EXPECTED | INVARIANT Registered SYMMETRY Alike          | searched without SYMMETRY
             UNDECIDED   | SPECIFICATION Assuming INVARIANT Unticked    | Assuming assumes
             UNUSABLE    | CONSTANT Frist = p                           | the value for Frist has no effect

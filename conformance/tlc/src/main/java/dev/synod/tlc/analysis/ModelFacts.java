@@ -10,6 +10,18 @@ import org.jspecify.annotations.NullMarked;
 /** What the resolved form and the engine say about one model. */
 @NullMarked
 public interface ModelFacts {
+    /** What a model's VIEW does. */
+    enum View {
+        /** There is none, or it lists every variable and so identifies no two states. */
+        COMPLETE,
+        REDUCING,
+        /** It may identify states, but also tells them apart by {@code TLCGet("level")}. The model is another one without it. */
+        REDUCING_WITH_LEVEL
+    }
+
+    /** Returns what the VIEW does. */
+    View view();
+
     /** Describes each assignment of the configuration that TLC would ignore, wholly or inside an instance. */
     List<String> ignoredAssignments();
 

@@ -336,11 +336,13 @@ public final class Checker {
                 Optional.of(reductions.without(plan.dropped())));
         Duration limit = settings.timeLimit().orElse(first.result().details().statistics().duration().multipliedBy(20).plusMinutes(1));
         ModelRun run = runOf(model, config, reduced.workers()).timeLimit(limit).build();
-        Attempts second = runWithinBudget(model, reduced.folder().map(run::in).orElse(run), log(model));
+        Path log = log(model).resolveSibling(WorkFiles.nameOf(model) + (plan.required() ? ".log" : ".unreduced.log"));
+        Attempts second = runWithinBudget(model, reduced.folder().map(run::in).orElse(run), log);
         String dropped = Reductions.named(plan.dropped());
         boolean unfinished = second.result() instanceof CheckResult.LimitReached;
-        if (unfinished && !plan.required()) {
-            warnings.add("the result assumes that the reduction is valid: a search without " + dropped + " reached a limit");
+        // A postcondition may be about the reduced search, such as its number of states.
+        if (!plan.required() && (unfinished || second.result() instanceof CheckResult.AssumptionFailed)) {
+            warnings.add("the result assumes that the reduction is valid: a search without " + dropped + " did not confirm it");
             return first;
         }
         return new Attempts(second.result(), Optional.of("searched without " + dropped

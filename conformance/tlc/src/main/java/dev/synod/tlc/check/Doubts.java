@@ -9,6 +9,9 @@ import tlc2.tool.liveness.RepairedLiveness;
 /** Recognizes the results of TLC that do not decide a model. */
 @NullMarked
 final class Doubts {
+    /** The start of the warning about a result that needs a search without its reduction, and cannot have one. */
+    static final String UNCONFIRMED = "the result is not confirmed: ";
+
     private Doubts() {
     }
 
@@ -37,6 +40,11 @@ final class Doubts {
     static Optional<String> lostFairness(Outcome outcome) {
         return warning(outcome, PlusCalFaults.LOST_FAIRNESS)
                 .map(warning -> "the counterexample may be unfair, because the PlusCal translation lacks a fairness condition");
+    }
+
+    /** Returns why a result under a reduction is in doubt. */
+    static Optional<String> reduction(Outcome outcome) {
+        return warning(outcome, UNCONFIRMED);
     }
 
     private static Optional<String> warning(Outcome outcome, String start) {

@@ -65,13 +65,27 @@ final class Reductions {
                 || result instanceof CheckResult.ToolCrash)) {
             return Plan.NONE;
         }
+        ModelFacts.View view = review.facts().map(ModelFacts::view).orElse(ModelFacts.View.REDUCING);
+        if (view == ModelFacts.View.COMPLETE) {
+            used.remove(Keyword.VIEW);
+        }
+        Plan plan = used.isEmpty() ? Plan.NONE : judge(result, timeLimit);
+        if (view != ModelFacts.View.REDUCING_WITH_LEVEL || !plan.dropped().contains(Keyword.VIEW)) {
+            return plan;
+        }
+        return new Plan(Set.of(), false, plan.warning().or(plan::note).map(why -> plan.required()
+                ? Doubts.UNCONFIRMED + why + ". The VIEW uses TLCGet, so the model cannot be searched without it; list all variables in it"
+                : why), Optional.empty());
+    }
+
+    private Plan judge(CheckResult result, Optional<Duration> timeLimit) throws InterruptedException {
         if (result.details().warnings().stream().anyMatch(warning -> warning.contains(SYMMETRY_WARNING))
                 || review.facts().map(ModelFacts::checksLiveness).orElse(!config.names("PROPERTY").isEmpty())) {
             return underLiveness();
         }
         Duration time = recorded ? TIME_IF_RECORDED : TIME.plus(result.details().statistics().duration());
         Duration allowed = timeLimit.filter(limit -> limit.compareTo(time) < 0).orElse(time);
-        ReductionTest test = test(used, allowed);
+        ReductionTest test = test(EnumSet.of(Keyword.SYMMETRY, Keyword.VIEW), allowed);
         return switch (test.verdict()) {
             case PASSED -> recorded ? Plan.NONE
                     : new Plan(Set.of(), false, Optional.empty(), Optional.of(named(used) + " passed the test on " + test.detail()));

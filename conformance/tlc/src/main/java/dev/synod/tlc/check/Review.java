@@ -76,9 +76,9 @@ final class Review {
     /** Returns why an outcome does not decide the model; empty if it does. */
     Optional<String> doubt(Outcome outcome) {
         return switch (outcome.kind()) {
-            case SUCCESS -> Doubts.vacuity(model, outcome);
+            case SUCCESS -> Doubts.vacuity(model, outcome).or(() -> Doubts.reduction(outcome));
             case SAFETY_FAILURE, DEADLOCK_FAILURE -> facts().flatMap(ModelFacts::doubtAboutViolations);
-            case LIVENESS_FAILURE -> Doubts.lostFairness(outcome);
+            case LIVENESS_FAILURE -> Doubts.lostFairness(outcome).or(() -> Doubts.reduction(outcome));
             default -> Optional.empty();
         };
     }
