@@ -39,16 +39,18 @@ class ReleasedDataTest {
         assertThat(manifests).hasSizeGreaterThan(9).allSatisfy(file -> assertThat(ManifestReader.read(file).models()).isNotEmpty());
     }
 
-    @Test
-    void labsAreRead() throws Exception {
-        List<Path> labs = Release.files(Release.SECOND.extract(folder, "conformance/course/labs"), "lab.json");
+    @ParameterizedTest
+    @EnumSource(names = {"SECOND", "THIRD"})
+    void labsAreRead(Release release) throws Exception {
+        List<Path> labs = Release.files(release.extract(folder, "conformance/course/labs"), "lab.json");
 
         assertThat(labs).hasSizeGreaterThan(7).allSatisfy(file -> assertThat(Lab.read(file.getParent()).specifications()).isNotNull());
     }
 
-    @Test
-    void aMappedLogKeepsItsVerdict() throws Exception {
-        Path mapped = Release.FIRST.extract(folder, "traces/mapped").resolve("traces/mapped");
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "THIRD"})
+    void aMappedLogKeepsItsVerdict(Release release) throws Exception {
+        Path mapped = release.extract(folder, "traces/mapped").resolve("traces/mapped");
 
         assertThat(CommandRun.of(List.of("replay", mapped.resolve("updates.log"), "--mapping", mapped.resolve("updates.mapping.json"),
                 "--cfg", mapped.resolve("TwoPhase.cfg"), "--spec", TWO_PHASE, "--incomplete")).ending(0)).contains(": ok");
@@ -64,10 +66,10 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @ValueSource(strings = {"ledger-1", "ledger-2", "ledger-3", "4ea56ef2"})
     @Tag("sweep")
-    void aStorePassesItsAuditBeforeAndAfterItRunsAgain(int format) throws Exception {
-        Path store = store(format);
+    void aStorePassesItsAuditBeforeAndAfterItRunsAgain(String sample) throws Exception {
+        Path store = store(sample);
         assertThat(audit(store).ending(0)).contains(": ok");
 
         try (KvServer server = KvServer.start(3, store, 0, UnaryOperator.identity());
@@ -80,7 +82,7 @@ class ReleasedDataTest {
 
     @Test
     void theAuditRejectsAnEarlierPromiseThatHidesVotes() throws Exception {
-        Path store = store(1);
+        Path store = store("ledger-1");
         try (Connection ledger = DriverManager.getConnection("jdbc:sqlite:" + store.resolve("p3/ledger.db"));
                 Statement statement = ledger.createStatement()) {
             assertThat(statement.executeUpdate("update events set args = json_set(args, '$.m.votes', json('{\"#set\":[]}'))"
@@ -90,8 +92,8 @@ class ReleasedDataTest {
         assertThat(audit(store).ending(1)).contains("ReceivePromise");
     }
 
-    private Path store(int format) throws IOException {
-        Path released = STORES.resolve("ledger-" + format);
+    private Path store(String sample) throws IOException {
+        Path released = STORES.resolve(sample);
         for (Path file : Release.files(released, "").stream().filter(Files::isRegularFile).toList()) {
             Path copy = folder.resolve("store").resolve(released.relativize(file));
             Files.copy(file, Files.createDirectories(copy.getParent()).resolve(copy.getFileName()));

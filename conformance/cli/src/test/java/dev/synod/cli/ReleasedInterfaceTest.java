@@ -17,6 +17,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Model.OptionSpec;
 class ReleasedInterfaceTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern WRITTEN_KEY = Pattern.compile("\\.(?:put|putArray|putObject|putNull|putPOJO|set)\\(\\s*(\"\\w+\")");
-    /** The sources of the second release that write JSON which is too slow to produce in a test. */
+    /** The sources of the releases that write JSON which is too slow to produce in a test. */
     private static final Set<String> WRITERS = Set.of("ValenceJson.java", "ExplorationJson.java", "MutationJson.java",
             "ExploreFigures.java", "ReplayFigures.java", "MessageFigures.java", "GradeFiles.java", "SarifReport.java", "JsonReport.java",
             "ReplayJson.java");
@@ -123,10 +125,11 @@ class ReleasedInterfaceTest {
         }
     }
 
-    @Test
-    void everyKeyThatAReleasedWriterHasIsStillWrittenByItsModule() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"SECOND", "THIRD"})
+    void everyKeyThatAReleasedWriterHasIsStillWrittenByItsModule(Release release) throws Exception {
         Map<Path, Set<String>> present = new TreeMap<>();
-        List<Path> writers = Release.files(Release.SECOND.extract(folder, ":(glob)conformance/*/src/main/java/**"), ".java").stream()
+        List<Path> writers = Release.files(release.extract(folder, ":(glob)conformance/*/src/main/java/**"), ".java").stream()
                 .filter(file -> WRITERS.contains(file.getFileName().toString())).toList();
         assertThat(writers).hasSameSizeAs(WRITERS);
         for (Path writer : writers) {

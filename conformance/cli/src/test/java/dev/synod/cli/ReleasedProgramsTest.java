@@ -18,6 +18,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Programs written against the releases work: unchanged where forwarders allow it, and otherwise after the upgrade recipe. */
 class ReleasedProgramsTest {
@@ -51,9 +53,10 @@ class ReleasedProgramsTest {
         assertThat(compile(starter, ReleasedProgramsTest::upgraded)).isEmpty();
     }
 
-    @Test
-    void theSecondStarterCompilesUnchanged() throws Exception {
-        Map<String, String> starter = starter(Release.SECOND);
+    @ParameterizedTest
+    @EnumSource(names = {"SECOND", "THIRD"})
+    void aLaterStarterCompilesUnchanged(Release release) throws Exception {
+        Map<String, String> starter = starter(release);
 
         assertThat(compile(starter, UnaryOperator.identity())).isEmpty();
         assertThat(starter.values()).allSatisfy(source -> assertThat(upgraded(source)).isEqualTo(source));

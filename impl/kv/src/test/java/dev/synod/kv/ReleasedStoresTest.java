@@ -29,9 +29,13 @@ class ReleasedStoresTest {
     private int reads;
 
     private void install(int format, String... nodes) throws IOException {
+        install("ledger-" + format, nodes);
+    }
+
+    private void install(String sample, String... nodes) throws IOException {
         for (String node : nodes) {
             Path own = Files.createDirectories(folder.resolve(node));
-            for (Path part : Ledger.parts(RELEASED.resolve("ledger-" + format).resolve(node))) {
+            for (Path part : Ledger.parts(RELEASED.resolve(sample).resolve(node))) {
                 Files.copy(part, own.resolve(part.getFileName()));
             }
         }
@@ -85,6 +89,20 @@ class ReleasedStoresTest {
         try (KvServer server = KvServer.start(3, folder, 0, Set.of("p2"), UnaryOperator.identity())) {
             assertThat(server.failures()).isEmpty();
             assertKeys(server);
+        }
+    }
+
+    @Test
+    void aStoreOfTheThirdReleaseKeepsItsKeysAndAcceptsWrites() throws Exception {
+        install("4ea56ef2", "p1", "p2", "p3");
+        try (KvServer server = start()) {
+            assertThat(server.failures()).isEmpty();
+            assertKeys(server);
+            Leader.execute(server, "writer", 1, Operation.put("e", "new"));
+        }
+        try (KvServer server = start()) {
+            assertKeys(server);
+            assertThat(get(server, "e")).isEqualTo("new");
         }
     }
 
