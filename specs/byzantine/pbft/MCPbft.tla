@@ -124,6 +124,8 @@ MCView ==
 
 \* p3 and p4 do the same as long as neither is the primary.
 MCSymmetry == Permutations({p3, p4}) \cup Permutations(Client)
+\* For models that reach view 2, whose primary is p3.
+ClientSymmetry == Permutations(Client)
 
 \* What never happens.
 Never(p)        == FALSE
