@@ -152,8 +152,8 @@ final class Call {
         if (function instanceof RecordValue record) {
             return Arrays.stream(record.names).<Value>map(StringValue::new).toList();
         }
-        return function instanceof FcnRcdValue table && table.domain != null && !Arrays.stream(table.domain).allMatch(IntValue.class::isInstance)
-                ? List.of(table.domain) : domain(function);
+        return function instanceof FcnRcdValue table && table.domain != null
+                && !Arrays.stream(table.domain).allMatch(IntValue.class::isInstance) ? List.of(table.domain) : domain(function);
     }
 
     Value at(Value function, Value argument) {

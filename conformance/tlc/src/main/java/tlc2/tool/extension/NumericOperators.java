@@ -23,7 +23,8 @@ final class NumericOperators {
                             "y", IntValue.gen((int) (call.integer(1) + call.integer(2) * Math.sin(angle)))));
                 }),
                 Operator.constant("SVG", "NodesOfDirectedMultiGraph", 3, call -> {
-                    throw Launch.unsupported("NodesOfDirectedMultiGraph of module SVG, which also needs the CommunityModules jar as a library");
+                    throw Launch.unsupported("NodesOfDirectedMultiGraph of module SVG,"
+                            + " which also needs the CommunityModules jar as a library");
                 }),
                 Operator.constant("Statistics", "ChiSquare", 3, ChiSquare::fits));
     }

@@ -49,14 +49,14 @@ final class IgnoredAssignments {
     private boolean isUnknown(String name, TlaValue value) {
         Symbol symbol = plain.names().get(name);
         if (symbol instanceof Symbol.Declared declared && declared.isVariable()) {
-            return found.add("the value for " + name + " has no effect, because " + name + " is a variable. Set it in the initial predicate");
+            return found.add("the value for " + name + " has no effect, because it is a variable. Set it in the initial predicate");
         }
         // Only this form declares a model value.
         if (symbol != null || value instanceof TlaValue.Model model && model.name().equals(name)) {
             return false;
         }
-        return found.add("the value for " + name + " has no effect, because module " + plain.name() + " has no such constant or definition. "
-                + remedy(name));
+        return found.add("the value for " + name + " has no effect, because module " + plain.name()
+                + " has no such constant or definition. " + remedy(name));
     }
 
     private String remedy(String name) {

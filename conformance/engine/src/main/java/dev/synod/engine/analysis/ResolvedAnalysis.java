@@ -64,7 +64,7 @@ public final class ResolvedAnalysis implements ModelAnalysis {
         return resolver;
     }
 
-    /** Reads a module from a jar of the library. A jar's copy of a bundled module may have placeholders for definitions, so it is not read. */
+    /** Reads a module from a jar of the library. Its copy of a bundled module may have placeholders for definitions. */
     private static byte @Nullable [] packed(String file, List<Path> library) {
         if (BundledModules.names().contains(file.replaceFirst("\\.tla$", ""))) {
             return null;

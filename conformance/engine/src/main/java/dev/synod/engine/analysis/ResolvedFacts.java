@@ -134,7 +134,8 @@ final class ResolvedFacts implements ModelFacts {
     private Optional<String> randomConstant(ResolvedSpec plain) {
         return configuration.substitutions().entrySet().stream().filter(entry -> plain.definition(entry.getValue()).map(Definition::body)
                         .filter(body -> uses(body, source -> source.name().equals("TLCEval"))
-                                && uses(body, source -> source.name().equals("RandomElement") || source.module().equals(RandomChoices.MODULE)))
+                                && uses(body, source -> source.name().equals("RandomElement")
+                                        || source.module().equals(RandomChoices.MODULE)))
                         .isPresent())
                 .findFirst().map(entry -> "TLC may draw different random values for " + entry.getKey() + " and " + entry.getValue()
                         + " despite TLCEval, so the violation may be spurious (tlaplus/tlaplus#648)");

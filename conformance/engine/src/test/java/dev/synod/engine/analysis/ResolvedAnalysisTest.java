@@ -101,7 +101,7 @@ class ResolvedAnalysisTest {
             NEXT Turn CONSTANT Wid = 1                | no such constant or definition
             NEXT Turn CONSTANT Wid = w                | no such constant or definition
             NEXT Turn CONSTANT w = w Wide = 1 C = 1   |
-            NEXT Turn CONSTANT x = 1                  | x is a variable
+            NEXT Turn CONSTANT x = 1                  | it is a variable
             NEXT Turn CONSTANT Bound = 1              | write Bound = [Other]
             NEXT Turn CONSTANT Bound = [Other]1       |
             NEXT Turn CONSTANT Bond = [Other]1        | Bond is not a constant or definition

@@ -57,7 +57,8 @@ record PlusCalTree(String kind, Map<String, List<Object>> fields) {
             }
         } else if (value instanceof String || value instanceof Number) {
             found.add(value);
-        } else if (value != null && Stream.of("pcal.AST", "pcal.TLAExpr", "pcal.TLAToken").anyMatch(value.getClass().getName()::startsWith)) {
+        } else if (value != null
+                && Stream.of("pcal.AST", "pcal.TLAExpr", "pcal.TLAToken").anyMatch(value.getClass().getName()::startsWith)) {
             found.add(of(value));
         }
     }

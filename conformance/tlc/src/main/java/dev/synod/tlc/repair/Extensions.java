@@ -9,10 +9,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Extensions {
     private static final String OURS = "tlc2/tool/extension/";
-    private static final List<String> CLASSES = List.of("Aliases", "Call", "ChiSquare", "CollectionOperators", "Effects", "Environment",
-            "GraphOperators", "JsonNumber", "JsonOperators", "Launch", "Levels", "LogLines", "Members", "Notifications",
-            "NumericOperators", "Operator", "Overrides", "Postconditions", "Registers", "SearchFacts", "Startup", "Steps", "SystemOperators",
-            "TemporalFormulas");
+    private static final List<String> CLASSES = List.of("Aliases", "Call", "ChiSquare", "CollectionOperators", "Effects",
+            "Environment", "GraphOperators", "JsonNumber", "JsonOperators", "Launch", "Levels", "LogLines", "Members",
+            "Notifications", "NumericOperators", "Operator", "Overrides", "Postconditions", "Registers", "SearchFacts", "Startup",
+            "Steps", "SystemOperators", "TemporalFormulas");
 
     private static final String TOOL = "tlc2/tool/impl/Tool";
     private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor";
