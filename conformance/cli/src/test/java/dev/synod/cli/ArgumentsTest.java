@@ -54,7 +54,8 @@ class ArgumentsTest {
             put.environment().put("LC_ALL", "C");
             Process process = put.start();
 
-            assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8).contains("argument 6 is not valid text", "LC_ALL=C.UTF-8");
+            assertThat(process.getInputStream()).asString(StandardCharsets.UTF_8)
+                    .contains("argument 6 is not valid text", "LC_ALL=C.UTF-8");
             assertThat(process.waitFor()).isEqualTo(2);
             assertThat(client.get("colour")).isEmpty();
         }

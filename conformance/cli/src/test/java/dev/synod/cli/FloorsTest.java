@@ -1,6 +1,5 @@
 package dev.synod.cli;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -83,11 +82,10 @@ class FloorsTest {
     static final ArchRule THE_KERNEL_USES_NOTHING_ELSE_OF_THE_PROVER = noClasses().that().resideInAnyPackage(KERNEL)
             .should().dependOnClassesThat(resideInAPackage("dev.synod.prove..").and(resideOutsideOfPackages(KERNEL)));
 
-    /** {@code Claim} is a released record, which has to stay in the package of the API. */
     @ArchTest
     static final ArchRule THE_SORTED_ENCODING_USES_NOTHING_UNTRUSTED = noClasses().that().resideInAnyPackage(SORTED)
             .should().dependOnClassesThat(resideInAPackage("dev.synod.prove..").and(resideOutsideOfPackages(KERNEL))
-                    .and(resideOutsideOfPackages(SORTED)).and(DescribedPredicate.not(belongToAnyOf(dev.synod.prove.Claim.class))));
+                    .and(resideOutsideOfPackages(SORTED)));
 
     @ArchTest
     static final ArchRule NO_PROOF_RESTS_ON_AN_EVALUATOR = noClasses().that().resideInAnyPackage(KERNEL).or().resideInAnyPackage(SORTED)

@@ -131,13 +131,14 @@ class ReleasedInterfaceTest {
         Map<Path, Set<String>> present = new TreeMap<>();
         List<Path> writers = Release.files(release.extract(folder, ":(glob)conformance/*/src/main/java/**"), ".java").stream()
                 .filter(file -> WRITERS.contains(file.getFileName().toString())).toList();
-        assertThat(writers).hasSameSizeAs(WRITERS);
+        assertThat(writers).extracting(file -> file.getFileName().toString()).containsAll(WRITERS);
+        assertThat(writtenKeys(writers)).hasSizeGreaterThan(100);
         for (Path writer : writers) {
             Path module = Release.PROJECT.resolve(folder.relativize(writer).subpath(0, 5).toString());
             if (!present.containsKey(module)) {
                 present.put(module, writtenKeys(Release.files(module, ".java")));
             }
-            assertThat(writtenKeys(List.of(writer))).as(writer.getFileName().toString()).isNotEmpty().isSubsetOf(present.get(module));
+            assertThat(writtenKeys(List.of(writer))).as(writer.getFileName().toString()).isSubsetOf(present.get(module));
         }
     }
 

@@ -2,6 +2,10 @@ package dev.synod.prove;
 
 import dev.synod.prove.counterexamples.leaves.Structures;
 import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.entailment.Claim.Any;
+import dev.synod.prove.entailment.Claim.Fact;
+import dev.synod.prove.entailment.Claim.Local;
+import dev.synod.prove.entailment.Claim.Name;
 import dev.synod.prove.entailment.Translation;
 import dev.synod.prove.search.Solving;
 import dev.synod.spec.Formula;
@@ -69,23 +73,31 @@ public final class Entailment {
 
     /** Returns a claim's goal with its outermost operator replaced by its definition, and with a prime moved inward to its parts. */
     public Formula exposed(Claim claim) {
-        return sorted.exposed(claim);
+        return sorted.exposed(converted(claim));
     }
 
     /** Tries to prove a claim. */
     public Answer prove(Claim claim) {
-        dev.synod.prove.entailment.Entailment.Answer answer = sorted.prove(claim);
+        dev.synod.prove.entailment.Entailment.Answer answer = sorted.prove(converted(claim));
         return new Answer(answer.proved(), answer.reason());
     }
 
     /** Returns the smallest structure found in which the facts are true and the goal is not, confirmed by the reference evaluator. */
     public Optional<Structure> refute(Claim claim) {
-        return structures.refute(claim).map(s -> new Structure(s.constants(), s.before(), s.after(), s.step(), s.wrong()));
+        return structures.refute(converted(claim)).map(s -> new Structure(s.constants(), s.before(), s.after(), s.step(), s.wrong()));
     }
 
     /** Returns whether a formula is false in a structure that refutes a claim, so that it would exclude it. */
     public boolean excludes(Claim claim, Structure structure, Formula formula) {
-        return structures.excludes(claim, new Structures.Structure(structure.constants(), structure.before(),
+        return structures.excludes(converted(claim), new Structures.Structure(structure.constants(), structure.before(),
                 structure.after(), structure.step(), structure.wrong()), formula);
+    }
+
+    private static dev.synod.prove.entailment.Claim converted(Claim claim) {
+        List<Name> names = claim.names().stream().<Name>map(name -> name instanceof Claim.Local local
+                ? new Local(local.definition(), local.usable()) : new Any(((Claim.Any) name).declared())).toList();
+        return new dev.synod.prove.entailment.Claim(names, claim.facts().stream().map(fact -> new Fact(fact.name(), fact.formula()))
+                .toList(),
+                claim.goal(), claim.definitions());
     }
 }

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** Proves the lemmas {@code Invariant /\ Next => Conjunct'} of an automatic proof as they are written, like leaves of a written proof. */
 @NullMarked
 final class StepLemmas {
-    private static final String OPEN = "The lemma is not proved from its own premises. The induction also uses what it has inferred about the "
-            + "values of variables and constants; state that in the invariant and in an ASSUME, or write the lemma as the hint "
-            + "Invariant => Conjunct'";
+    private static final String OPEN = "The lemma is not proved from its own premises. The induction also uses what it has "
+            + "inferred about the values of variables and constants; state that in the invariant and in an ASSUME, or write the lemma as "
+            + "the hint Invariant => Conjunct'";
 
     private final Induction induction;
     private final Duration limit;

@@ -297,11 +297,14 @@ class FalseTheoremsTest {
             EXTENDS Start_proof; ASSUME «\\A n : n = First => n \\notin Int|First = 3»; THEOREM Spec => []Invariant; <1> QED BY Typed
 
             induction: an assumption without a translation that contradicts an inferred kind
-            CONSTANT N; ASSUME N > 0 /\\ «N = "none"|(N = 2 \\/ N = "none")»; COUNTER(N); Invariant == x \\in Nat; THEOREM Spec => []Invariant
+            CONSTANT N; ASSUME N > 0 /\\ «N = "none"|(N = 2 \\/ N = "none")»; COUNTER(N); Invariant == x \\in Nat
+            THEOREM Spec => []Invariant
 
             induction: a function with an undefined value in a dead branch
-            EXTENDS Sequences; CONSTANT S; ASSUME S # {}; VARIABLES x, v; Next == (x < 0 => [m \\in S |-> Head(<<>>)] \\in v) /\\ x' = x + 1 /\\ v' = v
-            Spec == x = 0 /\\ v = {[m \\in S |-> 0]} /\\ [][Next]_<<x, v>>; Invariant == x >= 0 /\\ «x < 500|TRUE»; THEOREM Spec => []Invariant
+            EXTENDS Sequences; CONSTANT S; ASSUME S # {}; VARIABLES x, v
+            Next == (x < 0 => [m \\in S |-> Head(<<>>)] \\in v) /\\ x' = x + 1 /\\ v' = v
+            Spec == x = 0 /\\ v = {[m \\in S |-> 0]} /\\ [][Next]_<<x, v>>; Invariant == x >= 0 /\\ «x < 500|TRUE»
+            THEOREM Spec => []Invariant
 
             induction: a set with an undefined element in a dead branch
             EXTENDS Sequences; VARIABLES x, v; Next == (x < 0 => {x, Head(<<>>)} \\in v) /\\ x' = x + 1 /\\ v' = v
@@ -309,12 +312,14 @@ class FalseTheoremsTest {
 
             induction: a sequence of records with a missing field in a dead branch
             EXTENDS Sequences; VARIABLES x, v; Next == (x < 0 => Append(<<>>, [a |-> [b |-> 1].c]) \\in v) /\\ x' = x + 1 /\\ v' = v
-            Spec == x = 0 /\\ v = {Append(<<>>, [a |-> 0])} /\\ [][Next]_<<x, v>>; Invariant == x >= 0 /\\ «x < 500|TRUE»; THEOREM Spec => []Invariant
+            Spec == x = 0 /\\ v = {Append(<<>>, [a |-> 0])} /\\ [][Next]_<<x, v>>; Invariant == x >= 0 /\\ «x < 500|TRUE»
+            THEOREM Spec => []Invariant
 
             induction: sets whose conditions apply a function outside its domain in a dead branch
             VARIABLES x, v; One == {g \\in {[i \\in {1} |-> i + 1]} : g[3] = 4}; Two == {g \\in {[i \\in {1} |-> 2 * i]} : g[3] = 6}
             Next == (x < 0 => One \\in v /\\ Two \\in v) /\\ x' = x + 1 /\\ v' = v
-            Spec == x = 0 /\\ v = {{[i \\in {1} |-> 0]}} /\\ [][Next]_<<x, v>>; Invariant == x >= 0 /\\ «x < 500|TRUE»; THEOREM Spec => []Invariant
+            Spec == x = 0 /\\ v = {{[i \\in {1} |-> 0]}} /\\ [][Next]_<<x, v>>; Invariant == x >= 0 /\\ «x < 500|TRUE»
+            THEOREM Spec => []Invariant
 
             induction: the initial predicate is defined only by the invariant
             CONSTANT x_max; ASSUME x_max \\in «Int|Nat \\ {0}»; VARIABLE x; Spec == (CASE x_max > 0 -> x = 1) /\\ [][x' = x]_x
@@ -459,8 +464,9 @@ class FalseTheoremsTest {
 
     @Test
     void allThatIsTakenForGrantedAboutConstantsIsListed() throws IOException {
-        Path root = module("Root", "EXTENDS Sequences, FiniteSets; CONSTANTS Cost, Rows, S; ASSUME Some == 1 \\in DOMAIN Cost /\\ Len(Rows) > 0; "
-                + "ASSUME Large == Cardinality(S) > 1; COUNTER(Cost[1] + Len(Rows[1])); Invariant == x \\in Nat; THEOREM Spec => []Invariant");
+        Path root = module("Root", "EXTENDS Sequences, FiniteSets; CONSTANTS Cost, Rows, S; ASSUME Large == Cardinality(S) > 1; "
+                + "ASSUME Some == 1 \\in DOMAIN Cost /\\ Len(Rows) > 0; COUNTER(Cost[1] + Len(Rows[1])); Invariant == x \\in Nat; "
+                + "THEOREM Spec => []Invariant");
 
         assertThat(new Prover().prove(root, List.of(), each -> { }).rests()).contains(
                 "Cost is a function, each of whose values is a whole number", "Rows is a sequence, each of whose elements is a sequence",

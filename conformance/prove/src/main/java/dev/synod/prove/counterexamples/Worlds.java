@@ -82,7 +82,7 @@ public final class Worlds implements AutoCloseable {
         return worlds.get(number);
     }
 
-    /** Returns values of the constants that the solver finds for the assumptions, with so many values of each sort. Nothing has checked them. */
+    /** Returns the solver's unchecked guess of constants that satisfy the assumptions, with so many values of each sort. */
     public static Optional<Map<String, Value>> constants(Induction induction, int size) {
         return Optional.ofNullable(World.constants(induction, new Universe(size, -1, size + 1, induction.specification().texts())))
                 .map(Candidate::constants);

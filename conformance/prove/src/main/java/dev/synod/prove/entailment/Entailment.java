@@ -1,7 +1,6 @@
 package dev.synod.prove.entailment;
 
 import com.microsoft.z3.Context;
-import dev.synod.prove.Claim;
 import dev.synod.prove.encoding.sorted.Knowledge;
 import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.logic.Deadline;

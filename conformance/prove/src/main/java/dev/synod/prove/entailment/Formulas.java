@@ -2,7 +2,6 @@ package dev.synod.prove.entailment;
 
 import static dev.synod.prove.logic.Terms.call;
 
-import dev.synod.prove.Claim;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;

@@ -1,12 +1,11 @@
 package dev.synod.prove.entailment;
 
-import dev.synod.prove.Claim;
-import dev.synod.prove.Claim.Any;
-import dev.synod.prove.Claim.Fact;
-import dev.synod.prove.Claim.Local;
-import dev.synod.prove.Claim.Name;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Priming;
+import dev.synod.prove.entailment.Claim.Any;
+import dev.synod.prove.entailment.Claim.Fact;
+import dev.synod.prove.entailment.Claim.Local;
+import dev.synod.prove.entailment.Claim.Name;
 import dev.synod.spec.Binding;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;

@@ -1,6 +1,5 @@
 package dev.synod.prove.entailment;
 
-import dev.synod.prove.Claim;
 import dev.synod.prove.encoding.sorted.Evaluator;
 import dev.synod.prove.encoding.sorted.Val;
 import dev.synod.prove.logic.Name;

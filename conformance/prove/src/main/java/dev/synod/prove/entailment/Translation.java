@@ -2,7 +2,6 @@ package dev.synod.prove.entailment;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
-import dev.synod.prove.Claim;
 import dev.synod.prove.encoding.sorted.Evaluator;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Kind;

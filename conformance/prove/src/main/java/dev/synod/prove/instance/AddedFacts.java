@@ -103,8 +103,8 @@ public final class AddedFacts {
         Set<Sample> states = new HashSet<>(Set.of(first));
         List<List<Sample>> steps = steps(instance, first);
         for (List<Sample> step : steps) {
-            fault = fault.or(() -> step(step.get(0), step.get(1))).or(() -> states.add(step.get(1)) ? state(step.get(1), false) : Optional.empty());
-            states.add(step.get(0));
+            fault = fault.or(() -> step(step.get(0), step.get(1))).or(() -> state(step.get(1), false));
+            states.addAll(step);
         }
         return fault.isPresent() ? fault.get() : new Satisfied(states.size(), steps.size());
     }
@@ -155,7 +155,8 @@ public final class AddedFacts {
 
     private Optional<Contradicted> initial(Sample sample) {
         Pins pins = new Pins(translation.evaluator);
-        return contradiction(constants(sample.instance(), pins).add("the initial predicate", leadsTo(translation.first, sample, pins)), pins,
+        return contradiction(constants(sample.instance(), pins).add("the initial predicate", leadsTo(translation.first, sample, pins)),
+                pins,
                 false, sample.describe());
     }
 

@@ -57,7 +57,7 @@ public final class FiniteInstance {
     private final List<Item> next = new ArrayList<>();
     private final List<Item> constraints = new ArrayList<>();
     private final IdentityHashMap<Expr, Optional<Value>> known = new IdentityHashMap<>();
-    /** Whether {@code x \in S} is narrowed too. That loses states where it is only a test, so it is done only if there are none otherwise. */
+    /** Whether {@code x \in S} is narrowed too. That loses states where it is a test, so it is the last resort. */
     private boolean narrowsVariables;
 
     /** Creates an instance without behaviours. A definition {@code None == CHOOSE v : v \notin S} gets a model value of its own. */

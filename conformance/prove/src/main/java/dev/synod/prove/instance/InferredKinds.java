@@ -75,7 +75,8 @@ public final class InferredKinds {
             before = reached.size();
             mentions.values().stream().filter(names -> !Collections.disjoint(names, reached)).forEach(reached::addAll);
         }
-        return assumptions.stream().filter(at -> mentions.entrySet().stream().anyMatch(each -> !Collections.disjoint(each.getValue(), reached)
+        return assumptions.stream().filter(at -> mentions.entrySet().stream()
+                .anyMatch(each -> !Collections.disjoint(each.getValue(), reached)
                 && each.getKey().contains(new Position(at.module(), at.beginLine(), at.beginColumn(), at.endLine(), at.endColumn()))))
                 .findFirst();
     }

@@ -75,7 +75,8 @@ public final class Kinds {
                     .allMatch(field -> fits(field.getValue(), Objects.requireNonNull(rec.fields().get(field.getKey()))))).isPresent();
         }
         return items(function).filter(items -> {
-            List<Kind> parts = kind instanceof Kind.Seq seq ? Collections.nCopies(items.size(), seq.element()) : ((Kind.Tuple) kind).parts();
+            List<Kind> parts = kind instanceof Kind.Seq seq ? Collections.nCopies(items.size(), seq.element()) : ((Kind.Tuple) kind)
+                    .parts();
             return parts.size() == items.size() && IntStream.range(0, parts.size()).allMatch(i -> fits(items.get(i), parts.get(i)));
         }).isPresent();
     }

@@ -51,7 +51,8 @@ final class Pins {
     /** Returns what the constants stand for that the pins use. */
     BoolExpr meanings() {
         List<BoolExpr> all = new ArrayList<>(meanings);
-        things.values().stream().filter(terms -> terms.size() > 1).forEach(terms -> all.add(logic.z3.mkDistinct(terms.toArray(Expr<?>[]::new))));
+        things.values().stream().filter(terms -> terms.size() > 1)
+                .forEach(terms -> all.add(logic.z3.mkDistinct(terms.toArray(Expr<?>[]::new))));
         return logic.and(all);
     }
 
@@ -60,7 +61,8 @@ final class Pins {
             return set.bound() > LARGEST ? LARGEST + 1 : 1 + elements(set).stream().mapToDouble(Pins::size).sum();
         } else if (value instanceof FunctionValue function) {
             double domain = size(function.domain());
-            return domain > LARGEST ? domain : domain + elements(function.domain()).stream().mapToDouble(x -> size(function.apply(x))).sum();
+            return domain > LARGEST ? domain : domain + elements(function.domain()).stream().mapToDouble(x -> size(function.apply(x)))
+                    .sum();
         }
         return 1;
     }

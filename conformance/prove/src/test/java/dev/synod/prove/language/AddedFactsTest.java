@@ -51,11 +51,13 @@ class AddedFactsTest {
     private Path folder;
 
     private static Path module(String text, Path folder) throws IOException {
-        return Files.writeString(folder.resolve("M.tla"), "---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets\n" + text + "====\n");
+        return Files.writeString(folder.resolve("M.tla"), "---- MODULE M ----\nEXTENDS Integers, Sequences, FiniteSets\n" + text
+                + "====\n");
     }
 
     private static AddedFacts.Result test(Path module) {
-        return AddedFacts.test(new Induction(FlatModule.read(module, List.of(), Map.of()), "Invariant", Set.of(), Map.of()), module, List.of());
+        return AddedFacts.test(new Induction(FlatModule.read(module, List.of(), Map.of()), "Invariant", Set.of(), Map.of()), module,
+                List.of());
     }
 
     static String automatic(String text, Path folder) throws IOException {

@@ -74,8 +74,8 @@ final class ExpressionGenerator {
     /**
      * The grammar. {@code <N>}, {@code <P>}, {@code <S>}, {@code <Q>}, {@code <F>} and {@code <R>} are a number, formula, set of
      * numbers, sequence, function on 0 .. 1 and record. A lower-case letter excludes primes. {@code $} is a new name, which is in scope
-     * where a {@code +} follows the letter. Rules that start with {@code '} have primes. {@code <U>} is an undefined number, and {@code <D>}
-     * a formula that has one in a set, function or sequence, for use in a dead branch.
+     * where a {@code +} follows the letter. Rules that start with {@code '} have primes. {@code <U>} is an undefined number, and
+     * {@code <D>} a formula that has one in a set, function or sequence, for use in a dead branch.
      */
     private static final Map<Character, List<String>> RULES = Map.of(
             'N', List.of("<N> + <N>", "<N> - <N>", "<N> * 2", "<N> % 2", "<N> \\div 2", "-<N>", "IF <P> THEN <N> ELSE <N>", "Inc(<N>)",
@@ -106,7 +106,8 @@ final class ExpressionGenerator {
                     "[$ \\in 1 .. <N> |-> <N+>]", "SelectSeq(<Q>, LAMBDA $ : <p+>)", "[Append(<Q>, 0) EXCEPT ![1] = <N>]", "'<q>'"),
             'F', List.of("[$ \\in 0 .. 1 |-> <N+>]", "[<F> EXCEPT ![<N>] = <N>]", "[<F> EXCEPT ![0] = @ + <N>, ![1] = <N>]", "'<f>'"),
             'R', List.of("[b |-> <N>, a |-> <N>]", "[<R> EXCEPT !.a = <N>]", "[[k |-> <R>] EXCEPT !.k.b = @ + 1].k", "'<r>'"),
-            'U', List.of("<<<N>>>[2]", "[a |-> <N>].b", "<N> \\div 0", "<F>[2]", "Head(Tail(<<<N>>>))", "[$ \\in {} |-> 0][<N>]", "<U> + <N>",
+            'U', List.of("<<<N>>>[2]", "[a |-> <N>].b", "<N> \\div 0", "<F>[2]", "Head(Tail(<<<N>>>))", "[$ \\in {} |-> 0][<N>]",
+                    "<U> + <N>",
                     "IF <P> THEN <U> ELSE <U>", "CHOOSE $ \\in <S> : FALSE", "CASE <N> \\in {} -> 1"),
             'D', List.of("\\E $ \\in SUBSET {{0}} : {<N>, <U>} \\in $", "\\E $ \\in SUBSET {{0}} : {<U> : o$ \\in <S>} \\in $",
                     "\\E $ \\in SUBSET {<F>} : [o$ \\in 0 .. 1 |-> <U>] \\in $", "\\E $ \\in SUBSET {<F>} : [<F> EXCEPT ![0] = <U>] \\in $",

@@ -51,7 +51,8 @@ class GeneratedTheoremsTest {
     }
 
     private static void judge(Trial trial, long seed) {
-        System.out.println("Generated theorems, from seed " + seed + ": " + trial.counts() + ", " + trial.asForUsers() + " checked as for users");
+        System.out.println("Generated theorems, from seed " + seed + ": " + trial.counts() + ", " + trial.asForUsers()
+                + " checked as for users");
         assertThat(trial.wrong()).isEmpty();
         assertThat(trial.counts().getOrDefault("true and proved", 0)).as("a checker that proves nothing must fail")
                 .isGreaterThan(trial.total() / 8);

@@ -75,7 +75,8 @@ final class ProjectGenerator {
                 Invariant == %s /\\ Zero
                 THEOREM Spec => []Zero
                 LEMMA Invariant /\\ %s => Zero'
-                """.formatted(kind.get(1), kind.get(0), isTrue ? kind.get(1) : "x \\in Nat", any(List.of("Next", "[Next]_<<m, x>>"))), isTrue);
+                """.formatted(kind.get(1), kind.get(0), isTrue ? kind.get(1) : "x \\in Nat", any(List.of("Next", "[Next]_<<m, x>>"))),
+                        isTrue);
     }
 
     /** That the part of K is a number is inferred from the comparison. */
@@ -99,7 +100,8 @@ final class ProjectGenerator {
         List<String> part = any(PARTS);
         String assumption = "ASSUME " + any(isTrue ? List.of("%s \\in Nat", "%s = 2")
                 : List.of("%s \\notin Int", "\\A n \\in Int : %s # n", "\\A n : n = %s => n \\notin Int")).formatted(part.get(0)) + "\n";
-        return random.nextBoolean() ? new Project(number(part) + assumption, isTrue) : new Project(Map.of("Number_proof", number(part), ROOT,
+        return random.nextBoolean() ? new Project(number(part) + assumption, isTrue)
+                : new Project(Map.of("Number_proof", number(part), ROOT,
                 "EXTENDS Number_proof\n" + assumption + "THEOREM Spec => []Invariant <1> QED BY Typed\n"), isTrue, "");
     }
 

@@ -35,7 +35,8 @@ final class SeededCopy extends URLClassLoader {
             text = text.replace(edits.get(i), edits.get(i + 1));
         }
         Path source = Files.writeString(folder.resolve(original.getFileName()), text);
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-encoding", "UTF-8", "-d", folder.toString(), "-cp",
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-encoding", "UTF-8", "-d", folder.toString(),
+                "-cp",
                 System.getProperty("java.class.path") + File.pathSeparator + "target/classes", source.toString())).isZero();
     }
 

@@ -91,8 +91,9 @@ class SeededUnsoundnessTest {
     /** Returns the first wrong verdict; empty if there is none. This runs in the copy. */
     static String search(String name, Path folder) throws IOException {
         Mode mode = Mode.valueOf(name);
+        int most = mode == Mode.PROJECTS ? MOST_PROJECTS : MOST;
         Trial trial = new Trial(folder);
-        for (long seed = Long.getLong("synod.seed", 1); trial.total() < (mode == Mode.PROJECTS ? MOST_PROJECTS : MOST) && trial.wrong().isEmpty(); seed++) {
+        for (long seed = Long.getLong("synod.seed", 1); trial.total() < most && trial.wrong().isEmpty(); seed++) {
             trial.run(mode, seed, switch (mode) {
                 case UNSORTED, SORTED -> 100;
                 case PROJECTS -> 1;

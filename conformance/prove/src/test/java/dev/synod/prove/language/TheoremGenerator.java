@@ -149,12 +149,14 @@ final class TheoremGenerator {
         boolean named = random.nextBoolean();
         String instance = named ? name + "i == INSTANCE Laws WITH F <- " + name + ", U <- x, V <- y\n" : "";
         return new Theorem(pins, Oracle.VALID, at(open, "x") + " = " + at(open, "y"), operator + instance, "",
-                name + "(x) = " + name + "(y)", "BY " + (named ? name + "i" : "K(" + name + ")") + expressions.any(List.of("!Congruent", "!Member")));
+                name + "(x) = " + name + "(y)", "BY " + (named ? name + "i" : "K(" + name + ")")
+                        + expressions.any(List.of("!Congruent", "!Member")));
     }
 
     /** Returns a module to put in the place of the bundled one, about which the bundled theorem may be false; empty for none. */
     Optional<String> quorumModule() {
-        return expressions.any(List.of(Optional.<String>empty(), Optional.of("\\A Q1, Q2 \\in Quorums : Q1 \\cap Q2 # {}"), Optional.of("TRUE"),
+        return expressions.any(List.of(Optional.<String>empty(), Optional.of("\\A Q1, Q2 \\in Quorums : Q1 \\cap Q2 # {}"),
+                Optional.of("TRUE"),
                 Optional.of("\\A Q1 \\in Quorums : Q1 # {}"))).map("""
                 ---- MODULE Quorum ----
                 QuorumSystem(Nodes) == {Quorums \\in SUBSET (SUBSET Nodes) : %s}

@@ -1,6 +1,6 @@
 package dev.synod.prove.counterexamples.leaves;
 
-import dev.synod.prove.Claim;
+import dev.synod.prove.entailment.Claim;
 import dev.synod.prove.entailment.Formulas;
 import dev.synod.prove.entailment.Sorted;
 import dev.synod.prove.entailment.Translation;

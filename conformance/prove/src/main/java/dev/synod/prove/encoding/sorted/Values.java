@@ -414,7 +414,8 @@ public final class Values {
             return logic.and(r.fields().keySet().stream()
                     .map(name -> defines(r.fields().get(name), s.fields().getOrDefault(name, Val.NOWHERE))).toList());
         } else if (hole instanceof Val.Tuple tuple && isRow(value)) {
-            return logic.and(IntStream.range(0, tuple.parts().size()).mapToObj(i -> defines(tuple.parts().get(i), part(value, i))).toList());
+            return logic.and(IntStream.range(0, tuple.parts().size()).mapToObj(i -> defines(tuple.parts().get(i), part(value, i)))
+                    .toList());
         } else if (hole instanceof Val.Row row && isRow(value)) {
             Val.Row other = row(value);
             return logic.and(logic.equal(row.length(), other.length()), all(interval(logic.number(1), row.length()),
@@ -442,7 +443,8 @@ public final class Values {
 
     /** Returns whether a value has the fields of a record, and the same strings where those of the record are known. */
     private BoolExpr hasShape(Val value, Val shape) {
-        if (!(value instanceof Val.Rec given) || !(shape instanceof Val.Rec rec) || !given.fields().keySet().equals(rec.fields().keySet())) {
+        if (!(value instanceof Val.Rec given) || !(shape instanceof Val.Rec rec) || !given.fields().keySet()
+                .equals(rec.fields().keySet())) {
             return logic.no;
         }
         return rec.fields().get("type") instanceof Val.Text type && type.literal() != null ? equal(type, given.fields().get("type"))
