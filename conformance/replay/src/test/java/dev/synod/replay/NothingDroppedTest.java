@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.trace.TraceWriter;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.Mapping;
 import dev.synod.trace.reader.TraceSource;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
@@ -130,6 +133,20 @@ class NothingDroppedTest {
     }
 
     @Test
+    void aConvertedTraceKeepsWhatTheMappingSays() throws IOException {
+        TraceFormats formats = formats("'rules':[{'steps':['Add','Take','Put']}],'arguments':{'*':{'u':'/u'}},"
+                + "'variables':{'have':'/h','items':{'at':'/i','type':'Seq(Set({id: Int}))','partial':true}},", CONSTANTS);
+        for (int id : List.of(2, 3)) {
+            ByteArrayOutputStream converted = new ByteArrayOutputStream();
+            try (TraceSource log = formats.open(file("run.log", "{'u':2,'i':[[{'id':2},{'id':" + id + "}]]}\n"));
+                    TraceWriter writer = new TraceWriter(converted, log.header())) {
+                Stream.generate(log::next).takeWhile(Objects::nonNull).forEach(writer::write);
+            }
+            expect(shop.replay(Files.write(folder.resolve("converted.ndjson"), converted.toByteArray())), id == 2 ? 0 : 1);
+        }
+    }
+
+    @Test
     void aStepOfATraceIsEnabledWhateverItSaysOfTheVariables() throws IOException {
         expect(replay("", "{'format':'synod-trace/1','spec':'Shop','constants':{},'observed':[],'shared':['have']}\n"
                 + "{'n':1,'node':'a','action':'Adopt','args':{'u':3},'ifEnabled':true}\n{'end':true,'events':1}"), 1);
@@ -139,6 +156,7 @@ class NothingDroppedTest {
     void anOptionalStepThatIsNeverTakenIsReported() throws IOException {
         expect(replay("'rules':[{'steps':[{'action':'Spare','optional':true},'Idle']}],", "{}"), 2, "optional step Spare");
         expect(replay(ADOPTING, "{'u':0}"), 0, "never possible", "Adopt");
+        expect(replay(ADOPTING, "{'u':'3'}"), 3, "3 without quotes");
     }
 
     @Test
@@ -150,6 +168,7 @@ class NothingDroppedTest {
             expect(replay(sit + node + "'checks':['node \\\\notin seated'],", line), 1);
         }
         expect(replay(sit + "'node':{'at':'/n','type':'Int'},", line), 2, "whole number");
+        expect(replay(sit + "'checks':['node \\notin seated'],", line), 2, "uses node");
         String midRun = "'start':'mid-run','initial':{'have':0,'items':[],'seated':{'#set':%s},'count':{'a':4,'b':0}},";
         expect(replay(OWN.replace("'/n'", "{'at':'/n','type':'NODE'}") + midRun.formatted("[]"), "{'e':'Bump','n':'a','c':5}"), 0);
         expect(replay(sit + midRun.formatted("['a']"), line), 3, "differs from its model value a");

@@ -4,7 +4,6 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import dev.synod.trace.reader.StepGroup;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,7 +20,6 @@ final class Inexpressible {
             refuse(trace, header.leavesOthersOpen(event) && !header.observed().isEmpty(), "events that leave other nodes open");
             refuse(trace, !event.details().checks().isEmpty(), "logged expressions");
             refuse(trace, event.details().stutter() || event.details().optional(), "stuttering or optional steps");
-            refuse(trace, StepGroup.of(event) != null, "a line of several steps that omits variables");
             refuse(trace, Stream.concat(Stream.ofNullable(event.args()), Stream.of(event.state())).flatMap(all -> all.values().stream())
                     .anyMatch(Value.Partial.class::isInstance), "partial values");
         }

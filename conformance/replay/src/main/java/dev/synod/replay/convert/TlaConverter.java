@@ -11,6 +11,7 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.StepGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -223,6 +224,10 @@ public final class TlaConverter {
         notWritten("INVARIANT", configuration.properties().invariants(), warnings);
         notWritten("PROPERTY", configuration.properties().properties(), warnings);
         for (SpecTrace trace : traces) {
+            if (trace.events().stream().anyMatch(event -> StepGroup.of(event) != null)) {
+                warnings.add(trace.name() + ": what a line of several steps omits is compared at each step, and not across the line as "
+                        + "synod replay does");
+            }
             for (TraceEvent event : trace.events()) {
                 for (Leaf leaf : possible(event)) {
                     String open = open(leaf, arguments(event));

@@ -51,7 +51,7 @@ class SeededFaultsTest {
             new Bug("the clock of a skipped line does not count", READER + "CausalMerge",
                     " && skippedCount(logs.get(i).node()) < known[i]", ""),
             new Bug("merged logs do not report unused conditions", READER + "CausalMerge", "mapped.isEmpty() || !isRead()", "true"),
-            new Bug("a string stands for a model value", SEARCH + "EventReader", "name -> !specification.mayHaveString(name)",
+            new Bug("a string stands for a model value", SEARCH + "Namesakes", "name -> !specification.mayHaveString(name)",
                     "name -> false"),
             new Bug("the initial value of a node's variable has no type", READER + "MappingKeys",
                     "new ValueType.Fun(key, type.whole())", "ValueType.Any.ANY"),

@@ -186,7 +186,9 @@ final class HistoryReader implements TraceSource {
         JsonNode returned = call.returned;
         boolean ok = call.outcome.equals("ok");
         boolean given = !returned.isMissingNode() && !returned.isNull();
-        if (independent && (isPair(returned) ? !returned.get(0).equals(invoked.get(0)) : ok && given)) {
+        // The value of a call that did not succeed may be a description of the error.
+        boolean keyed = isPair(returned) && (ok || returned.get(0).isNumber());
+        if (independent && (keyed ? !returned.get(0).equals(invoked.get(0)) : ok && given)) {
             throw error(call.completed, "a completion with the value " + returned, "the key " + invoked.get(0)
                     + " of the invocation in line " + call.invoked + " and a value", "The history has lost lines; record it again");
         }

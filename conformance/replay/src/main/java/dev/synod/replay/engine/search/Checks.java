@@ -230,6 +230,9 @@ public final class Checks {
             return specification.evaluator().value(comparison.expression(), context, from, to);
         }
         Value bound = target instanceof Plan.Identifier identifier ? context.lookup(identifier.id()) : null;
+        if (bound == null && !decoded.event().hasNode()) {
+            throw new SpecException("a check that uses node in an event without one (\"node\" in a mapping)");
+        }
         return bound == null ? decoded.node() : bound;
     }
 }

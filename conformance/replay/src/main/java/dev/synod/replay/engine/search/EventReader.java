@@ -51,6 +51,7 @@ public final class EventReader {
     private final Function<dev.synod.trace.Value, Value> decoding;
     private final Checks checks;
     private final OptionalSteps optional;
+    private final Namesakes namesakes;
     private final String trace;
     private final TraceHeader header;
     private final List<Variable> observed = new ArrayList<>();
@@ -80,15 +81,16 @@ public final class EventReader {
 
     /** @param trace what errors call it */
     public EventReader(LoadedSpecification specification, String trace, TraceHeader header) {
-        this(specification, trace, header, new Checks(specification), new OptionalSteps());
+        this(specification, trace, header, null);
     }
 
-    private EventReader(LoadedSpecification specification, String trace, TraceHeader header, Checks checks, OptionalSteps optional) {
+    private EventReader(LoadedSpecification specification, String trace, TraceHeader header, EventReader other) {
         this.specification = specification;
         this.values = specification.values();
         this.decoding = values::pattern;
-        this.checks = checks;
-        this.optional = optional;
+        this.checks = other == null ? new Checks(specification) : other.checks;
+        this.optional = other == null ? new OptionalSteps() : other.optional;
+        this.namesakes = other == null ? new Namesakes(specification, checks, header) : other.namesakes;
         this.trace = trace;
         this.header = header;
         header.observed().forEach(v -> observed.add(specification.variables().get(v)));
@@ -102,7 +104,7 @@ public final class EventReader {
 
     /** Creates a reader that has seen the same events as another and continues independently. */
     public EventReader(EventReader other) {
-        this(other.specification, other.trace, other.header, other.checks, other.optional);
+        this(other.specification, other.trace, other.header, other);
         nodes.putAll(other.nodes);
         acting.putAll(other.acting);
         other.open.forEach((action, arguments) -> open.put(action, new TreeSet<>(arguments)));
@@ -125,6 +127,7 @@ public final class EventReader {
             awaited.removeIf(variable -> event.state().getOrDefault(variable, dev.synod.trace.Value.UNLOGGED)
                     != dev.synod.trace.Value.UNLOGGED);
         }
+        namesakes.note(event);
         Fields<Value> args = event.args() == null ? NOTHING : Fields.of(event.args(), decoding);
         Value named = header.self() == null ? null : args.get(header.self());
         Value node = node(event, named, line, state);
@@ -185,12 +188,9 @@ public final class EventReader {
         return optional.notes();
     }
 
-    /** Returns what to say of a logged string that has the name of a model value and cannot occur itself; null if there is none. */
+    /** Returns what to say of a logged string that is probably meant as another value; null if there is none. */
     public String namesake() {
-        return values.namesakes().stream().filter(name -> !specification.mayHaveString(name) && !specification.fields().contains(name)
-                && !checks.mayHaveString(name)).findFirst().map(name -> "the trace has the string \"" + name + "\", which occurs nowhere "
-                + "in the specification and differs from its model value " + name + ". Write {\"#model\":\"" + name + "\"}, or give the "
-                + "field a type in capitals in the mapping, such as \"type\":\"NODE\"").orElse(null);
+        return namesakes.first();
     }
 
     /** Sets the values at the start of the line that the next event belongs to; null if it is read on its own. */

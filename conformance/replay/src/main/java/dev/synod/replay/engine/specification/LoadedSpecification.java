@@ -81,6 +81,7 @@ public final class LoadedSpecification {
     private final AtomicLong progress = new AtomicLong();
     private final List<Expr> constraints;
     private final List<Expr> actionConstraints;
+    private final List<String> ambiguousConstants;
     private @Nullable List<State> initial;
     private @Nullable Symmetry symmetry;
     private long questions;
@@ -114,6 +115,8 @@ public final class LoadedSpecification {
                 new Expr.Op(Builtin.UNCHANGED, List.of(all), behaviours.next().position()), List.of()));
         constraints = loader.constraints();
         actionConstraints = loader.actionConstraints();
+        ambiguousConstants = values.namesakes().stream().filter(name -> !fields().contains(name))
+                .map(name -> "the constants have both the string \"" + name + "\" and the model value " + name + ", which differ").toList();
     }
 
     /** Returns the names that a formula uses and a trace does not have, since only the module of the properties declares them. */
@@ -163,7 +166,7 @@ public final class LoadedSpecification {
 
     /** Returns notes on the specification that belong to no verdict, a sentence each. */
     public List<String> notes() {
-        return Stream.of(source.configuration().notes(), behaviours.notes(), loader.notes()).flatMap(List::stream).toList();
+        return Stream.of(source.configuration().notes(), behaviours.notes(), loader.notes(), ambiguousConstants).flatMap(List::stream).toList();
     }
 
     /** Returns the strings that the specification does not distinguish; computed at the first call. */
