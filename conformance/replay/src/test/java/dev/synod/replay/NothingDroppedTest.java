@@ -114,6 +114,7 @@ class NothingDroppedTest {
         String named = pattern("INFO (?<e>\\w+) (?<u>\\d+)");
         expect(replay(named, "INFO starting\nINFO Add 2\n at Shop.Take(Shop.java:1)"), 0);
         expect(replay(named, "INFO Add 2\nINFO Take -3"), 3, "line 2 begins like a step Take");
+        expect(replay(named, "INFO Add 2\nINFO\u00a0 Take 3"), 3, "line 2");
         expect(replay(pattern("INFO (?<u>\\d+) by (?<e>Add|Take)"), "INFO 2 by Add\nINFO -3 by Take"), 3, "line 2");
         expect(replay("'text':'skip','pattern':'stock is (?<h>[0-9]+)','variables':{'have':'/h'},", "stock is 2\nstock is -1"), 3);
         expect(replay("'parse':{'/m':{'pattern':'(?<e>[a-z]+) (?<u>[0-9]+)'}},'arguments':{'*':{'u':'/m/u'}},"
@@ -168,7 +169,7 @@ class NothingDroppedTest {
             expect(replay(sit + node + "'checks':['node \\\\notin seated'],", line), 1);
         }
         expect(replay(sit + "'node':{'at':'/n','type':'Int'},", line), 2, "whole number");
-        expect(replay(sit + "'checks':['node \\notin seated'],", line), 2, "uses node");
+        expect(replay(sit + "'checks':['node \\\\notin seated'],", line), 2, "uses node");
         String midRun = "'start':'mid-run','initial':{'have':0,'items':[],'seated':{'#set':%s},'count':{'a':4,'b':0}},";
         expect(replay(OWN.replace("'/n'", "{'at':'/n','type':'NODE'}") + midRun.formatted("[]"), "{'e':'Bump','n':'a','c':5}"), 0);
         expect(replay(sit + midRun.formatted("['a']"), line), 3, "differs from its model value a");
@@ -228,7 +229,8 @@ class NothingDroppedTest {
         expect(replay(keys.formatted(2), line.formatted(5, 2) + line.formatted(4, 1)), 1);
         expect(replay(keys.formatted(0), line.formatted(5, 2) + line.formatted(4, 1)), 2, "shuffled");
         expect(replay(keys.formatted(0), line.formatted(6, 3) + line.formatted(5, 2) + line.formatted(4, 1)), 0, "sorted too");
-        expect(replay(keys.formatted(0), line.formatted("'23:59:59'", 1), line.replace("'a'", "'b'").formatted("'00:00:01'", 1)), 2, "midnight");
+        expect(replay(keys.formatted(0), line.formatted("'23:59:59'", 1), line.replace("'a'", "'b'").formatted("'00:00:01'", 1)),
+                2, "midnight");
         expect(replay(OWN + "'time':'/t',", line.formatted(5, 1) + line.formatted(4, 2)), 0, "line 2 comes before");
     }
 

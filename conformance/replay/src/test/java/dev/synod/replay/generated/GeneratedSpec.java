@@ -171,7 +171,8 @@ final class GeneratedSpec {
     }
 
     private Value variant(long content) {
-        return functionVariants ? Value.rec(Map.of("Some", Value.of(content))) : record("tag", Value.of("Some"), "value", Value.of(content));
+        return functionVariants ? Value.rec(Map.of("Some", Value.of(content)))
+                : record("tag", Value.of("Some"), "value", Value.of(content));
     }
 
     static Value record(String first, Value one, String second, Value two) {

@@ -124,6 +124,8 @@ final class LogTrial {
                 first = first == null ? result : first;
                 if (status == 0 && (!valid || logs.untypedInitial)) {
                     report("a wrong log is ok", input, result);
+                } else if (valid && status == 1 && logs.untypedInitial && !warns(result, "model value")) {
+                    report("a divergence does not mention the mapping's strings", input, result);
                 } else if (refusedTimes || mistyped) {
                     continue;
                 } else if (status != (valid ? 0 : 1)) {
@@ -165,7 +167,8 @@ final class LogTrial {
                 text.append(operation.formatted("invoke", "write", key, value)).append(operation.formatted("ok", "write", key, value));
             }
             int key = random.nextInt(2);
-            text.append(operation.formatted("invoke", "read", key, "nil")).append(operation.formatted("ok", "read", valid ? key : 2, value));
+            text.append(operation.formatted("invoke", "read", key, "nil"))
+                    .append(operation.formatted("ok", "read", valid ? key : 2, value));
             expect(valid, new Input("HISTORY", null, List.of(text.toString()), false));
         }
 

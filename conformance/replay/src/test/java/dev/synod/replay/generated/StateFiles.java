@@ -38,7 +38,8 @@ final class StateFiles {
         ArrayNode names = root.putArray("vars").add("mbt::actionTaken").add("mbt::nondetPicks");
         run.spec.variables.forEach(variable -> names.add(prefix + variable.id));
         ArrayNode states = root.putArray("states").add(state(run.initial, prefix, "init", BigDecimal.ZERO));
-        run.lines.forEach(line -> line.steps().forEach(step -> states.add(state(step.after(), prefix, step.action().name(), line.argument()))));
+        run.lines.forEach(line -> line.steps()
+                .forEach(step -> states.add(state(step.after(), prefix, step.action().name(), line.argument()))));
         return root.toString();
     }
 

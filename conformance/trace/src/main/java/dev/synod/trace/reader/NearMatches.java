@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class NearMatches {
+    /** Padding, tabs and no-break spaces also keep a line from matching. */
+    private static final Pattern BLANKS = Pattern.compile("\\h++");
+
     private final JsonPointer at;
     private final List<NamedGroups> patterns = new ArrayList<>();
 
@@ -62,7 +66,8 @@ final class NearMatches {
 
     private static NamedGroups.@Nullable Match find(NamedGroups pattern, String text) {
         try {
-            return pattern.find(text, 0);
+            NamedGroups.Match match = pattern.find(text, 0);
+            return match != null ? match : pattern.find(BLANKS.matcher(text).replaceAll(" "), 0);
         } catch (Mismatch e) {
             throw new Condition.Undecided(e);
         }

@@ -376,7 +376,8 @@ public final class EventReader {
         }
         // A coordinator or a client has no value of its own in what the others observe; it just changes nothing there.
         List<String> logged = observed.stream().map(Variable::name)
-                .filter(name -> event.state().getOrDefault(name, dev.synod.trace.Value.UNLOGGED) != dev.synod.trace.Value.UNLOGGED).toList();
+                .filter(name -> event.state().getOrDefault(name, dev.synod.trace.Value.UNLOGGED) != dev.synod.trace.Value.UNLOGGED)
+                .toList();
         List<String> key = Arrays.asList(event.action(), text);
         if (logged.isEmpty() && named == null && acting.containsKey(key)) {
             return acting.get(key);

@@ -47,7 +47,12 @@ final class Namesakes {
 
     private void note(Collection<Value> values) {
         Set<String> strings = new HashSet<>();
-        values.forEach(value -> Symmetry.strings(value, strings));
+        for (Value value : values) {
+            if (value instanceof Value.Partial partial) {
+                note(partial.entries().stream().map(Value.Entry::value).toList());
+            }
+            Symmetry.strings(value, strings);
+        }
         strings.stream().filter(string -> SCALAR.matcher(string).matches()).limit(MOST - scalars.size()).forEach(scalars::add);
     }
 

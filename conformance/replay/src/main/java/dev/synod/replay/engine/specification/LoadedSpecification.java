@@ -166,7 +166,8 @@ public final class LoadedSpecification {
 
     /** Returns notes on the specification that belong to no verdict, a sentence each. */
     public List<String> notes() {
-        return Stream.of(source.configuration().notes(), behaviours.notes(), loader.notes(), ambiguousConstants).flatMap(List::stream).toList();
+        return Stream.of(source.configuration().notes(), behaviours.notes(), loader.notes(), ambiguousConstants)
+                .flatMap(List::stream).toList();
     }
 
     /** Returns the strings that the specification does not distinguish; computed at the first call. */
