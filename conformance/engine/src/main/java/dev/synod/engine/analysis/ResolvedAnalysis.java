@@ -42,6 +42,9 @@ public final class ResolvedAnalysis implements ModelAnalysis {
             return new ResolvedFacts(parse(module.toAbsolutePath().normalize(), library), configuration);
         } catch (ResolutionException | UncheckedIOException e) {
             throw new Unavailable(String.valueOf(e.getMessage()), true);
+        } catch (RuntimeException e) {
+            // A fault of the analysis must not cost TLC's result.
+            throw new Unavailable("the analysis failed with " + e, true);
         } catch (StackOverflowError e) {
             throw new Unavailable("a definition is nested too deeply, or is replaced by one that uses it", true);
         }

@@ -203,10 +203,8 @@ final class ResolvedFacts implements ModelFacts {
             return thread.submit(() -> ReductionSearch.run(ConfiguredModel.of(spec, tested), steps, time)).get();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
-            if (cause instanceof EvalException || cause instanceof LimitException || cause instanceof VirtualMachineError) {
-                return new ReductionTest(ReductionTest.Verdict.UNTESTED, String.valueOf(cause.getMessage()));
-            }
-            throw new IllegalStateException(cause);
+            return new ReductionTest(ReductionTest.Verdict.UNTESTED, String.valueOf(
+                    cause instanceof EvalException || cause instanceof LimitException ? cause.getMessage() : cause));
         } finally {
             thread.shutdownNow();
         }
