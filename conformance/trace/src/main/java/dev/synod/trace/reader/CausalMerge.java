@@ -33,7 +33,7 @@ public class CausalMerge implements Closeable {
     private final List<Log> logs = new ArrayList<>();
     private final Map<String, Integer> byNode = new HashMap<>();
     /** The readers of the logs that have a mapping. Several logs may be parts of one file. */
-    private final List<MappedReader> mapped;
+    private final List<MappedLog> mapped;
     private final TraceHeader header;
     private final boolean periodic;
     /** A node whose missing events are waited for, although skipped lines may count them; null if there is none. */
@@ -75,7 +75,7 @@ public class CausalMerge implements Closeable {
             }
         }
         header = first.withInitial(initial);
-        mapped = sources.stream().map(ForwardingTrace::origin).filter(MappedReader.class::isInstance).map(MappedReader.class::cast)
+        mapped = sources.stream().map(ForwardingTrace::origin).filter(MappedLog.class::isInstance).map(MappedLog.class::cast)
                 .distinct().toList();
         periodic = mapped.stream().anyMatch(log -> log.span().isPeriodic());
     }
@@ -157,16 +157,16 @@ public class CausalMerge implements Closeable {
     }
 
     /** Returns the readers of the logs that have a mapping. */
-    List<MappedReader> mapped() {
+    List<MappedLog> mapped() {
         return mapped;
     }
 
     private MappingUse use() {
-        return MappingUse.of(mapped.stream().map(MappedReader::use).toList());
+        return MappingUse.of(mapped.stream().map(MappedLog::use).toList());
     }
 
     private boolean isRead() {
-        return mapped.stream().allMatch(MappedReader::isRead);
+        return mapped.stream().allMatch(MappedLog::isRead);
     }
 
     private long skippedCount(String node) {
@@ -215,7 +215,7 @@ public class CausalMerge implements Closeable {
      */
     public List<Integer> enabled(long[] cut) {
         if (periodic) {
-            TimeSpan.requireOnePeriod(mapped);
+            TimeSpan.requireOnePeriod(mapped.stream().map(MappedLog::span).toList());
         }
         List<Integer> enabled = new ArrayList<>(cut.length);
         boolean waiting = false;
@@ -262,7 +262,7 @@ public class CausalMerge implements Closeable {
                             entry.event.node() + " knowing of event " + known[i] + " of " + logs.get(i).node(),
                             "no more than the " + logs.get(i).last + " that " + name(i) + " has",
                             "The clocks contradict each other: these are logs of different runs, or events are lost");
-                } else if (ForwardingTrace.origin(logs.get(i).source) instanceof MappedReader reader && reader.clocks().mayCountMore()) {
+                } else if (ForwardingTrace.origin(logs.get(i).source) instanceof MappedLog reader && reader.clocks().mayCountMore()) {
                     doubted = logs.get(i).node();
                 }
                 return i;

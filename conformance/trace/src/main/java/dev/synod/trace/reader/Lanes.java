@@ -51,8 +51,8 @@ final class Lanes {
             byNode.computeIfAbsent(event.node(), node -> new ArrayList<>()).add(entry);
             previous = entry;
         }
-        MappedReader mapped = ForwardingTrace.origin(log) instanceof MappedReader reader ? reader : null;
-        TimeSpan.requireOnePeriod(Stream.ofNullable(mapped).toList());
+        MappedLog mapped = ForwardingTrace.origin(log) instanceof MappedLog reader ? reader : null;
+        TimeSpan.requireOnePeriod(Stream.ofNullable(mapped).map(MappedLog::span).toList());
         List<String> notes = new ArrayList<>();
         boolean shuffled = mapped != null && mapped.isShuffled() || isEvidentlyShuffled(byNode.values(), log, notes);
         List<TraceSource> lanes = new ArrayList<>();

@@ -116,7 +116,7 @@ public final class LogFiles {
 
     /** Tells the reader of a log which actions the specification has, so that it reports a skipped line that begins like one. */
     public static void expectActions(TraceSource log, Collection<String> actions) {
-        if (ForwardingTrace.origin(log) instanceof MappedReader reader) {
+        if (ForwardingTrace.origin(log) instanceof MappedLog reader) {
             reader.expectActions(actions);
         }
     }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Reads a log that another program wrote, as a mapping says. Of a log with one record a line it holds one line in memory.
  */
-public final class MappedReader implements TraceSource {
+public final class MappedReader extends MappedLog implements TraceSource {
     private final Records records;
     private final String name;
     private final Mapping mapping;
@@ -29,7 +29,7 @@ public final class MappedReader implements TraceSource {
     private final SkipWatch skips;
     private final MappingUse use;
     private final SkippedClocks clocks;
-    private final TimeSpan span = new TimeSpan();
+    private final TimeSpan span;
     private final boolean part;
     private long events;
     private boolean complete;
@@ -46,6 +46,7 @@ public final class MappedReader implements TraceSource {
         this.skips = new SkipWatch(mapping, mapper);
         this.use = new MappingUse(mapping);
         this.clocks = new SkippedClocks(mapping, mapper);
+        this.span = new TimeSpan(name);
         this.part = part;
         this.live = live;
         this.order = part || mapping.isUnordered() ? null : new CausalOrder(name);
@@ -132,7 +133,7 @@ public final class MappedReader implements TraceSource {
         }
     }
 
-    /** Says which actions the specification has, so that a skipped line which begins like one of them is reported. */
+    @Override
     void expectActions(Collection<String> actions) {
         skips.expect(actions);
     }
@@ -169,7 +170,7 @@ public final class MappedReader implements TraceSource {
         use.met(rule, steps, json);
         clocks.met(last);
         if (mapping.keys().time != null) {
-            span.add(mapping.keys().time, json, last);
+            span.add(mapping.keys().time, json, last, line);
         }
         if (order != null) {
             order.check(steps.get(0), line, clocks::count);
@@ -178,24 +179,27 @@ public final class MappedReader implements TraceSource {
         coming.addAll(steps);
     }
 
+    @Override
     MappingUse use() {
         return use;
     }
 
+    @Override
     SkippedClocks clocks() {
         return clocks;
     }
 
+    @Override
     TimeSpan span() {
         return span;
     }
 
-    /** Returns whether all lines were read. */
+    @Override
     boolean isRead() {
         return exhausted || complete;
     }
 
-    /** Returns whether the mapping says that even the lines of one node are in no order. */
+    @Override
     boolean isShuffled() {
         return mapping.keys().shuffled;
     }

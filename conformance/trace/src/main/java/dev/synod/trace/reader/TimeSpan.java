@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
@@ -19,28 +21,34 @@ final class TimeSpan {
     private static final int PARTS = 24;
     private static final int WIDEST_GAP = 16;
 
-    private final SortedSet<Long> parts = new TreeSet<>();
+    private final String log;
+    /** The parts, each with its first line. */
+    private final Map<Long, Long> parts = new HashMap<>();
     private Timestamps.@Nullable Period period;
 
+    TimeSpan(String log) {
+        this.log = log;
+    }
+
     /** Notes the time of an event. */
-    void add(Timestamps times, JsonNode record, TraceEvent event) {
+    void add(Timestamps times, JsonNode record, TraceEvent event, long line) {
         period = period != null ? period : times.period(record);
         EventDetails.Time time = event.details().time();
         if (period != Timestamps.Period.NONE && time != null) {
-            parts.add(time.start() / (period.nanos() / PARTS));
+            parts.putIfAbsent(time.start() / (period.nanos() / PARTS), line);
         }
     }
 
     /** Refuses to order logs whose times seem to start again, as far as they were read. */
-    static void requireOnePeriod(List<MappedReader> logs) {
+    static void requireOnePeriod(List<TimeSpan> logs) {
         SortedSet<Long> all = new TreeSet<>();
-        logs.forEach(log -> all.addAll(log.span().parts));
+        logs.forEach(log -> all.addAll(log.parts.keySet()));
         long previous = all.isEmpty() ? 0 : all.first();
         for (long part : all) {
             if (part - previous > WIDEST_GAP) {
-                MappedReader log = logs.stream().filter(each -> each.span().parts.contains(part)).findFirst().orElseThrow();
-                boolean days = log.span().period == Timestamps.Period.DAY;
-                throw new TraceFormatException(log.name(), log.line(), 0,
+                TimeSpan late = logs.stream().filter(each -> each.parts.containsKey(part)).findFirst().orElseThrow();
+                boolean days = late.period == Timestamps.Period.DAY;
+                throw new TraceFormatException(late.log, late.parts.getOrDefault(part, 1L), 0,
                         "times without a " + (days ? "date that pass midnight" : "year that pass New Year"), "times that order the events",
                         "Log the whole date, or order the events by a vector clock or by their lines");
             }
