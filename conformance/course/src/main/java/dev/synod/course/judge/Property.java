@@ -87,8 +87,9 @@ final class Property implements Judge {
             return Finding.wrong(List.of(Printable.line(unsupported.reason())));
         } else if (result instanceof CheckResult.AssumptionFailed failed) {
             return Finding.wrong(List.of("An assumption is false: " + Printable.line(failed.message())));
-        } else if (result instanceof CheckResult.LimitReached) {
-            return Finding.wrong(List.of("TLC needs more than " + LONGEST.toSeconds() + " s or " + MEGABYTES + " MB for it."));
+        } else if (result instanceof CheckResult.LimitReached limit) {
+            return Finding.wrong(List.of("TLC needs more than " + LONGEST.toSeconds() + " s or " + MEGABYTES + " MB for it, or has reached"
+                    + " another limit.", Printable.line(limit.message())));
         }
         return Finding.undecided(List.of("TLC did not finish: " + Printable.line(result.getClass().getSimpleName()) + "."));
     }

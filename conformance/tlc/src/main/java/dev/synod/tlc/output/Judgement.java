@@ -131,16 +131,22 @@ public final class Judgement {
         if (!transcript.saw(MessageCode.TLC_STATS) || transcript.counts().isEmpty()) {
             return crash("exit status 0, but TLC printed no statistics");
         }
-        long queued = transcript.counts().get().queued();
-        if (queued > 0) {
-            return new CheckResult.LimitReached(CheckResult.Limit.TIME, "the search ended with " + Words.of(queued, "state")
-                    + " unexplored, as after TLCSet(\"exit\", TRUE); bound it with a CONSTRAINT instead, or simulate", details);
+        Optional<CheckResult> unfinished = unfinished();
+        if (unfinished.isPresent()) {
+            return unfinished.get();
         }
         if (transcript.counts().get().distinct() == 0 && ConfigFile.read(run.config()).behaviour()) {
             return new CheckResult.SpecError(CheckResult.Stage.EVALUATION, Optional.empty(),
                     "No state satisfies the initial predicate, so nothing was checked.", List.of(), details);
         }
         return new CheckResult.Success(details);
+    }
+
+    /** Returns the result of a search that found no violation and left states on the queue. */
+    private Optional<CheckResult> unfinished() {
+        return transcript.counts().filter(counts -> counts.queued() > 0).map(counts -> new CheckResult.LimitReached(CheckResult.Limit.TIME,
+                "the search ended with " + Words.of(counts.queued(), "state") + " unexplored, as after TLCSet(\"exit\", TRUE); bound it"
+                        + " with a CONSTRAINT instead, or simulate", details));
     }
 
     private CheckResult withoutViolation() {
@@ -199,8 +205,9 @@ public final class Judgement {
                     + " Write it in another form, or " + ToolFeatures.REMEDY + ", which handles more.", details));
         }
         if (MessageCode.isAssumption(code)) {
-            return fitting(Set.of(VIOLATION_ASSUMPTION),
-                    new CheckResult.AssumptionFailed(MessageBodies.location(body), body.strip(), details));
+            // A postcondition may be false only because the search was cut short.
+            return unfinished().orElseGet(() -> fitting(Set.of(VIOLATION_ASSUMPTION),
+                    new CheckResult.AssumptionFailed(MessageBodies.location(body), body.strip(), details)));
         }
         if (MessageCode.isParsing(code)) {
             Optional<CheckResult> missing = transcript.parser().missingModule().flatMap(this::fromLibrary);

@@ -134,6 +134,12 @@ class UndecidedResultsTest {
     }
 
     @Test
+    void postconditionOfAnUnfinishedSearchDecidesNothing() throws IOException, InterruptedException {
+        assertThat(check(WHEEL + "Next == Turn /\\ TLCSet(\"exit\", TRUE)\nAll == TLCGet(\"distinct\") = 3",
+                "INIT Init NEXT Next POSTCONDITION All").verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+    }
+
+    @Test
     void exitAfterTheLastStateAndMistakesInTheSpecificationAreNoLimits() throws IOException, InterruptedException {
         assertThat(check(WHEEL + "Next == Turn /\\ TLCSet(\"exit\", x = 2)", "INIT Init NEXT Next").verdict())
                 .isEqualTo(ModelVerdict.AS_EXPECTED);
