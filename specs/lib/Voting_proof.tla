@@ -13,6 +13,9 @@
 (***************************************************************************)
 EXTENDS Voting
 
+\* In untyped TLA+, b >= 0 does not make b a number.
+ASSUME BallotsAreNumbers == Ballot \subseteq Nat
+
 Invariant ==
   /\ TypeOK
   /\ OneValuePerBallot   \* within a ballot there is nothing to disagree about

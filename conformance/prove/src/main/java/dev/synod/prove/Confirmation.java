@@ -1,54 +1,147 @@
 package dev.synod.prove;
 
+import dev.synod.prove.encoding.sorted.Kind;
+import dev.synod.prove.instance.AddedFacts;
 import dev.synod.prove.kernel.LeafProof;
+import dev.synod.prove.logic.Op;
+import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.KindFormula;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Proposal;
-import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Has the kernel prove the theorems of an automatic proof again, so that the verdict does not rest on the sorted encoding. */
 @NullMarked
 final class Confirmation {
-    private static final String OPEN = "The kernel found no proof. It knows the type of a constant only from an ASSUME, and facts about "
-            + "Cardinality only if the module extends FiniteSetTheorems";
+    /** How many times the limit for one formula a case may take. Without types the solver needs more instances. */
+    private static final int PATIENCE = 2;
+    private static final String KERNEL = "the kernel";
+    private static final String OPEN = "The kernel found no proof. It knows the type of a constant only from an ASSUME";
+    private static final String ADVICE = "Add a hint, raise --within, or write the proof in steps";
 
-    private Confirmation() {
+    private final Induction induction;
+    private final String invariant;
+    private final @Nullable Path cache;
+    private final Duration limit;
+
+    /**
+     * Prepares the confirmation.
+     *
+     * @param induction one whose obligations the sorted encoding has translated
+     * @param invariant the name of the invariant
+     */
+    Confirmation(Induction induction, String invariant, @Nullable Path cache, Duration limit) {
+        this.induction = induction;
+        this.invariant = invariant;
+        this.cache = cache;
+        this.limit = limit;
     }
 
-    /** Returns a proved result with the kernel's obligations added; any other result as it is. */
-    static ProofResult confirmed(ProofResult result, Induction induction, String invariant, @Nullable Path cache, Duration limit,
+    /** Returns a proved result with the kernel's obligations added, from the module's own assumptions; any other result as it is. */
+    ProofResult required(ProofResult result, Consumer<ProofResult.Judged> each) {
+        if (result.verdict() != ProofVerdict.PROVED) {
+            return result;
+        }
+        InvarianceClaim claim = claim();
+        List<ProofResult.Judged> obligations = new ArrayList<>(result.obligations());
+        BiPredicate<String, Boolean> report = (name, proved) -> {
+            obligations.add(new ProofResult.Judged("the kernel confirms that " + name, "", "",
+                    proved ? ProofVerdict.PROVED : ProofVerdict.UNKNOWN, proved ? "" : OPEN, Optional.empty()));
+            each.accept(obligations.get(obligations.size() - 1));
+            return true;
+        };
+        report.test("the theorems hold", proves(claim, report));
+        return new ProofResult(result.module(), obligations, rests(result, Stream.of(KERNEL), assumptions(claim)), result.notes());
+    }
+
+    /**
+     * Returns a proved result that says whether the kernel has confirmed it; any other result as it is. A proof that the kernel cannot
+     * confirm stays proved only if a finite instance satisfies the facts that the sorted encoding has added.
+     *
+     * @param sizes the constant sets that have a fixed number of elements
+     */
+    ProofResult attempted(ProofResult result, Map<String, Integer> sizes, Path module, List<Path> library,
             Consumer<ProofResult.Judged> each) {
         if (result.verdict() != ProofVerdict.PROVED) {
             return result;
         }
+        // The result lists these kinds and sizes among what it relies on.
+        InvarianceClaim claim = claim();
+        for (Map.Entry<String, Kind> kind : induction.inferred().entrySet()) {
+            claim = claim.assuming(kind.getKey(), constant -> KindFormula.of(constant, kind.getValue()));
+        }
+        for (Map.Entry<String, Integer> size : sizes.entrySet()) {
+            claim = claim.assuming(size.getKey(), constant -> hasSize(constant, size.getValue()));
+        }
+        List<String> open = new ArrayList<>();
+        Stream<String> listed = result.rests().stream().skip(1);
+        if (proves(claim, (lemma, proved) -> proved || !open.add(lemma))) {
+            // The sorted encoding names an unnamed assumption by its line and column, and the kernel by its line.
+            Stream<String> unlisted = assumptions(claim)
+                    .filter(name -> result.rests().stream().noneMatch(known -> known.startsWith("ASSUME " + name + ":")));
+            return new ProofResult(result.module(), result.obligations(),
+                    rests(result, Stream.of(KERNEL), Stream.concat(listed, unlisted)), result.notes());
+        }
+        String unconfirmed = "The kernel found no proof that " + (open.isEmpty() ? "the theorems hold" : open.get(0));
+        List<String> rests = rests(result, Stream.of("the sorted encoding (unconfirmed)"), listed);
+        AddedFacts.Result facts = AddedFacts.test(induction, module, library);
+        if (facts instanceof AddedFacts.Satisfied satisfied) {
+            String note = "Unconfirmed: %s. The facts that the sorted encoding adds were tested on %d states and %d steps of a finite instance. %s"
+                    .formatted(unconfirmed, satisfied.states(), satisfied.steps(), ADVICE);
+            return new ProofResult(result.module(), result.obligations(), rests, Stream.concat(result.notes().stream(), Stream.of(note)).toList());
+        }
+        String reason = facts instanceof AddedFacts.Contradicted wrong
+                ? "The sorted encoding assumes " + wrong.fact() + ", which is false in " + wrong.state() + ". This is an error in Synod"
+                : "No finite instance was found on which to test the sorted encoding. Put a TLC model beside the module: X.cfg, or MCX.tla "
+                        + "and MCX.cfg, for a module X";
+        ProofResult.Judged doubt = new ProofResult.Judged("the proof is confirmed", "", "", ProofVerdict.UNKNOWN, unconfirmed + ". " + reason,
+                Optional.empty());
+        each.accept(doubt);
+        return new ProofResult(result.module(), Stream.concat(result.obligations().stream(), Stream.of(doubt)).toList(), rests, result.notes());
+    }
+
+    private InvarianceClaim claim() {
         ResolvedSpec spec = induction.specification().resolved();
-        InvarianceClaim claim = InvarianceClaim.of(spec, (Definition) Objects.requireNonNull(spec.names().get(invariant)));
+        return InvarianceClaim.of(spec, spec.definition(invariant).orElseThrow());
+    }
+
+    private boolean proves(InvarianceClaim claim, BiPredicate<String, Boolean> each) {
         LeafProof proof = new LeafProof(claim.leaf());
-        List<ProofResult.Judged> obligations = new ArrayList<>(result.obligations());
-        BiConsumer<String, Boolean> report = (name, proved) -> {
-            obligations.add(new ProofResult.Judged("the kernel confirms that " + name, "", "",
-                    proved ? ProofVerdict.PROVED : ProofVerdict.UNKNOWN, proved ? "" : OPEN, Optional.empty()));
-            each.accept(obligations.get(obligations.size() - 1));
-        };
-        InductionSearch.prove(proof, Proposal.of(claim.invariant(), induction, invariant), cache, limit, report);
-        report.accept("the theorems hold", proof.isProved());
-        List<String> rests = new ArrayList<>(List.of(result.rests().get(0), "the kernel"));
-        claim.leaf().facts().stream().map(Fact::source).filter(Objects::nonNull)
-                .map(source -> source.kind() == Fact.Kind.LIBRARY ? source.position().module() + " (trusted)" : source.name()).distinct()
-                .forEach(rests::add);
-        return new ProofResult(result.module(), obligations, rests, result.notes());
+        InductionSearch.prove(proof, Proposal.of(claim.invariant(), induction, invariant), cache, limit.multipliedBy(PATIENCE), each);
+        return proof.isProved();
+    }
+
+    /** Returns that a set consists of some new constants, which all differ. */
+    private static Term hasSize(Term set, int size) {
+        List<Term> elements = Stream.generate(() -> Terms.fresh("element")).limit(size).toList();
+        Stream<Term> different = IntStream.range(0, size).boxed()
+                .flatMap(i -> elements.subList(0, i).stream().map(other -> Terms.not(Terms.eq(other, elements.get(i)))));
+        return Terms.of(Op.AND, Stream.concat(Stream.of(Terms.eq(set, Terms.of(Op.SET, elements))), different).toList());
+    }
+
+    private static Stream<String> assumptions(InvarianceClaim claim) {
+        return claim.leaf().facts().stream().map(Fact::source).filter(Objects::nonNull).map(Fact.Source::name);
+    }
+
+    /** Returns what a proof relies on: the solver, which every result names first, then Synod's own part, then the assumptions. */
+    private static List<String> rests(ProofResult result, Stream<String> trusted, Stream<String> assumptions) {
+        return Stream.of(Stream.of(result.rests().get(0)), trusted, assumptions).flatMap(some -> some).distinct().toList();
     }
 }

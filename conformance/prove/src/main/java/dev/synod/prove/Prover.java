@@ -119,8 +119,8 @@ public final class Prover {
     }
 
     /**
-     * Returns a prover like this one for which {@link #prove} succeeds only if the kernel that checks written proofs proves the theorems
-     * too. That is slower and succeeds less often, but far less code has to be trusted.
+     * Returns a prover like this one for which {@link #prove} succeeds only if the kernel confirms the proof from the module's own
+     * assumptions. By default the kernel also takes the inferred types of constants as assumptions, and a proof may be marked as unconfirmed.
      */
     public Prover kernelOnly() {
         return new Prover(cache, limit, replaced, without, sizes, whole, invariant, true);
@@ -147,7 +147,11 @@ public final class Prover {
             result = Retesting.consistent(result, induction, module, library, each);
             result = new StepLemmas(induction, limit, cache, kernelOnly).added(result, invariant, each);
             result = refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
-            return kernelOnly ? Confirmation.confirmed(result, induction, invariant, cache, limit, each) : result;
+            Confirmation confirmation = new Confirmation(induction, invariant, cache, limit);
+            if (kernelOnly) {
+                return confirmation.required(result, each);
+            }
+            return refuting ? confirmation.attempted(result, sizes, module, library, each) : result;
         } catch (UntranslatableException e) {
             ProofResult.Judged judged = new ProofResult.Judged("the specification has a translation", "", "", ProofVerdict.UNKNOWN,
                     e.place() + " " + e.getMessage(), Optional.empty());

@@ -149,6 +149,7 @@ final class Suggesting {
             }, false);
         }
         List<String> all = conjuncts(inference);
+        proved = proved && isConfirmed(file, all);
         return new Suggestion(all.stream().filter(text -> !given.contains(text)).toList(),
                 (int) Math.min(Integer.MAX_VALUE, inference.tried()),
                 inference.survivors(), all, proved ? Optional.empty() : open, proved,
@@ -202,6 +203,15 @@ final class Suggesting {
                         .filter(each -> each.verdict() != ProofVerdict.PROVED).findFirst();
             }
         });
+    }
+
+    /** Returns whether the proof with an invariant passes the checks that follow any automatic proof. */
+    private boolean isConfirmed(Path file, List<String> conjuncts) {
+        Induction induction = induction(file, conjuncts);
+        induction.translate(Context::new, null, true).logic.z3.close();
+        ProofResult proved = new ProofResult(NAME, List.of(), List.of("the solver"), List.of());
+        return new Confirmation(induction, NAME, null, limit).attempted(proved, Map.of(), module, folders, each -> { })
+                .verdict() == ProofVerdict.PROVED;
     }
 
     private Induction induction(Path file, List<String> conjuncts) {

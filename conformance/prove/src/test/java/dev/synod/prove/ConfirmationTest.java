@@ -110,7 +110,7 @@ class ConfirmationTest {
         Map<String, Kind> wrong = Map.of("count", new Kind.Fun(new Kind.Thing(0), Kind.Simple.BOOL));
 
         InductionSearch.prove(proof, new Proposal(Map.of("Invariant", claim.invariant()), Map.of(), wrong), null,
-                Duration.ofMillis(valid ? 4000 : 200), (lemma, proved) -> { });
+                Duration.ofMillis(valid ? 4000 : 200), (lemma, proved) -> proved);
 
         assertThat(proof.isProved()).isEqualTo(valid);
     }

@@ -28,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,6 +49,7 @@ public final class Encoder {
             Map.entry(Op.APPEND, "append"), Map.entry(Op.CONCAT, "cat"), Map.entry(Op.TAIL, "tail"), Map.entry(Op.SUB_SEQ, "subseq"),
             Map.entry(Op.RANGE, "range"), Map.entry(Op.STRING, "strings"));
     private static final Map<Op, String> ARITHMETIC = Map.of(Op.PLUS, "+", Op.MINUS, "-", Op.TIMES, "*", Op.DIV, "div", Op.MOD, "mod");
+    private static final Map<Op, String> NONLINEAR = Map.of(Op.TIMES, "product", Op.MOD, "remainder");
     private static final int CHOICES = 6;
 
     private final Style style;
@@ -80,6 +82,9 @@ public final class Encoder {
                 encoder.script.add(form("isint", encoder.term(number)));
                 encoder.integers.add(number);
             }
+            if (style.has(Option.CLAUSES) && fact.is(Op.IN) && !isNumbers(fact.arg(1))) {
+                encoder.script.add(form("stated", encoder.term(fact.arg(0)), encoder.term(fact.arg(1))));
+            }
         }
         encoder.extensional = style.has(Option.EXTENSIONAL);
         facts.forEach(fact -> encoder.script.add(encoder.formula(fact, 1)));
@@ -96,7 +101,8 @@ public final class Encoder {
         if (encoder.strings.size() > 1) {
             encoder.script.add(Script.form("distinct", List.copyOf(encoder.strings)));
         }
-        return encoder.script.text();
+        return encoder.script.text(!style.has(Option.CLAUSES) || style.has(Option.LIBERAL)
+                || encoder.constructors.stream().anyMatch(c -> c.is(Op.FUNCTION) && c.arg(0).is(Op.RANGE)));
     }
 
     private static String form(String head, String... args) {
@@ -147,6 +153,8 @@ public final class Encoder {
             return isInteger(x) ? "true" : form("isint", term(x));
         } else if (set.is(Op.IF)) {
             return formula(byCases(set, branch -> in(x, branch)), polarity);
+        } else if (style.has(Option.CLAUSES) && SetTheory.staysFolded(x, set)) {
+            return form("mem", term(x), term(set));
         } else if (set.op().isSet() && (style.has(Option.INLINE) || set.is(Op.NAT) || set.is(Op.BOOLEAN))) {
             return formula(SetTheory.member(x, set, polarity > 0), polarity);
         } else if (set.is(Op.RANGE)) {
@@ -231,6 +239,47 @@ public final class Encoder {
                 : quantified(t, polarity);
     }
 
+    private String clause(Clause clause, int polarity) {
+        if (clause.variables().isEmpty()) {
+            return formula(clause.matrix(), polarity);
+        }
+        List<String> guards = new ArrayList<>();
+        for (Term premise : clause.premises()) {
+            if (premise.is(Op.IN) && isNumbers(premise.arg(1)) && clause.variables().contains(premise.arg(0))) {
+                guards.add(form("isint", term(premise.arg(0))));
+                integers.add(premise.arg(0));
+            }
+        }
+        String matrix = form("=>", junction(true, guards), formula(clause.matrix(), polarity));
+        Triggers triggers = new Triggers(clause, this::isComputed);
+        Set<String> attributes = new LinkedHashSet<>();
+        // Comparing two sizes gives new elements, each of which would give a new size.
+        boolean counts = !style.has(Option.LIBERAL) && clause.conclusion().has(term -> Counting.symbol(term) != null && !term.isGround());
+        triggers.selective().forEach(trigger -> attributes.add(pattern(trigger, term -> counts && triggers.isBound(term))));
+        if (style.has(Option.FOCUSED) || style.has(Option.LIBERAL)) {
+            boolean focused = style.has(Option.FOCUSED);
+            triggers.separate(focused).forEach(trigger -> attributes.add(pattern(trigger, term -> focused && triggers.isBound(term))));
+        }
+        attributes.add(" :weight " + clause.weight());
+        // Another clause of the formula has the same variables, perhaps without these premises.
+        clause.variables().forEach(integers::remove);
+        return form("forall", declared(clause.variables()), "(! " + matrix + String.join("", attributes) + ")");
+    }
+
+    /**
+     * Returns a trigger as an attribute.
+     *
+     * @param stated which memberships match only those that are facts of the sequent
+     */
+    private String pattern(List<Term> trigger, Predicate<Term> stated) {
+        return trigger.stream().map(t -> {
+            if (!t.is(Op.IN)) {
+                return term(t);
+            }
+            return isNumbers(t.arg(1)) ? form("isint", term(t.arg(0))) : form(stated.test(t) ? "stated" : "mem", term(t.arg(0)), term(t.arg(1)));
+        }).collect(Collectors.joining(" ", " :pattern (", ")"));
+    }
+
     private String quantified(Term t, int polarity) {
         Term simpler = style.has(Option.INLINE) ? SetTheory.distributed(t) : null;
         if (simpler != null) {
@@ -238,6 +287,11 @@ public final class Encoder {
         }
         boolean universal = t.is(Op.ALL);
         boolean instantiated = polarity != (universal ? -1 : 1);
+        if (instantiated && style.has(Option.CLAUSES)) {
+            String all = junction(true, Clause.of(universal ? t : Terms.not(t), this::variable).stream()
+                    .map(each -> clause(each, Math.abs(polarity))).toList());
+            return universal ? all : form("not", all);
+        }
         List<String> declared = new ArrayList<>();
         List<String> guards = new ArrayList<>();
         StringBuilder attributes = new StringBuilder();
@@ -296,12 +350,17 @@ public final class Encoder {
 
     private boolean isComputed(Term t) {
         return !style.has(Option.SYMBOLIC) && switch (t.op()) {
-            case PLUS, MINUS, TIMES -> isInteger(t.arg(0)) && isInteger(t.arg(1));
+            case PLUS, MINUS, TIMES -> isInteger(t.arg(0)) && isInteger(t.arg(1)) && !isNonlinear(t);
             case DIV, MOD -> isInteger(t.arg(0)) && t.arg(1).label() instanceof BigInteger divisor && divisor.signum() > 0;
             case POWER -> isInteger(t.arg(0)) && t.arg(1).label() instanceof BigInteger exponent && exponent.signum() > 0
                     && exponent.bitLength() <= (t.arg(0).is(Op.NUMBER) ? 8 : 3);
             default -> false;
         };
+    }
+
+    private boolean isNonlinear(Term t) {
+        return style.has(Option.LINEAR) && NONLINEAR.containsKey(t.op()) && !t.arg(1).is(Op.NUMBER)
+                && !(t.is(Op.TIMES) && t.arg(0).is(Op.NUMBER));
     }
 
     /** Returns a term of sort Int that is the value if that is an integer. */
@@ -356,7 +415,8 @@ public final class Encoder {
             } else if (t.is(Op.APPLY) && t.isGround() && t.arg(0).is(Op.FUNCTION) && constructors.add(t)) {
                 undefined.add(t);
             }
-            return Script.form(FIXED.get(t.op()), t.args().stream().map(this::term).toList());
+            return Script.form(Objects.requireNonNull((isNonlinear(t) ? NONLINEAR : FIXED).get(t.op())),
+                    t.args().stream().map(this::term).toList());
         }
         List<Term> parts = new ArrayList<>();
         Term shape = Terms.lift(t, part -> true, parts);
@@ -364,8 +424,12 @@ public final class Encoder {
             construct(t);
         }
         String name = t.is(Op.CALL) ? t.name().toString() : t.op().name().toLowerCase(Locale.ROOT);
-        String function = script.function(List.of("function", shape), name, parts.size());
+        String counting = Counting.symbol(t);
+        String function = counting != null ? counting : script.function(List.of("function", shape), name, parts.size());
         List<String> arguments = parts.stream().map(this::term).toList();
+        if (counting != null && style.has(Option.CLAUSES)) {
+            script.add(Counting.marker(t.arg(0), arguments.get(0), style.has(Option.LIBERAL)));
+        }
         if (t.is(Op.CALL) && style.has(Option.EXTENSIONAL)) {
             comparisons.note(function, parts, arguments);
         } else if (t.is(Op.FUNCTION) && t.isGround() && style.has(Option.EXTENSIONAL)) {
@@ -424,9 +488,16 @@ public final class Encoder {
         switch (c.op()) {
             case TUPLE, RECORD -> {
                 List<Term> keys = SetTheory.keys(c);
-                axiom(c, and(SetTheory.hasShape(c, c),
-                        Terms.of(Op.AND, IntStream.range(0, keys.size()).mapToObj(i ->
-                                eq(Terms.of(Op.APPLY, c, keys.get(i)), args.get(i))).toList())));
+                Term components = Terms.of(Op.AND, IntStream.range(0, keys.size())
+                        .mapToObj(i -> eq(Terms.of(Op.APPLY, c, keys.get(i)), args.get(i))).toList());
+                if (style.has(Option.CLAUSES) && !style.has(Option.EXTENSIONAL)) {
+                    // Most tuples are only keys, and the axioms of sequences would apply to each.
+                    axiom(c, components);
+                    axiom(c, List.of(), formula(SetTheory.hasShape(c, c), 1), Stream.of("isfcn", "dom", "isseq", "len")
+                            .limit(c.is(Op.TUPLE) ? 4 : 2).map(test -> form(test, term(c))).toList());
+                } else {
+                    axiom(c, and(SetTheory.hasShape(c, c), components));
+                }
             }
             case FUNCTION -> {
                 axiom(c, and(Terms.of(Op.IS_FUNCTION, c), eq(Terms.of(Op.DOMAIN, c), args.get(0))));
@@ -437,11 +508,16 @@ public final class Encoder {
                 axiom(c, List.of(x), formula(implies(in(x, args.get(0)), eq(apply(c, x), Terms.open(c, x))), 1), patterns);
             }
             case APPLY -> axiom(c, implies(in(args.get(1), args.get(0).arg(0)), eq(c, Terms.open(args.get(0), args.get(1)))));
-            case CHOOSE -> axiom(c, implies(Terms.of(Op.EXISTS, c.body()), Terms.open(c, c)));
+            case CHOOSE -> {
+                Term possible = Terms.of(Op.EXISTS, c.body());
+                boolean simplify = style.has(Option.CLAUSES) && c.isGround();
+                axiom(c, implies(simplify ? new Simplifier(List.of()).simplified(possible) : possible, Terms.open(c, c)));
+            }
             case CASE -> axiom(c, implies(Terms.of(Op.OR, IntStream.range(0, args.size() / 2).mapToObj(i -> args.get(2 * i)).toList()),
                     Terms.of(Op.OR, IntStream.range(0, args.size() / 2).mapToObj(i -> and(args.get(2 * i), eq(c, args.get(2 * i + 1))))
                             .toList())));
-            case SELECT_SEQ -> axiom(c, SetTheory.selection(c));
+            case SELECT_SEQ -> axiom(c, style.has(Option.CLAUSES) ? and(SetTheory.selection(c), SetTheory.selectionOfDistinct(c))
+                    : SetTheory.selection(c));
             default -> defineSet(c, x);
         }
     }
@@ -454,6 +530,9 @@ public final class Encoder {
         if (c.is(Op.SEQ) && style.has(Option.EXTENSIONAL)) {
             // Lemmas about the elements of Seq(S) then apply to constructed sequences too.
             patterns.add(form("isseq", term(x)));
+        } else if (style.has(Option.CLAUSES) && SetTheory.staysFolded(x, c) && c.has(part -> Counting.symbol(part) != null)) {
+            // A set whose size is known may be a quorum.
+            patterns.add(form("card", term(x)));
         } else if (c.is(Op.INT)) {
             axiom(c, List.of(x), form("=", member, form("isint", term(x))), patterns);
             return;

@@ -72,7 +72,12 @@ final class Script {
         assertions.append("(assert ").append(formula).append(")\n");
     }
 
-    String text() {
+    /**
+     * Returns the script.
+     *
+     * @param costly whether to include the axioms that are marked as costly
+     */
+    String text(boolean costly) {
         Set<String> used = words(assertions.toString());
         int before = 0;
         while (before < used.size()) {
@@ -80,6 +85,7 @@ final class Script {
             AXIOMS.stream().filter(block -> !Collections.disjoint(block.declared(), used)).forEach(block -> used.addAll(block.used()));
         }
         Map<Boolean, String> fixed = AXIOMS.stream().filter(block -> !Collections.disjoint(block.declared(), used))
+                .filter(block -> costly || !block.declared().contains("costly"))
                 .flatMap(block -> block.lines().stream()).collect(Collectors.partitioningBy(line -> line.startsWith("(declare"),
                         Collectors.mapping(line -> line + "\n", Collectors.joining())));
         return "(declare-sort U 0)\n" + fixed.get(true) + declarations + fixed.get(false) + assertions;

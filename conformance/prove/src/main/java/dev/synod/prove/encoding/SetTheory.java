@@ -61,6 +61,11 @@ final class SetTheory {
         };
     }
 
+    /** Returns whether a membership, such as that of a quorum, is a better trigger than anything in its definition. */
+    static boolean staysFolded(Term x, Term set) {
+        return x.args().isEmpty() && !x.op().isSet() && set.is(Op.FILTER) && set.arg(0).is(Op.SUBSETS);
+    }
+
     static Term indices(Term sequence) {
         return Terms.of(Op.RANGE, number(1), Terms.of(Op.LEN, sequence));
     }
@@ -126,6 +131,15 @@ final class SetTheory {
             return Terms.of(junction, set.args().stream().map(over).toList());
         }
         return set.is(Op.IMAGE) ? overImage(quantified.op(), set, instance) : null;
+    }
+
+    /** Returns that {@code SelectSeq(s, Test)} repeats no element if {@code s} is a sequence that does not. */
+    static Term selectionOfDistinct(Term result) {
+        return implies(and(Terms.of(Op.IS_SEQUENCE, result.arg(0)), isInjective(result.arg(0))), isInjective(result));
+    }
+
+    private static Term isInjective(Term s) {
+        return all(i -> all(k -> implies(and(in(i, indices(s)), in(k, indices(s)), eq(apply(s, i), apply(s, k))), eq(i, k))));
     }
 
     /** Returns what is known of {@code SelectSeq(s, Test)}. */

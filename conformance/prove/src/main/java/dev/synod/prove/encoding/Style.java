@@ -13,6 +13,12 @@ public record Style(Set<Option> options) {
                     with(Option.INLINE, Option.MERGED, Option.SPARSE, Option.EXTENSIONAL),
             with(Option.NAMED), with(Option.INLINE, Option.EXTENSIONAL), with(Option.MERGED, Option.EXTENSIONAL));
 
+    /** The styles for the cases of an induction, which the {@link Simplifier} has prepared. */
+    public static final List<Style> INDUCTION = List.of(with(Option.INLINE, Option.CLAUSES, Option.LINEAR, Option.FOCUSED),
+            with(Option.INLINE, Option.CLAUSES, Option.LINEAR),
+            with(Option.INLINE, Option.CLAUSES, Option.LINEAR, Option.LIBERAL),
+            with(Option.INLINE, Option.CLAUSES, Option.LIBERAL, Option.EXTENSIONAL));
+
     /** One way in which encodings differ. */
     public enum Option {
         /** Membership in a constructed set is replaced by its definition, and not left to an axiom. */
@@ -30,7 +36,15 @@ public record Style(Set<Option> options) {
         /** Arithmetic on known integers also goes through functions on values, which triggers can match. */
         SYMBOLIC,
         /** Each quantified formula is also a proposition, so that equal ones cancel without being instantiated. */
-        NAMED
+        NAMED,
+        /** Universal formulas are split into clauses with chosen triggers, and the sizes of finite sets have axioms. */
+        CLAUSES,
+        /** With {@link #CLAUSES}, a clause is also instantiated for the values that facts put into the bounds of its variables. */
+        FOCUSED,
+        /** With {@link #CLAUSES}, it is also instantiated for all values in these bounds. */
+        LIBERAL,
+        /** Of a product or remainder of two unknown integers, little more is known than that it is an integer. */
+        LINEAR
     }
 
     private static Style with(Option... options) {

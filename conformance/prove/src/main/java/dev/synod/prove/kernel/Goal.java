@@ -2,16 +2,23 @@ package dev.synod.prove.kernel;
 
 import com.microsoft.z3.Context;
 import dev.synod.prove.encoding.Encoder;
+import dev.synod.prove.encoding.Simplifier;
 import dev.synod.prove.encoding.Style;
 import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Term;
+import dev.synod.prove.logic.Terms;
 import dev.synod.prove.obligations.Coalescing;
 import dev.synod.prove.solver.Z3;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +30,14 @@ public final class Goal {
     private final List<Goal> stronger = new ArrayList<>();
     private @Nullable List<Goal> parts;
     private @Nullable List<String> scripts;
+
+    /**
+     * A simplified case of a goal.
+     *
+     * @param translation gives the facts into which a fact of the whole goal has turned
+     */
+    public record Case(Goal goal, Function<Term, List<Term>> translation) {
+    }
 
     Goal(Sequent sequent) {
         this.sequent = sequent;
@@ -64,13 +79,62 @@ public final class Goal {
     }
 
     /**
+     * Returns cases that together imply this goal, one for each action among its facts. In each, the variables are replaced by the values
+     * that the action gives them, and all formulas are simplified.
+     */
+    public List<Case> byActions() {
+        Simplifier simplifier = new Simplifier(facts());
+        return covering(sequent.actions().stream().map(action -> simplified(action, simplifier)).toList());
+    }
+
+    /** Returns two simplified cases that together imply this goal: one in which a formula is true, and one in which it is not. */
+    public List<Case> byCases(Term formula) {
+        if (formula.loose() > 0 || !formula.isGround() || !formula.isRigid()) {
+            throw new IllegalArgumentException("not a closed first-order formula: " + formula);
+        }
+        Simplifier simplifier = new Simplifier(List.of());
+        return covering(Stream.of(formula, Terms.not(formula)).map(condition -> {
+            UnaryOperator<Term> given = term -> Simplifier.given(List.of(condition), term);
+            Case rest = simplified(sequent.translated(given).assuming(condition), simplifier);
+            return new Case(rest.goal(), fact -> flatMap(Terms.conjuncts(given.apply(fact)), rest.translation()));
+        }).toList());
+    }
+
+    private List<Case> covering(List<Case> cases) {
+        Goal whole = new Goal(sequent);
+        whole.parts = cases.stream().map(Case::goal).toList();
+        stronger.add(whole);
+        return cases;
+    }
+
+    private static Case simplified(Sequent sequent, Simplifier simplifier) {
+        UnaryOperator<Term> first = substitution(sequent, simplifier);
+        // Simplifying a guard such as x \in {e} gives a further equation.
+        Sequent once = sequent.translated(first);
+        UnaryOperator<Term> second = substitution(once, simplifier);
+        Sequent twice = once.translated(second);
+        List<Term> facts = Stream.concat(simplifier.namedDomains().stream(), twice.facts().stream()).toList();
+        return new Case(new Goal(new Sequent(facts, Simplifier.given(twice.facts(), twice.goal())).opened()),
+                fact -> flatMap(Terms.conjuncts(first.apply(fact)), part -> Terms.conjuncts(second.apply(part))));
+    }
+
+    private static List<Term> flatMap(List<Term> terms, Function<Term, List<Term>> function) {
+        return terms.stream().flatMap(term -> function.apply(term).stream()).toList();
+    }
+
+    private static UnaryOperator<Term> substitution(Sequent sequent, Simplifier simplifier) {
+        Map<Name, Term> values = sequent.assignments();
+        return formula -> simplifier.simplified(Terms.substitute(formula, values));
+    }
+
+    /**
      * Gives the goal to the solver, and returns whether the solver has finished in time.
      *
      * @param models  whether quantifiers are instantiated from candidate models too, and not only by triggers
      * @param context a context to reuse; null for a new one
      */
     public boolean solve(Style style, boolean models, @Nullable Context context, Duration limit) {
-        String script = encoded(style);
+        String script = (style.has(Style.Option.LINEAR) ? Z3.LINEAR : "") + encoded(style);
         return Deadline.within(limit, () -> {
             if (context == null ? Z3.refutes(script, models) : Z3.refutesAgain(context, script, models)) {
                 scripts = List.of(script);

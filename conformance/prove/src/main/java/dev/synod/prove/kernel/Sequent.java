@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -109,6 +110,51 @@ record Sequent(List<Term> facts, Term goal) {
             Term same = Terms.eq(Terms.open(goal.arg(0), x), Terms.open(goal.arg(1), x));
             return List.of(new Sequent(facts, implies(Terms.in(x, goal.arg(0).arg(0)), same)).opened());
         }
+        return cases().stream().map(Sequent::opened).toList();
+    }
+
+    /** Returns sequents with the same goal that together imply this one, one for each action among the facts. */
+    List<Sequent> actions() {
+        List<Sequent> cases = cases();
+        if (cases.isEmpty()) {
+            return List.of(this);
+        }
+        return cases.stream().flatMap(each -> each.translated(UnaryOperator.identity()).actions().stream()).toList();
+    }
+
+    /** Applies a function to the goal and to each fact, and takes the facts apart. */
+    Sequent translated(UnaryOperator<Term> translation) {
+        List<Term> all = new ArrayList<>();
+        facts.forEach(fact -> assume(translation.apply(fact), all));
+        all.removeIf(fact -> fact.is(Op.TRUE));
+        return new Sequent(all, translation.apply(goal));
+    }
+
+    Sequent assuming(Term fact) {
+        return new Sequent(Stream.concat(facts.stream(), Stream.of(fact)).toList(), goal);
+    }
+
+    /** Returns the values that equations among the facts give to names. */
+    Map<Name, Term> assignments() {
+        Map<Name, Term> values = new HashMap<>();
+        facts.stream().filter(fact -> fact.is(Op.EQ)).forEach(fact -> assign(fact.arg(0), fact.arg(1), values));
+        return values;
+    }
+
+    private static void assign(Term left, Term right, Map<Name, Term> values) {
+        if (left.is(Op.TUPLE) && right.is(Op.TUPLE) && left.args().size() == right.args().size()) {
+            IntStream.range(0, left.args().size()).forEach(i -> assign(left.arg(i), right.arg(i), values));
+        } else if (left.is(Op.CALL) && left.args().isEmpty() && !values.containsKey(left.name())) {
+            Map<Name, Term> one = Map.of(left.name(), Terms.substitute(right, values));
+            if (one.values().stream().noneMatch(value -> value.has(left::equals))) {
+                values.replaceAll((name, value) -> Terms.substitute(value, one));
+                values.putAll(one);
+            }
+        }
+    }
+
+    /** Returns a sequent for each disjunct of a fact about the next state; none if there is no such fact. */
+    private List<Sequent> cases() {
         for (int i = facts.size() - 1; i >= 0; i--) {
             Term fact = facts.get(i);
             // Only the disjunctions of actions are worth a run of the solver for each case.
@@ -116,8 +162,7 @@ record Sequent(List<Term> facts, Term goal) {
                 List<Term> others = facts.stream().filter(other -> !other.equals(fact)).toList();
                 List<Term> cases = fact.is(Op.OR) ? fact.args()
                         : List.of(and(fact.arg(0), fact.arg(1)), and(not(fact.arg(0)), fact.arg(2)));
-                return cases.stream().map(each -> new Sequent(Stream.concat(others.stream(), Stream.of(each)).toList(), goal).opened())
-                        .toList();
+                return cases.stream().map(each -> new Sequent(Stream.concat(others.stream(), Stream.of(each)).toList(), goal)).toList();
             }
         }
         return List.of();

@@ -145,7 +145,7 @@ public final class Terms {
 
     /** Replaces names by terms, and operators by lambdas. */
     public static Term substitute(Term term, Map<Name, Term> values) {
-        return substitute(term, values, 0);
+        return values.isEmpty() ? term : substitute(term, values, 0);
     }
 
     private static Term substitute(Term term, Map<Name, Term> values, int depth) {

@@ -8,22 +8,24 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The temporal theorems of a module for automatic induction, as one leaf. Its facts are the module's assumptions and some bundled theorems.
+ * The temporal theorems of a module for automatic induction, as one leaf. Its facts are the module's assumptions.
  *
  * @param invariant the name of the module's invariant, which the leaf may unfold
  */
 @NullMarked
 public record InvarianceClaim(Leaf leaf, Term invariant) {
-    private static final Set<String> FINITE_SETS = Set.of("FS_CardinalityType", "FS_EmptySet", "FS_Singleton", "FS_AddElement",
-            "FS_RemoveElement", "FS_Subset", "FS_MajoritiesIntersect");
-
     /** Returns the claim of a module. Of the modules that it extends, only the theorems {@code Spec => []P} count. */
     public static InvarianceClaim of(ResolvedSpec spec, Definition invariant) {
         Walk.Statements statements = Walk.statements(spec, invariant);
@@ -40,14 +42,34 @@ public record InvarianceClaim(Leaf leaf, Term invariant) {
             } else if (kind == Fact.Kind.ASSUMPTION && formula != null) {
                 facts.add(fact);
                 collect(formula, definitions);
-            } else if (kind == Fact.Kind.LIBRARY && formula != null && FINITE_SETS.contains(fact.label())) {
-                facts.add(fact);
             }
         }
         Term goal = theorems.isEmpty() ? Terms.FALSE : Terms.of(Op.AND, theorems);
         collect(goal, definitions);
         return new InvarianceClaim(new Leaf("", "", Position.NONE, statements.scope(), facts, List.of(), definitions, Set.of(), goal, "",
                 false), statements.defined());
+    }
+
+    /**
+     * Returns this claim under a further assumption about a constant, which the caller must report with the result.
+     *
+     * @param property gives the assumption for the constant
+     */
+    public InvarianceClaim assuming(String constant, UnaryOperator<Term> property) {
+        Set<Term> uses = new LinkedHashSet<>();
+        Stream.concat(Stream.of(leaf.goal(), invariant), leaf.facts().stream().map(Fact::formula).filter(Objects::nonNull))
+                .forEach(formula -> leaf.expand(formula).visit(part -> {
+                    if (part.is(Op.CALL) && part.args().isEmpty() && part.name().symbol() instanceof Symbol.Declared declared
+                            && !declared.isVariable() && declared.name().equals(constant)) {
+                        uses.add(part);
+                    }
+                }));
+        if (uses.size() != 1) {
+            return this;
+        }
+        List<Fact> facts = new ArrayList<>(leaf.facts());
+        facts.add(new Fact("the type of " + constant, property.apply(uses.iterator().next()), Fact.Extent.EVERYWHERE, null, Position.NONE));
+        return new InvarianceClaim(leaf.from(facts, leaf.definitions()), invariant);
     }
 
     private static boolean isInvariance(Term formula) {

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -34,8 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Proposes to the kernel the lemmas by which theorems {@code Spec => []P} follow from an inductive invariant. */
 @NullMarked
 public final class InductionSearch {
-    private static final String ASSUMPTIONS = "the quantified assumptions";
-    private static final String LIBRARY = "the library";
+    private static final String RECURSION = "the assumptions about recursive functions";
 
     private final LeafProof proof;
     private final Proposal invariant;
@@ -80,9 +79,9 @@ public final class InductionSearch {
      * Tries to complete the proof of a conjunction of theorems about one specification.
      *
      * @param limit the processor time for each case of a lemma
-     * @param each  receives the description of each lemma about the invariant, and whether it is proved
+     * @param each  receives the description of each lemma about the invariant, and whether it is proved; returns whether to go on
      */
-    public static void prove(LeafProof proof, Proposal invariant, @Nullable Path cache, Duration limit, BiConsumer<String, Boolean> each) {
+    public static void prove(LeafProof proof, Proposal invariant, @Nullable Path cache, Duration limit, BiPredicate<String, Boolean> each) {
         ExecutorService pool = Search.pool();
         try {
             new InductionSearch(proof, invariant, cache, limit, pool).prove(each);
@@ -91,7 +90,7 @@ public final class InductionSearch {
         }
     }
 
-    private void prove(BiConsumer<String, Boolean> each) {
+    private void prove(BiPredicate<String, Boolean> each) {
         List<Lemma> ofTypes = inductiveTypes();
         Map<String, Term> known = new LinkedHashMap<>();
         List<Lemma> lemmas = new ArrayList<>();
@@ -105,14 +104,16 @@ public final class InductionSearch {
                 known.put(name(property), property);
             }
         }
-        Map<String, Term> before = typed(known);
-        types.forEach((name, type) -> before.put(name + "'", Terms.prime(type)));
+        Map<String, Term> earlier = new LinkedHashMap<>();
         invariant.conjuncts().forEach((name, conjunct) -> {
-            lemmas.add(start("every step preserves " + name, name, before, steps, Terms.prime(conjunct), limit));
-            before.put(name + "'", Terms.prime(conjunct));
+            Map<String, Term> premises = typed(known);
+            hints(name).forEach(hint -> hint.stream().sorted().filter(earlier::containsKey)
+                    .forEach(other -> premises.put(other, earlier.get(other))));
+            lemmas.add(start("every step preserves " + name, name, premises, steps, Terms.prime(conjunct), limit));
+            earlier.put(name + "'", Terms.prime(conjunct));
         });
-        lemmas.forEach(lemma -> each.accept(lemma.description(), lemma.proved().join()));
-        if (lemmas.stream().allMatch(lemma -> lemma.proved().join())) {
+        if (lemmas.stream().allMatch(lemma -> each.test(lemma.description(), lemma.proved().join()))
+                && lemmas.stream().allMatch(lemma -> lemma.proved().join())) {
             List<LeafProof> cited = Stream.concat(ofTypes.stream(), lemmas.stream()).map(Lemma::proof).toList();
             Deadline.within(limit, () -> proof.byTemporalLogic(cited), false);
         }
@@ -153,14 +154,15 @@ public final class InductionSearch {
      */
     private Lemma start(String description, String about, Map<String, Term> optional, List<Term> given, Term conclusion, Duration time) {
         Map<String, Term> premises = new LinkedHashMap<>(optional);
-        LeafProof lemma = proof.lemma(
-                implies(Terms.of(Op.AND, Stream.concat(premises.values().stream(), given.stream()).toList()), conclusion));
+        // The second conjunct keeps the conclusion whole until the actions are split, so that it is recognised among the premises.
+        LeafProof lemma = proof.lemma(implies(Terms.of(Op.AND, Stream.concat(premises.values().stream(), given.stream()).toList()),
+                Terms.and(conclusion, Terms.TRUE)));
         Set<String> typed = Set.copyOf(types.keySet());
         return new Lemma(description, about, lemma, CompletableFuture.supplyAsync(() -> {
             try {
                 for (LeafProof.FirstOrder form : lemma.firstOrder(List.of(Set.of(Op.ENABLED)))) {
                     Goal goal = form.with(List.of());
-                    if ((cache == null || !lemma.recall(cache)) && selection(form, about, premises, typed).prove(goal, time)
+                    if ((cache == null || !lemma.recall(cache)) && selection(form, about, premises, typed, time).prove(goal)
                             && cache != null) {
                         lemma.remember(cache);
                     }
@@ -172,30 +174,37 @@ public final class InductionSearch {
         }, pool));
     }
 
-    private FactSelection selection(LeafProof.FirstOrder form, String about, Map<String, Term> premises, Set<String> typed) {
+    private FactSelection selection(LeafProof.FirstOrder form, String about, Map<String, Term> premises, Set<String> typed,
+            Duration time) {
         Map<String, Set<Term>> facts = new LinkedHashMap<>();
         premises.forEach((name, formula) -> facts.put(name, new HashSet<>(Terms.conjuncts(form.translation(formula)))));
+        Set<String> assumptions = new HashSet<>();
         for (Fact fact : proof.leaf().facts()) {
-            boolean library = fact.source() != null && fact.source().kind() == Fact.Kind.LIBRARY;
-            Terms.conjuncts(form.translation(Objects.requireNonNull(fact.formula()))).stream()
-                    .filter(part -> library || part.has(inner -> inner.is(Op.ALL)))
-                    .forEach(facts.computeIfAbsent(library ? LIBRARY : ASSUMPTIONS, name -> new HashSet<>())::add);
+            for (Term part : Terms.conjuncts(form.translation(Objects.requireNonNull(fact.formula())))) {
+                // A recursive function gives the solver instances without end.
+                String name = part.has(inner -> inner.is(Op.CHOOSE) && inner.body().is(Op.EQ)) ? RECURSION : fact.label();
+                if (part.has(inner -> inner.is(Op.ALL) || inner.is(Op.EXISTS) || inner.is(Op.CHOOSE))) {
+                    assumptions.add(name);
+                    facts.computeIfAbsent(name, key -> new HashSet<>()).add(part);
+                }
+            }
         }
+        assumptions.remove(RECURSION);
         // The first conjunct usually gives the types.
-        Set<String> usual = union(Set.of(about), invariant.conjuncts().keySet().stream().limit(1).toList());
-        List<Set<String>> guesses = new ArrayList<>(List.of(usual));
-        invariant.hints().getOrDefault(about, List.of()).forEach(hint -> guesses.add(union(usual, hint)));
-        guesses.add(premises.keySet().stream().filter(name -> !name.endsWith("'") && !typed.contains(name))
-                .collect(Collectors.toSet()));
-        List<Set<String>> extras = new ArrayList<>(List.of(typed, union(typed, Set.of(ASSUMPTIONS)), Set.of(ASSUMPTIONS)));
-        if (form.whole().has(part -> part.is(Op.CALL) && part.name().toString().equals("Cardinality"))) {
-            extras.add(union(typed, Set.of(LIBRARY)));
-        }
-        Stream<Set<String>> likely = Stream.concat(extras.stream().flatMap(extra -> guesses.stream().map(names -> union(names, extra))),
-                Stream.of(Set.of(about), facts.keySet()));
-        facts.values().removeIf(Set::isEmpty);
+        Set<String> usual = union(union(typed, Set.of(about)), invariant.conjuncts().keySet().stream().limit(1).toList());
+        List<Set<String>> guesses = new ArrayList<>();
+        hints(about).forEach(hint -> guesses.add(union(usual, hint)));
+        guesses.add(union(usual, premises.keySet()));
+        List<Set<String>> likely = new ArrayList<>(List.of(usual));
+        guesses.forEach(guess -> likely.addAll(List.of(union(guess, assumptions), guess)));
+        likely.add(union(usual, assumptions));
         return new FactSelection(facts,
-                likely.map(names -> names.stream().filter(facts::containsKey).collect(Collectors.toSet())).distinct().toList());
+                likely.stream().map(names -> names.stream().filter(facts::containsKey).collect(Collectors.toSet())).distinct().toList(),
+                time);
+    }
+
+    private List<Set<String>> hints(String about) {
+        return invariant.hints().getOrDefault(about, List.of());
     }
 
     private static Set<String> union(Set<String> names, Collection<String> more) {

@@ -11,11 +11,10 @@ import dev.synod.prove.logic.Name;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
+import dev.synod.prove.obligations.induction.KindFormula;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,27 +32,35 @@ final class TypeGuesses {
      */
     static Map<String, Term> of(Term initial, Map<String, Kind> kinds) {
         Map<String, Term> guesses = new LinkedHashMap<>();
-        for (Term part : Terms.conjuncts(initial)) {
+        for (Term part : parts(initial)) {
             if ((part.is(Op.EQ) || part.is(Op.IN)) && isVariable(part.arg(0))) {
                 Term variable = part.arg(0);
                 Term value = part.arg(1);
-                if (isFunction(value)) {
+                if (part.is(Op.EQ) && value.is(Op.CALL) && value.loose() == 0 && kinds.get(variable.toString()) instanceof Kind.Fun) {
+                    guesses.put("the domain of " + variable,
+                            and(Terms.of(Op.IS_FUNCTION, variable), eq(Terms.of(Op.DOMAIN, variable), Terms.of(Op.DOMAIN, value))));
+                } else if (isFunction(value) && value.arg(0).loose() == 0) {
                     guesses.put("the domain of " + variable, hasDomain(variable, value));
                     Term inner = value.arg(1);
-                    if (isFunction(inner) && inner.arg(0).loose() == 0) {
+                    if (isFunction(inner) && inner.arg(0).loose() == 0 && !inner.arg(0).equals(Terms.of(Op.SET))) {
                         guesses.put("the inner domains of " + variable,
-                                each(value.arg(0), x -> hasDomain(Terms.apply(variable, x), inner)));
+                                all(x -> implies(in(x, value.arg(0)), hasDomain(Terms.apply(variable, x), inner))));
                     }
                 }
             }
         }
         initial.visit(part -> {
             Kind kind = isVariable(part) ? kinds.get(part.toString()) : null;
-            if (kind != null && !has(part, kind).equals(Terms.TRUE)) {
-                guesses.putIfAbsent("the type of " + part, has(part, kind));
+            if (kind != null && !KindFormula.of(part, kind).equals(Terms.TRUE)) {
+                guesses.putIfAbsent("the type of " + part, KindFormula.of(part, kind));
             }
         });
         return guesses;
+    }
+
+    /** Returns the conjuncts of a formula, also those under existential quantifiers. */
+    private static List<Term> parts(Term formula) {
+        return Terms.conjuncts(formula).stream().flatMap(part -> part.is(Op.EXISTS) ? parts(part.body()).stream() : Stream.of(part)).toList();
     }
 
     private static boolean isVariable(Term term) {
@@ -66,44 +73,5 @@ final class TypeGuesses {
 
     private static Term hasDomain(Term function, Term like) {
         return and(Terms.of(Op.IS_FUNCTION, function), eq(Terms.of(Op.DOMAIN, function), like.arg(0)));
-    }
-
-    private static Term has(Term value, Kind kind) {
-        if (kind instanceof Kind.SetOf set) {
-            return each(value, element -> has(element, set.element()));
-        } else if (kind instanceof Kind.Fun function) {
-            return every(Stream.of(Terms.of(Op.IS_FUNCTION, value), each(Terms.of(Op.DOMAIN, value),
-                    x -> every(Stream.of(has(x, function.argument()), has(Terms.apply(value, x), function.result()))))));
-        } else if (kind instanceof Kind.Seq sequence) {
-            return every(Stream.of(Terms.of(Op.IS_SEQUENCE, value),
-                    each(Terms.of(Op.DOMAIN, value), i -> has(Terms.apply(value, i), sequence.element()))));
-        } else if (kind instanceof Kind.Tuple tuple) {
-            List<Term> parts = IntStream.rangeClosed(1, tuple.parts().size()).mapToObj(i -> Terms.apply(value, Terms.number(i))).toList();
-            return shaped(value, Terms.of(Op.TUPLE, parts), tuple.parts());
-        } else if (kind instanceof Kind.Rec record) {
-            List<String> fields = List.copyOf(record.fields().keySet());
-            List<Term> parts = fields.stream().map(field -> Terms.apply(value, Terms.leaf(Op.TEXT, field))).toList();
-            return shaped(value, new Term(Op.RECORD, fields, parts, ""), List.copyOf(record.fields().values()));
-        } else if (kind instanceof Kind.OneOf choice) {
-            return Terms.of(Op.OR, choice.shapes().stream().map(shape -> has(value, shape)).toList());
-        } else if (kind instanceof Kind.Literal literal) {
-            return eq(value, Terms.leaf(Op.TEXT, literal.value()));
-        }
-        return kind == Kind.Simple.INT ? in(value, Terms.of(Op.INT))
-                : kind == Kind.Simple.BOOL ? in(value, Terms.of(Op.BOOLEAN)) : Terms.TRUE;
-    }
-
-    private static Term shaped(Term value, Term shape, List<Kind> kinds) {
-        return every(Stream.concat(Stream.of(eq(value, shape)),
-                IntStream.range(0, kinds.size()).mapToObj(i -> has(shape.arg(i), kinds.get(i)))));
-    }
-
-    private static Term each(Term set, UnaryOperator<Term> property) {
-        return property.apply(Terms.fresh("x")).equals(Terms.TRUE) ? Terms.TRUE : all(x -> implies(in(x, set), property.apply(x)));
-    }
-
-    private static Term every(Stream<Term> formulas) {
-        List<Term> parts = formulas.filter(formula -> !formula.equals(Terms.TRUE)).toList();
-        return parts.isEmpty() ? Terms.TRUE : Terms.of(Op.AND, parts);
     }
 }

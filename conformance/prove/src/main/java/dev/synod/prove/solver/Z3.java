@@ -15,6 +15,9 @@ import org.jspecify.annotations.NullMarked;
 /** Calls Z3 so that it keeps to the current {@link Deadline}. */
 @NullMarked
 public final class Z3 {
+    /** The first line of a script whose arithmetic is linear. Z3's older solver for arithmetic is about twice as fast on these. */
+    public static final String LINEAR = "; linear\n";
+    private static final int SIMPLEX = 2;
     private static final int POLL_MILLIS = 10;
     private static final int MEGABYTES = 4096;
     private static final ScheduledExecutorService WATCH = Executors.newSingleThreadScheduledExecutor(task -> {
@@ -89,6 +92,9 @@ public final class Z3 {
             Params params = context.mkParams();
             params.add("auto_config", false);
             params.add("mbqi", models);
+            if (script.startsWith(LINEAR)) {
+                params.add("arith.solver", SIMPLEX);
+            }
             params.add("max_memory", MEGABYTES);
             solver.setParameters(params);
             solver.fromString(script);

@@ -17,6 +17,10 @@
 ;; mem
 (declare-fun mem (U U) Bool)
 
+;; stated
+; True of all values. It marks the memberships that are facts of the obligation, for the triggers.
+(declare-fun stated (U U) Bool)
+
 ;; leq
 (declare-fun leq (U U) Bool)
 
@@ -62,6 +66,17 @@
              (= (- (num (modulo a y)) (num (modulo b y))) (- (num a) (num b) (num y)))))
      :pattern ((modulo a y) (modulo b y)))))
 
+;; product
+; A product and a remainder again, for styles without nonlinear arithmetic.
+(declare-fun product (U U) U)
+(assert (forall ((x U) (y U)) (! (=> (and (isint x) (isint y)) (isint (product x y))) :pattern ((product x y)))))
+
+;; remainder
+(declare-fun remainder (U U) U)
+(assert (forall ((x U) (y U))
+  (! (=> (and (isint x) (isint y) (> (num y) 0)) (and (isint (remainder x y)) (<= 0 (num (remainder x y))) (< (num (remainder x y)) (num y))))
+     :pattern ((remainder x y)))))
+
 ;; power
 (declare-fun power (U U) U)
 (assert (forall ((x U) (n U))
@@ -97,6 +112,9 @@
 (declare-fun isseq (U) Bool)
 (assert (forall ((s U))
   (! (= (isseq s) (and (isfcn s) (isint (len s)) (>= (num (len s)) 0) (= (dom s) (range (int 1) (len s))))) :pattern ((isseq s)))))
+
+;; len isseq costly
+; Its trigger matches each pair of a sequence and an interval.
 (assert (forall ((s U) (n U))
   (! (=> (and (isint n) (= (dom s) (range (int 1) n)))
          (and (=> (>= (num n) 0) (= (len s) n)) (=> (< (num n) 0) (and (= (len s) (int 0)) (= (dom s) (range (int 1) (int 0)))))))
@@ -175,3 +193,42 @@
           (or (= a b) (not (isfcn a)) (not (isfcn b)) (not (= (dom a) (dom b)))
               (and (mem (argument a b) (dom a)) (not (= (app a (argument a b)) (app b (argument a b)))))))
      :pattern ((equal1 a b)))))
+
+; Cardinality and IsFiniteSet of module FiniteSets. FiniteSetFacts.tla states the axioms in TLA+, by the same names.
+;; card finite
+(declare-fun card (U) U)
+(declare-fun finite (U) U)
+
+; The axioms hold for all sets. The predicates are true of all sets too, and only mark terms for the triggers: a constant set is whole,
+; and one that the obligation names is compared with all others.
+;; counting counted whole compared
+(declare-const counting Bool)
+(declare-fun counted (U) Bool)
+(declare-fun whole (U) Bool)
+(declare-fun compared (U) Bool)
+(assert (forall ((s U)) (! (counted s) :pattern ((card s)) :pattern ((finite s)))))
+; EmptySet
+(assert (forall ((s U))
+  (! (and (=> (= (finite s) tt) (and (isint (card s)) (>= (num (card s)) 0)))
+          (= (and (= (finite s) tt) (= (num (card s)) 0)) (forall ((x U)) (! (not (mem x s)) :pattern ((mem x s))))))
+     :pattern ((counted s)))))
+; Subset
+(assert (forall ((s U) (t U))
+  (! (=> (and (= (finite t) tt) (forall ((x U)) (=> (mem x s) (mem x t))))
+         (and (= (finite s) tt) (<= (num (card s)) (num (card t))) (=> (= (num (card s)) (num (card t))) (= s t))))
+     :pattern ((compared s) (counted t)) :pattern ((counted s) (compared t)) :pattern ((counted s) (whole t)))))
+; TwoMore
+(assert (forall ((s U) (t U))
+  (! (=> (and (= (finite t) tt) (not (and (= (finite s) tt) (<= (num (card s)) (+ (num (card t)) 1)))))
+         (exists ((x U) (y U)) (and (distinct x y) (mem x s) (mem y s) (not (mem x t)) (not (mem y t)))))
+     :pattern ((compared s) (counted t)) :pattern ((counted s) (compared t)))))
+; Overlap
+(assert (forall ((w U) (s U) (t U))
+  (! (=> (and (= (finite w) tt) (> (+ (num (card s)) (num (card t))) (num (card w)))
+              (forall ((x U)) (=> (or (mem x s) (mem x t)) (mem x w))))
+         (exists ((x U)) (and (mem x s) (mem x t))))
+     :pattern ((whole w) (counted s) (counted t)))))
+
+;; allpairs
+(declare-const allpairs Bool)
+(assert (forall ((s U)) (! (compared s) :pattern ((counted s)))))
