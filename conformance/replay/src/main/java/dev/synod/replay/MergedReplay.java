@@ -474,6 +474,10 @@ final class MergedReplay {
         if (unfit != null) {
             return result(name, merge, new Verdict.Malformed(unfit.getMessage()), furthest.session(), level, start);
         }
+        if (merge.doubtfulOrder() != null) {
+            return result(name, merge, new Verdict.Malformed(furthest.log() + ":" + furthest.line() + ": no order explains this line, but "
+                    + merge.doubtfulOrder() + "; otherwise raise the skew"), furthest.session(), level, start);
+        }
         Verdict verdict = furthest.session().accept(furthest.event(), furthest.line());
         return result(furthest.log(), merge, verdict, furthest.session(), furthest.level(), start,
                 List.of(reduced ? "no order of the events of these " + merge.size() + " logs that the clocks allow is a "

@@ -418,7 +418,7 @@ public final class Replayer implements Closeable {
         SpecChecker.Session session;
         try {
             header = configuration.applied(header);
-            checker = checker(header, watchdog);
+            checker = LogFiles.isItf(given) ? checkerOfItf(given, header, watchdog) : checker(header, watchdog);
             TraceSource plain = LogFiles.isItf(given) ? LogFiles.inTermsOf(given, checker.outline().variables(), checker::isFunctionVariant)
                     : AliasedStates.plain(given, checker);
             if (plain != given) {
@@ -655,6 +655,24 @@ public final class Replayer implements Closeable {
     /** Returns the specification of a header, loaded. */
     SpecChecker checker(TraceHeader header) {
         return checker(header, new Watchdog(Duration.ZERO));
+    }
+
+    /** Loads the specification of an ITF file, whose ASSUMEs may hold only if the variants among the constants are functions. */
+    private SpecChecker checkerOfItf(TraceSource states, TraceHeader header, Watchdog watchdog) {
+        try {
+            return checker(header, watchdog);
+        } catch (SpecException e) {
+            TraceHeader other = configuration.applied(LogFiles.inTermsOf(states, List.of(), tag -> true).header());
+            if (other.constants().equals(header.constants())) {
+                throw e;
+            }
+            try {
+                return checker(header.withConstants(other.constants()), watchdog);
+            } catch (SpecException again) {
+                e.addSuppressed(again);
+                throw e;
+            }
+        }
     }
 
     private SpecChecker checker(TraceHeader header, Watchdog watchdog) {

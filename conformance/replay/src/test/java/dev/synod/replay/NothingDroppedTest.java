@@ -104,9 +104,16 @@ class NothingDroppedTest {
         "(?<e>\\w+) .*(?<u>\\d+)       ; Add 12     ; 2", "(?<u>\\d+) (?<e>Add)         ; 2 Added  ; 2",
         "(?<e>\\w+) (?<u>\\d+)\\.      ; Add 2.5.   ; 2", "(?<e>\\w+) (?<u>\\d+)        ; Add 2.   ; 0",
         "(?<e>\\w+) (?<u>\\d+)\\.\\d+  ; Add 2.5    ; 0", "(?<e>\\w+) \\D*(?<u>\\d+)    ; Add n-2  ; 0",
-        "(?<e>\\w+) (?<u>\\d+)         ; Add 2kg    ; 0", "(?<e>\\w+) -(?<u>\\d+)       ; Add -2   ; 0"})
+        "(?<e>\\w+) (?<u>\\d+)         ; Add 2kg    ; 0", "(?<e>\\w+) -(?<u>\\d+)       ; Add -2   ; 0",
+        "(?<e>\\w+) (?<u>\\d+).*      ; Add 2,000 kg ; 2", "(?<e>\\w+),(?<u>\\d+)    ; Add,2,17 ; 0",
+        "(?<e>\\w+) (?<u>\\d+),.*     ; Add 2,17 ; 0"})
     void aGroupTakesAWholeNumberOrWord(String pattern, String line, int status) throws IOException {
         expect(replay(pattern(pattern), line), status, status == 0 ? "" : "takes only");
+    }
+
+    @Test
+    void digitsThatAnotherGroupReadsAreNoPartOfANumber() throws IOException {
+        expect(replay(pattern("(?<e>\\w+) (?<u>\\d+)\\D(?<h>\\d+)") + "'variables':{'have':'/h'},", "Add 2,2"), 0);
     }
 
     @Test
@@ -232,6 +239,60 @@ class NothingDroppedTest {
         expect(replay(keys.formatted(0), line.formatted("'23:59:59'", 1), line.replace("'a'", "'b'").formatted("'00:00:01'", 1)),
                 2, "midnight");
         expect(replay(OWN + "'time':'/t',", line.formatted(5, 1) + line.formatted(4, 2)), 0, "line 2 comes before");
+    }
+
+    @Test
+    void aLogThatIsValidInTheOrderOfItsLinesSurvivesAClockThatWasSetBack() throws IOException {
+        String own = "{'n':'a','t':%s,'e':'Bump','c':%d}\n";
+        String keys = OWN + "'order':'time','time':{'at':'/t','skew':%d},";
+        expect(replay(keys.formatted(0), own.formatted(5, 1) + own.formatted(4, 2)), 0, "goes back", "line 2");
+        expect(replay(keys.formatted(1), own.formatted(5, 1) + own.formatted(4, 2) + own.formatted(3, 3)), 0, "line 3");
+        expect(replay(keys.formatted(0), own.formatted("'03:00:00'", 1) + own.formatted("'21:00:00'", 2)), 0);
+        expect(replay(keys.formatted(0), own.formatted("'00:00:01'", 2) + own.formatted("'23:59:59'", 1) + own.formatted("'00:00:02'", 3)),
+                2, "midnight");
+        String shared = STEPS + "'node':'/n','order':'time','time':'/t',";
+        String log = "{'n':'a','t':8,'e':'Add','u':1}\n{'n':'a','t':4,'e':'Add','u':1}\n{'n':'b','t':%d,'e':'Take','u':2}";
+        expect(replay(shared, log.formatted(6)), 0, "goes back");
+        expect(replay(shared, log.formatted(3)), 2, "no order explains");
+    }
+
+    @Test
+    void aNodeOfAnotherTypeIsRefusedOnlyWhereItIsCompared() throws IOException {
+        String keys = OWN.replace("'/n'", "{'at':'/n','type':'NODE'}");
+        expect(replay(keys, "{'n':'boss','e':'Add'}"), 0);
+        expect(replay(keys, "{'n':'boss','e':'Sit'}"), 2, "boss");
+        expect(replay(keys + "'checks':[{'expr':'node \\\\notin seated','when':{'/k':1}}],",
+                "{'n':'boss','e':'Add'}\n{'n':'boss','e':'Add','k':1}"), 2, "boss");
+    }
+
+    @Test
+    void anInitialValueNeedNotBeOneThatIsLogged() throws IOException {
+        String keys = "'node':{'at':'/n','type':'NODE'},'self':'n','action':'/e','variables':{'count':{'at':'/c','as':'node',%s}},";
+        String line = "{'n':'a','e':'Bump','c':%d}";
+        expect(replay(keys.formatted("'values':{'-1':0,'0':1}") + "'initial':{'count':{'a':0,'b':0}},", line.formatted(0)), 0);
+        String midRun = keys.formatted("'type':'Int'")
+                + "'start':'mid-run','initial':{'have':0,'items':[],'seated':{'#set':[]},'count':{'a':0,'b':{'#model':'client'}}},";
+        expect(replay(midRun, line.formatted(1)), 0);
+        expect(replay(keys.formatted("'initially':0"), line.formatted(1)), 0, "has no effect on count");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {"DOMAIN P = {\"Some\"} ; P[\"Some\"]", "P.tag = \"Some\" ; P.value", "TRUE ; P.value"})
+    void variantsAmongTheConstantsAreReadAsTheSpecificationUsesThem(String assumption, String step) throws IOException {
+        try (Replayer replayer = Replayer.ofModule(Files.writeString(folder.resolve("Step.tla"), """
+                ---- MODULE Step ----
+                EXTENDS Integers
+                CONSTANT P
+                ASSUME %s
+                VARIABLE x
+                Init == x = 0
+                Next == x' = x + %s
+                ====
+                """.formatted(assumption, step)))) {
+            String itf = "{'params':['P'],'vars':['x'],'states':[{'P':%1$s,'x':0},{'P':%1$s,'x':%2$d}]}";
+            expect(replayer.replay(file("p.itf.json", itf.formatted("{'tag':'Some','value':2}", 2))), 0);
+            expect(replayer.replay(file("p.itf.json", itf.formatted("{'tag':'Some','value':2}", 3))), 1);
+        }
     }
 
     @Test

@@ -156,6 +156,12 @@ public class CausalMerge implements Closeable {
         return mapped.isEmpty() ? lines : use().suspecting(lines, isRead());
     }
 
+    /** Returns why the order within one of the logs may be wrong, so that a divergence shows nothing; null if there is no reason. */
+    public String doubtfulOrder() {
+        return logs.stream().map(log -> log.source instanceof ListedTrace listed ? listed.doubt() : null).filter(Objects::nonNull)
+                .findFirst().orElse(null);
+    }
+
     /** Returns the readers of the logs that have a mapping. */
     List<MappedLog> mapped() {
         return mapped;

@@ -58,7 +58,7 @@ final class Lanes {
         List<TraceSource> lanes = new ArrayList<>();
         for (List<Entry> entries : byNode.values()) {
             if (!shuffled && hasOwnOrder(entries)) {
-                lanes.add(new ListedTrace(log, entries, lanes.isEmpty(), notes));
+                lanes.add(inOwnOrder(log, entries, lanes.isEmpty(), notes));
             } else {
                 entries.sort(Comparator.comparing(entry -> ranks.getOrDefault(entry, 0L)));
                 sequences(entries, log).forEach(lane -> lanes.add(new ListedTrace(log, lane, lanes.isEmpty(), notes)));
@@ -73,7 +73,39 @@ final class Lanes {
                 && event.details().time() != null && event.details().time().start() == event.details().time().end());
     }
 
-    /** Returns whether times go back too often for a clock that was set back, and refuses a log in which they do so only rarely. */
+    /**
+     * Returns the lines of one node in their order. Where its time goes back by more than the skew, either timestamp may be the wrong
+     * one, so each line gets the interval from the earliest time at or after it to the latest at or before it.
+     */
+    private static ListedTrace inOwnOrder(TraceSource log, List<Entry> entries, boolean countsSkipped, List<String> notes) {
+        long[] latest = new long[entries.size()];
+        Entry back = null;
+        for (int i = 0; i < latest.length; i++) {
+            EventDetails.Time time = time(entries.get(i));
+            latest[i] = i == 0 ? time.start() : Math.max(latest[i - 1], time.start());
+            if (back == null && time.isBefore(new EventDetails.Time(latest[i], latest[i]), log.header().options().skew())) {
+                back = entries.get(i);
+            }
+        }
+        if (back == null) {
+            return new ListedTrace(log, entries, countsSkipped, notes);
+        }
+        List<Entry> widened = new ArrayList<>(entries);
+        long earliest = Long.MAX_VALUE;
+        for (int i = latest.length - 1; i >= 0; i--) {
+            TraceEvent event = entries.get(i).event();
+            earliest = Math.min(earliest, time(entries.get(i)).start());
+            widened.set(i, new Entry(event.withDetails(event.details().withTime(new EventDetails.Time(earliest, latest[i]))),
+                    entries.get(i).line()));
+        }
+        String doubt = "the time of " + back.event().node() + " goes back by more than the skew in line " + back.line() + " of "
+                + log.name() + ", and its lines were kept in their order. If they are not in the order in which it wrote them, say "
+                + "\"shuffled\":true under \"time\"";
+        notes.add(doubt);
+        return new ListedTrace(log, widened, countsSkipped, notes).doubting(doubt);
+    }
+
+    /** Returns whether times go back too often for a clock that was set back. */
     private static boolean isEvidentlyShuffled(Collection<List<Entry>> nodes, TraceSource log, List<String> notes) {
         List<Entry> back = new ArrayList<>();
         long pairs = 0;
@@ -86,11 +118,8 @@ final class Lanes {
                 }
             }
         }
-        if (back.isEmpty()) {
+        if (back.size() <= 1 || (long) SHUFFLED * back.size() < pairs) {
             return false;
-        } else if (back.size() == 1 || (long) SHUFFLED * back.size() < pairs) {
-            throw new TraceFormatException(log.name(), back.get(0).line(), 0, "a time of " + back.get(0).event().node()
-                    + " before that of its previous line", "times that go back by no more than the skew", TIME_GOES_BACK);
         }
         notes.add("the time of a node goes back in " + back.size() + " lines of " + log.name() + ", first in line " + back.get(0).line()
                 + ", so the lines of each node were sorted too. If that is right, say \"shuffled\":true under \"time\"");

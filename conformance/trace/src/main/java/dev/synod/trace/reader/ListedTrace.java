@@ -14,6 +14,7 @@ final class ListedTrace extends ForwardingTrace {
     private final Iterator<Entry> entries;
     private final boolean countsSkipped;
     private final List<String> notes;
+    private @Nullable String doubt;
     private long events;
     private long line = 1;
     private boolean over;
@@ -53,6 +54,17 @@ final class ListedTrace extends ForwardingTrace {
     @Override
     public boolean complete() {
         return over && source.complete();
+    }
+
+    /** Notes why the order of these events may be wrong. */
+    ListedTrace doubting(String why) {
+        doubt = why;
+        return this;
+    }
+
+    /** Returns why the order of these events may be wrong; null if there is no such reason. */
+    @Nullable String doubt() {
+        return doubt;
     }
 
     @Override

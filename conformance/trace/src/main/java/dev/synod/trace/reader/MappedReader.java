@@ -46,7 +46,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
         this.skips = new SkipWatch(mapping, mapper);
         this.use = new MappingUse(mapping);
         this.clocks = new SkippedClocks(mapping, mapper);
-        this.span = new TimeSpan(name);
+        this.span = new TimeSpan(name, mapping.keys().shuffled);
         this.part = part;
         this.live = live;
         this.order = part || mapping.isUnordered() ? null : new CausalOrder(name);

@@ -48,6 +48,8 @@ final class MappingKeys {
     boolean unordered;
     /** Whether that is so even for the lines of one node. */
     boolean shuffled;
+    /** The variables that have "initially" although they are not logged as updates. */
+    final List<String> unusedInitially = new ArrayList<>();
     boolean rotated;
     HeaderOptions options = HeaderOptions.DEFAULT;
     @Nullable Place action;
@@ -142,8 +144,11 @@ final class MappingKeys {
         }
         boolean typedByAction = variable.type() == ValueType.Any.ANY;
         ValueType type = typedByAction ? commonType(variable.places()) : variable.type();
+        if (typedByAction || variable.loggedAs() == LoggedAs.NODE) {
+            type = new ValueType.Initial(type.whole(), !options.midRun());
+        }
         if (variable.loggedAs() != LoggedAs.NODE) {
-            return options.midRun() || typedByAction ? type.whole() : type;
+            return options.midRun() ? type.whole() : type;
         }
         ValueType key = node == null ? ValueType.Any.ANY : commonType(node);
         if (json.isArray() || json.has("#tup")) {
@@ -315,9 +320,9 @@ final class MappingKeys {
                     : Places.everywhere(new Place(states && !v.has("at") ? JsonPointer.empty().appendProperty(e.getKey())
                             : text.pointer(v.path("at"), e.getValue().isTextual() ? here : here + "/at"), null, type, !states));
             if (v.has("initially") && loggedAs != LoggedAs.UPDATES) {
-                throw text.error(here + "/initially", "\"initially\" for a variable that is not logged as updates", "no such key",
-                        "Give first values under \"initial\"");
-            } else if (states || VARIABLE.matcher(e.getKey()).matches()) {
+                unusedInitially.add(e.getKey());
+            }
+            if (states || VARIABLE.matcher(e.getKey()).matches()) {
                 variables.add(new Variable(e.getKey(), places, type, loggedAs, v.get("initially")));
             } else {
                 expression(e.getKey(), v.has("actions") ? null : places.of(null), loggedAs, here);

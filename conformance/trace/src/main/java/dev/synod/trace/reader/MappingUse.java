@@ -60,7 +60,9 @@ final class MappingUse {
 
     /** Returns a warning for each kind of unused part. It is meaningful once all events were read. */
     List<String> notes() {
-        return Stream.of(conditions.notes(), pointers.notes(), unusedNames()).flatMap(List::stream).toList();
+        return Stream.of(conditions.notes(), pointers.notes(), unusedNames(), mapping.keys().unusedInitially.stream()
+                .map(name -> "\"initially\" has no effect on " + name + ", which is not logged as updates. Give first values under "
+                        + "\"initial\"").toList()).flatMap(List::stream).toList();
     }
 
     private List<String> unusedNames() {

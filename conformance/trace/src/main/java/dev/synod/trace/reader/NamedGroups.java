@@ -80,8 +80,10 @@ final class NamedGroups {
 
     /** Returns the number or word of which a group has taken a part while the pattern ignores the rest; null if there is none. */
     private @Nullable String cutFrom(String text, Matcher found, String group) throws Mismatch {
-        for (int rest : Tokens.continuations(text, found.start(group), found.end(group), found.end())) {
-            if (IntStream.range(0, names.size()).noneMatch(i -> found.start("g" + i) <= rest && rest < found.end("g" + i))
+        for (int rest : Tokens.continuations(text, found.start(group), found.end(group))) {
+            // Digits behind a separator are not ignored if another group reads them.
+            int last = rest == found.end(group) && !Character.isLetterOrDigit(text.charAt(rest)) ? rest + 1 : rest;
+            if (IntStream.range(0, names.size()).noneMatch(i -> found.start("g" + i) <= last && rest < found.end("g" + i))
                     && isIgnored(text, rest, found, group)) {
                 return Tokens.around(text, found.start(group), found.end(group));
             }

@@ -5,10 +5,13 @@ import dev.synod.trace.EventDetails;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +27,17 @@ final class TimeSpan {
     private final String log;
     /** The parts, each with its first line. */
     private final Map<Long, Long> parts = new HashMap<>();
+    /** The part of each node's last line. */
+    private final Map<String, Long> last = new HashMap<>();
+    /** The parts that a node has passed from one of its lines to the next. They count unless some node has gone back as far. */
+    private final Set<Long> passed = new HashSet<>();
+    private boolean wentBack;
     private Timestamps.@Nullable Period period;
 
-    TimeSpan(String log) {
+    /** Creates the span of a log; in a shuffled one, the order of a node's lines shows nothing. */
+    TimeSpan(String log, boolean shuffled) {
         this.log = log;
+        this.wentBack = shuffled;
     }
 
     /** Notes the time of an event. */
@@ -35,7 +45,13 @@ final class TimeSpan {
         period = period != null ? period : times.period(record);
         EventDetails.Time time = event.details().time();
         if (period != Timestamps.Period.NONE && time != null) {
-            parts.putIfAbsent(time.start() / (period.nanos() / PARTS), line);
+            long part = time.start() / (period.nanos() / PARTS);
+            parts.putIfAbsent(part, line);
+            Long before = last.put(event.node(), part);
+            if (before != null && event.hasNode()) {
+                wentBack |= before - part > WIDEST_GAP;
+                LongStream.range(before + 1, part).forEach(passed::add);
+            }
         }
     }
 
@@ -43,6 +59,9 @@ final class TimeSpan {
     static void requireOnePeriod(List<TimeSpan> logs) {
         SortedSet<Long> all = new TreeSet<>();
         logs.forEach(log -> all.addAll(log.parts.keySet()));
+        if (logs.stream().noneMatch(log -> log.wentBack)) {
+            logs.forEach(log -> all.addAll(log.passed));
+        }
         long previous = all.isEmpty() ? 0 : all.first();
         for (long part : all) {
             if (part - previous > WIDEST_GAP) {

@@ -17,12 +17,8 @@ final class Tokens {
 
     private Tokens() {}
 
-    /**
-     * Returns the indices of the characters that show that a part of a text is not a whole number or word.
-     *
-     * @param matchEnd where the match ends that the part belongs to
-     */
-    static List<Integer> continuations(String text, int start, int end, int matchEnd) {
+    /** Returns the indices of the characters that show that a part of a text is not a whole number or word. */
+    static List<Integer> continuations(String text, int start, int end) {
         if (start == end || isBlank(text, start - 1) && isBlank(text, end)) {
             return List.of();
         }
@@ -37,8 +33,11 @@ final class Tokens {
             return indices;
         }
         Matcher more = MORE_OF_A_NUMBER.matcher(text).region(end, text.length()).useTransparentBounds(true);
-        if (more.lookingAt() || end == matchEnd && more.usePattern(SEPARATED_DIGITS).lookingAt()) {
+        if (more.lookingAt()) {
             indices.add(more.end() - 1);
+        } else if (more.usePattern(SEPARATED_DIGITS).lookingAt() && (start == 0 || text.charAt(start - 1) != text.charAt(end))) {
+            // The same character on both sides of a number separates columns, not digits.
+            indices.add(end);
         }
         if (isDigit(text, start) && (isDigit(text, start - 1) || text.startsWith("-", start - 1) && !isWord(text, start - 2))) {
             indices.add(start - 1);

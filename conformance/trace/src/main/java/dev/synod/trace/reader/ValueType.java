@@ -431,6 +431,40 @@ sealed interface ValueType {
     }
 
     /**
+     * The type of an initial value, derived from that of the logged ones. It may be a value that no line has, such as a model value
+     * among numbers, and one that is already a result of the table of values is not translated again.
+     *
+     * @param checked whether the initial predicate must allow it, so that a value of another type cannot pass unnoticed
+     */
+    record Initial(ValueType type, boolean checked) implements ValueType {
+        @Override
+        public Value read(JsonNode json) throws Mismatch {
+            if (type instanceof Adapted adapted && json.isValueNode() && adapted.values().containsKey(json.asText())
+                    && !json.isFloatingPointNumber() && adapted.values().containsValue(Any.ANY.read(json))) {
+                return Any.ANY.read(json);
+            }
+            return value(json);
+        }
+
+        @Override
+        public Value value(JsonNode json) throws Mismatch {
+            try {
+                return type.read(json);
+            } catch (Mismatch e) {
+                if (checked || json.has("#model") || json.has("#tla")) {
+                    return Any.ANY.read(json);
+                }
+                throw e;
+            }
+        }
+
+        @Override
+        public String toString() {
+            return type.toString();
+        }
+    }
+
+    /**
      * A type with what else a mapping says of a field.
      *
      * @param values  the values that some logged strings, numbers or truth values stand for, by their text

@@ -401,7 +401,11 @@ public final class EventReader {
                     "Correct the node, or the header's constants" + (logged.isEmpty() ? ""
                             : "; or log " + String.join(" and ", logged) + " whole, as \"shared\""));
         }
-        if (readings.isEmpty()) {
+        if (readings.isEmpty() && mayBeAnywhere(event)
+                && event.details().checks().stream().noneMatch(check -> check.expression().contains("node"))) {
+            // Nothing is compared with this node, so it need not be a value of the specification.
+            return values.string(text);
+        } else if (readings.isEmpty()) {
             throw new TraceFormatException(trace, line, 0, "the node \"" + text + "\"", "a value of the type that is declared for nodes",
                     "Correct the node or its type, or the constants");
         }
