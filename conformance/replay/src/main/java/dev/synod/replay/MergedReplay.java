@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -149,7 +151,21 @@ final class MergedReplay {
         return files.size() == 1 ? files.get(0).toString() : files.size() + " logs, " + files.get(0) + " and others";
     }
 
+    /** Validates logs. Where sorting a file that looks shuffled gives a divergence, the order of its lines is tried too. */
     ReplayResult replay(List<Path> files, TraceFormats formats) {
+        AtomicBoolean guessed = new AtomicBoolean();
+        ReplayResult sorted = replay(files, formats, () -> {
+            guessed.set(true);
+            return true;
+        });
+        if (!guessed.get() || !(sorted.verdict() instanceof Verdict.Diverged)) {
+            return sorted;
+        }
+        ReplayResult asWritten = new MergedReplay(specifications, limits, maxSteps, judges).replay(files, formats, () -> false);
+        return asWritten.verdict() instanceof Verdict.Ok ? asWritten : sorted;
+    }
+
+    private ReplayResult replay(List<Path> files, TraceFormats formats, BooleanSupplier maySort) {
         return replay(name(files), () -> {
             List<TraceSource> sources = new ArrayList<>();
             Path opened = files.get(0);
@@ -158,7 +174,7 @@ final class MergedReplay {
                     opened = file;
                     if (files.size() == 1 || formats.isUnordered(file)) {
                         try (TraceSource log = formats.openPart(file)) {
-                            sources.addAll(LogFiles.lanes(log));
+                            sources.addAll(LogFiles.lanes(log, maySort));
                         }
                     } else {
                         sources.add(formats.openPart(file));

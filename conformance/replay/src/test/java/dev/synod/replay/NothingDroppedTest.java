@@ -106,7 +106,7 @@ class NothingDroppedTest {
         "(?<e>\\w+) (?<u>\\d+)\\.\\d+  ; Add 2.5    ; 0", "(?<e>\\w+) \\D*(?<u>\\d+)    ; Add n-2  ; 0",
         "(?<e>\\w+) (?<u>\\d+)         ; Add 2kg    ; 0", "(?<e>\\w+) -(?<u>\\d+)       ; Add -2   ; 0",
         "(?<e>\\w+) (?<u>\\d+).*      ; Add 2,000 kg ; 2", "(?<e>\\w+),(?<u>\\d+)    ; Add,2,17 ; 0",
-        "(?<e>\\w+) (?<u>\\d+),.*     ; Add 2,17 ; 0"})
+        "(?<e>\\w+) (?<u>\\d+),.*     ; Add 2,17 ; 0", "(?<e>\\w+) \\D*(?<u>\\d+)    ; Add .2   ; 2"})
     void aGroupTakesAWholeNumberOrWord(String pattern, String line, int status) throws IOException {
         expect(replay(pattern(pattern), line), status, status == 0 ? "" : "takes only");
     }
@@ -247,6 +247,8 @@ class NothingDroppedTest {
         String keys = OWN + "'order':'time','time':{'at':'/t','skew':%d},";
         expect(replay(keys.formatted(0), own.formatted(5, 1) + own.formatted(4, 2)), 0, "goes back", "line 2");
         expect(replay(keys.formatted(1), own.formatted(5, 1) + own.formatted(4, 2) + own.formatted(3, 3)), 0, "line 3");
+        expect(replay(keys.formatted(0), own.formatted(6, 1) + own.formatted(5, 2) + own.formatted(4, 3)), 0, "kept in their order");
+        expect(replay(keys.formatted(0), own.formatted(6, 1) + own.formatted(5, 2) + own.formatted(4, 7)), 1);
         expect(replay(keys.formatted(0), own.formatted("'03:00:00'", 1) + own.formatted("'21:00:00'", 2)), 0);
         expect(replay(keys.formatted(0), own.formatted("'00:00:01'", 2) + own.formatted("'23:59:59'", 1) + own.formatted("'00:00:02'", 3)),
                 2, "midnight");
@@ -269,7 +271,7 @@ class NothingDroppedTest {
     void anInitialValueNeedNotBeOneThatIsLogged() throws IOException {
         String keys = "'node':{'at':'/n','type':'NODE'},'self':'n','action':'/e','variables':{'count':{'at':'/c','as':'node',%s}},";
         String line = "{'n':'a','e':'Bump','c':%d}";
-        expect(replay(keys.formatted("'values':{'-1':0,'0':1}") + "'initial':{'count':{'a':0,'b':0}},", line.formatted(0)), 0);
+        expect(replay(keys.formatted("'values':{'0':1}") + "'initial':{'count':{'a':0,'b':0}},", line.formatted(0)), 0);
         String midRun = keys.formatted("'type':'Int'")
                 + "'start':'mid-run','initial':{'have':0,'items':[],'seated':{'#set':[]},'count':{'a':0,'b':{'#model':'client'}}},";
         expect(replay(midRun, line.formatted(1)), 0);

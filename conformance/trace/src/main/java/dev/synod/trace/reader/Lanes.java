@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +31,12 @@ final class Lanes {
 
     private Lanes() {}
 
-    /** Reads a log to its end, and returns at least one sequence. */
-    static List<TraceSource> of(TraceSource log) {
+    /**
+     * Reads a log to its end, and returns at least one sequence.
+     *
+     * @param maySort is asked, if the file looks shuffled without its mapping saying so, whether to sort the lines of each node
+     */
+    static List<TraceSource> of(TraceSource log, BooleanSupplier maySort) {
         Map<String, List<Entry>> byNode = new LinkedHashMap<>();
         IdentityHashMap<Entry, Long> ranks = new IdentityHashMap<>();
         Entry previous = null;
@@ -54,7 +59,7 @@ final class Lanes {
         MappedLog mapped = ForwardingTrace.origin(log) instanceof MappedLog reader ? reader : null;
         TimeSpan.requireOnePeriod(Stream.ofNullable(mapped).map(MappedLog::span).toList());
         List<String> notes = new ArrayList<>();
-        boolean shuffled = mapped != null && mapped.isShuffled() || isEvidentlyShuffled(byNode.values(), log, notes);
+        boolean shuffled = mapped != null && mapped.isShuffled() || isEvidentlyShuffled(byNode.values(), log, notes, maySort);
         List<TraceSource> lanes = new ArrayList<>();
         for (List<Entry> entries : byNode.values()) {
             if (!shuffled && hasOwnOrder(entries)) {
@@ -106,7 +111,8 @@ final class Lanes {
     }
 
     /** Returns whether times go back too often for a clock that was set back. */
-    private static boolean isEvidentlyShuffled(Collection<List<Entry>> nodes, TraceSource log, List<String> notes) {
+    private static boolean isEvidentlyShuffled(Collection<List<Entry>> nodes, TraceSource log, List<String> notes,
+            BooleanSupplier maySort) {
         List<Entry> back = new ArrayList<>();
         long pairs = 0;
         for (List<Entry> entries : nodes.stream().filter(Lanes::hasOwnOrder).toList()) {
@@ -118,7 +124,7 @@ final class Lanes {
                 }
             }
         }
-        if (back.size() <= 1 || (long) SHUFFLED * back.size() < pairs) {
+        if (back.size() <= 1 || (long) SHUFFLED * back.size() < pairs || !maySort.getAsBoolean()) {
             return false;
         }
         notes.add("the time of a node goes back in " + back.size() + " lines of " + log.name() + ", first in line " + back.get(0).line()
@@ -168,7 +174,7 @@ final class Lanes {
 
     /** Returns a log in one of the orders that its clocks and times allow. */
     static TraceSource sorted(TraceSource log) {
-        CausalMerge merge = new CausalMerge(of(log));
+        CausalMerge merge = new CausalMerge(of(log, () -> true));
         List<Entry> entries = new ArrayList<>();
         long[] cut = new long[merge.size()];
         for (List<Integer> enabled = merge.enabled(cut); !enabled.isEmpty(); enabled = merge.enabled(cut)) {

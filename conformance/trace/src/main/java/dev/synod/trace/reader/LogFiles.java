@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
@@ -106,7 +107,12 @@ public final class LogFiles {
 
     /** Reads a log whose lines are in no particular order, and returns the sequences to merge: as a rule, one for each node. */
     public static List<TraceSource> lanes(TraceSource log) {
-        return Lanes.of(log);
+        return lanes(log, () -> true);
+    }
+
+    /** Does the same, and asks whether to sort the lines of each node if the file looks shuffled without its mapping saying so. */
+    public static List<TraceSource> lanes(TraceSource log, BooleanSupplier maySort) {
+        return Lanes.of(log, maySort);
     }
 
     /** Reads such a log, and returns it in one of the orders that its clocks and times allow. */

@@ -43,6 +43,8 @@ final class Tokens {
             indices.add(start - 1);
         } else if (text.startsWith(".", start - 1) && isDigit(text, start - 2)) {
             indices.add(start - 2);
+        } else if (text.startsWith(".", start - 1) && (isBlank(text, start - 2) || "=-+".indexOf(text.charAt(start - 2)) >= 0)) {
+            indices.add(start - 1);
         }
         return indices;
     }

@@ -432,16 +432,18 @@ sealed interface ValueType {
 
     /**
      * The type of an initial value, derived from that of the logged ones. It may be a value that no line has, such as a model value
-     * among numbers, and one that is already a result of the table of values is not translated again.
+     * among numbers, and the table of values neither renumbers it nor translates one of its own results.
      *
      * @param checked whether the initial predicate must allow it, so that a value of another type cannot pass unnoticed
      */
     record Initial(ValueType type, boolean checked) implements ValueType {
         @Override
         public Value read(JsonNode json) throws Mismatch {
-            if (type instanceof Adapted adapted && json.isValueNode() && adapted.values().containsKey(json.asText())
-                    && !json.isFloatingPointNumber() && adapted.values().containsValue(Any.ANY.read(json))) {
-                return Any.ANY.read(json);
+            if (type instanceof Adapted adapted && json.isValueNode() && !json.isFloatingPointNumber()
+                    && adapted.values().containsKey(json.asText())) {
+                Value written = Any.ANY.read(json);
+                boolean renumbered = written instanceof Value.Int && adapted.values().get(json.asText()) instanceof Value.Int;
+                return renumbered || adapted.values().containsValue(written) ? written : value(json);
             }
             return value(json);
         }
