@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -255,6 +256,29 @@ class ConfigurationTest {
             assertThat(result("Outer.tla", config, "{\"v\":2}\n").verdict()).isInstanceOf(Verdict.Ok.class);
             assertThat(result("Outer.tla", config, "{\"v\":1}\n").verdict()).isInstanceOf(Verdict.Diverged.class);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Outer | Limit <- Two        | Limit <- [Gate]Two
+            Outer | Limit = 2           | Limit = [Gate] before
+            Outer | Plus(0) = 1         | Plus = [Gate] before
+            Outer | Limit <- [Mid]Two   | Limit <- [Gate]Two
+            Named | Limit = Limit       | Limit = [Gate] before
+            Outer | Limit <- [Gate]Two  |
+            Outer | Next <- Careful     |
+            """)
+    void overrideInsideAnInstanceIsAppliedOrRefused(String module, String override, String remedy) throws IOException {
+        Map<String, String> bodies = Map.of("Mid", "INSTANCE Gate", "Outer", "INSTANCE Mid",
+                "Named", "G == INSTANCE Gate\nInit == G!Init\nNext == G!Next");
+        for (String name : bodies.keySet()) {
+            Files.writeString(folder.resolve(name + ".tla"),
+                    "---- MODULE " + name + " ----\nCONSTANT N\nVARIABLE x\n" + bodies.get(name) + "\n====\n");
+        }
+        Verdict verdict = result(module + ".tla", "INIT Init NEXT Next CONSTANT N = 3 " + override, "{\"v\":3}\n{\"v\":6}\n").verdict();
+
+        assertThat(verdict).isInstanceOf(remedy == null ? Verdict.Diverged.class : Verdict.Malformed.class);
+        assertThat(verdict.toString()).contains(remedy == null ? "" : remedy);
     }
 
     @Test

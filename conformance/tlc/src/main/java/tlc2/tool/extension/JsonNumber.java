@@ -17,11 +17,14 @@ import tlc2.value.impl.Value;
 @NullMarked
 public final class JsonNumber extends UserObj {
     private static final Pattern SHOWN = Pattern.compile(Pattern.quote(Launch.JSON_NUMBER) + "([^)]*)\\)");
+    private static final int MOST_ZEROS = 100;
 
     private final BigDecimal number;
 
+    /** Equal numbers get the same digits, so that their strings are equal too. */
     private JsonNumber(BigDecimal number) {
-        this.number = number;
+        BigDecimal shortest = number.stripTrailingZeros();
+        this.number = shortest.scale() < 0 && shortest.scale() > -MOST_ZEROS ? shortest.setScale(0) : shortest;
     }
 
     static Value of(BigDecimal number) {

@@ -1,7 +1,6 @@
 package dev.synod.engine.analysis;
 
 import dev.synod.spec.resolved.Definition;
-import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -9,14 +8,11 @@ import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.result.TlaValue;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds the assignments under CONSTANT that TLC accepts and then does not apply. */
@@ -79,39 +75,9 @@ final class IgnoredAssignments {
         }
     }
 
-    /**
-     * Looks for uses of an overridden definition that still mean the original. INSTANCE copies definitions, and TLC overrides only the
-     * copy, which the instantiated module's other definitions do not use (tlaplus/tlaplus#792).
-     *
-     * @param formulas all that TLC evaluates, with the overrides applied
-     */
-    void findLost(Configuration configuration, ResolvedSpec configured, List<Expr> formulas) {
-        Stream.concat(configuration.substitutions().keySet().stream(), configuration.values().keySet().stream()).forEach(name ->
-                plain.definition(name).ifPresent(original -> use(original, configured.definition(name), formulas).ifPresent(use -> {
-                    String module = "[" + original.source().module() + "]";
-                    String replacement = configuration.substitutions().get(name);
-                    found.add("the override of " + name + " has no effect at " + use.position() + ", because TLC does not apply it inside"
-                            + " an instance. Write " + original.source().name()
-                            + (replacement == null ? " = " + module + " before the value" : " <- " + module + replacement));
-                })));
-    }
-
-    /** The root module and the replacement may name the original on purpose, through an instance. The library's uses are its own. */
-    private Optional<Expr> use(Definition original, Optional<Definition> replacement, List<Expr> formulas) {
-        Set<Definition> entered = new HashSet<>(replacement.stream().toList());
-        List<Expr> waiting = new ArrayList<>(formulas);
-        while (!waiting.isEmpty()) {
-            Expr expr = waiting.remove(waiting.size() - 1);
-            if (expr instanceof Expr.Call call && call.symbol() instanceof Definition used) {
-                if (used.name().equals(original.name()) && used.position().equals(original.position())
-                        && !call.position().module().equals(plain.name()) && !call.position().equals(used.position())) {
-                    return Optional.of(call);
-                } else if (!used.source().builtIn() && entered.add(used)) {
-                    waiting.add(used.body());
-                }
-            }
-            waiting.addAll(expr instanceof Expr.Let let ? List.of(let.body()) : expr.parts());
-        }
-        return Optional.empty();
+    /** Looks for the overrides that are lost inside an instance. */
+    void findLost(Configuration configuration, ResolvedSpec configured) {
+        found.addAll(new LostOverrides(resolver, plain, configured, configuration.names().values().stream().flatMap(List::stream).toList())
+                .find(configuration.substitutions(), configuration.values().keySet(), configuration.within()));
     }
 }

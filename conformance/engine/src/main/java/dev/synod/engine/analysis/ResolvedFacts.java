@@ -14,7 +14,6 @@ import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.RandomChoices;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
@@ -55,7 +54,7 @@ final class ResolvedFacts implements ModelFacts {
         IgnoredAssignments assignments = new IgnoredAssignments(resolver, plain);
         configuration = assignments.withoutUnknownNames(given);
         spec = resolver.apply(ConfiguredModel.overrides(configuration));
-        assignments.findLost(configuration, spec, evaluated());
+        assignments.findLost(configuration, spec);
         ignored = assignments.found();
         formulas(Keyword.INVARIANT).forEach(this::checkInvariant);
         formulas(Keyword.PROPERTY).forEach(this::checkProperty);
@@ -73,17 +72,6 @@ final class ResolvedFacts implements ModelFacts {
             }
         }
         return formulas;
-    }
-
-    private List<Expr> evaluated() {
-        List<Expr> all = new ArrayList<>();
-        configuration.names().keySet().forEach(keyword -> all.addAll(formulas(keyword).values()));
-        for (Step statement : spec.statements()) {
-            if (statement.claim() instanceof Step.Assume assumed) {
-                all.add(assumed.statement());
-            }
-        }
-        return all;
     }
 
     private static boolean uses(Expr formula, Predicate<Definition.Source> operator) {

@@ -112,6 +112,11 @@ class ResolvedAnalysisTest {
             NEXT Move CONSTANT Choices <- [Base]Wide  |
             NEXT Turn CONSTANT Choices <- Wide        |
             NEXT Move CONSTANT Move <- Turn           |
+            NEXT Move CONSTANT Choices <- [M]Wide     | Choices <- [Base]Wide
+            NEXT Move CONSTANT Choices = [M]{7}       | Choices = [Base]
+            NEXT Turn CONSTANT Choices <- [M]Wide     |
+            PROPERTY Refines CONSTANT Bound = Bound   | Bound = [Other]
+            NEXT Turn CONSTANT Bound = Bound          |
             """)
     void assignmentsThatTlcIgnores(String config, String expected) throws ModelAnalysis.Unavailable {
         assertSays(facts("M", "INIT Init " + config).ignoredAssignments(), expected);

@@ -103,7 +103,8 @@ final class Modules {
         }
         SymbolNode symbol = find(name);
         if (symbol instanceof OpDefNode) {
-            Declared constant = new Declared(name.toString(), symbol.getArity(), Level.CONSTANT, false, Nodes.position(symbol));
+            Declared constant = new Declared(name.toString(), symbol.getArity(), Level.CONSTANT, false,
+                    Nodes.position(Nodes.source(symbol)));
             overridden.put(key(name, symbol), constant);
             assigned.add(constant);
         }

@@ -17,6 +17,11 @@ public interface ModelAnalysis {
                 });
     }
 
+    /** Returns whether the engine is on the class path. */
+    static boolean isInstalled() {
+        return ServiceLoader.load(ModelAnalysis.class, ModelAnalysis.class.getClassLoader()).stream().findAny().isPresent();
+    }
+
     /**
      * Analyzes a model.
      *

@@ -1,5 +1,7 @@
 package dev.synod.tlc.check;
 
+import dev.synod.tlc.config.ConfigParser;
+import dev.synod.tlc.config.Statements;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
 import java.util.Optional;
@@ -45,6 +47,28 @@ final class Doubts {
     /** Returns why a result under a reduction is in doubt. */
     static Optional<String> reduction(Outcome outcome) {
         return warning(outcome, UNCONFIRMED);
+    }
+
+    /** Returns why a violation may be spurious, as far as the text shows, for a model that has no analysis. */
+    static Optional<String> fromText(Model model) {
+        Statements config = ConfigParser.parse(model.config().text());
+        return assumption(model, config).or(() -> randomConstant(model, config));
+    }
+
+    /** TLC uses a conjunct {@code []P} of the specification only where it looks for infinite behaviors. */
+    private static Optional<String> assumption(Model model, Statements config) {
+        return config.names("SPECIFICATION").stream().findFirst().flatMap(formula -> PropertyPlace.assumed(model.module(), formula)
+                .map(assumption -> formula + " assumes " + assumption + ", which TLC ignores when it checks invariants, steps"
+                        + " and deadlocks: the behaviour may be none of " + formula + " (tlaplus/tlaplus#525)"));
+    }
+
+    /** TLC 2.18 evaluates a definition once for itself and once for the constant that it replaces, even under TLCEval. */
+    private static Optional<String> randomConstant(Model model, Statements config) {
+        return config.constants().stream().filter(constant -> constant.replaces()
+                        && PropertyPlace.uses(model.module(), constant.valueText(), "Random")
+                        && PropertyPlace.uses(model.module(), constant.valueText(), "TLCEval"))
+                .findFirst().map(constant -> "TLC may draw different random values for " + constant.name().text() + " and "
+                        + constant.valueText() + " despite TLCEval, so the violation may be spurious (tlaplus/tlaplus#648)");
     }
 
     private static Optional<String> warning(Outcome outcome, String start) {

@@ -5,6 +5,7 @@ import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.analysis.ModelAnalysis;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +45,8 @@ record InputDigest(String hash, boolean pure, Set<String> modules) {
                 .add("tools", tools.fingerprint())
                 .add("repaired", new TreeSet<>(tools.repaired()).toString())
                 .add("kit", KitFingerprint.value())
+                .add("analysis", Boolean.toString(ModelAnalysis.isInstalled()))
+                .add("recorded", Boolean.toString(Doubts.hasRecordedResult(model)))
                 .add("java", Integer.toString(Runtime.version().feature()))
                 .add("workers", Integer.toString(run.workers()))
                 .add("deadlock", Boolean.toString(run.deadlock()))

@@ -11,17 +11,23 @@ import org.jspecify.annotations.NullMarked;
 /** Finds the PlusCal algorithm and its translation in a module. Both are marked in comments, where prose may use the same words. */
 @NullMarked
 record PlusCalSource(String text) {
-    private static final Pattern ALGORITHM = Pattern.compile("--(?:fair\\s+)?algorithm\\b");
+    private static final Pattern ALGORITHM = Pattern.compile("--(?:fair(?:\\s|\\(\\*(?s:.*?)\\*\\)|\\\\\\*.*)++)?algorithm\\b");
     private static final Pattern HEAD = Pattern.compile(
             "--(?:fair\\s+)?algorithm\\s+\\w+\\s*(?:\\{|(?:variables?|define|macro|procedure|fair|process|begin)\\b)");
     /** All that the translator takes for a mark. It uses the first of each kind. */
     private static final Pattern MARK = Pattern.compile("--fair|--algorithm|(?:BEGIN|END) +TRANSLATION");
 
-    /** Returns the offset at which the algorithm begins: the first mark that is followed by code, or else the first. */
+    /**
+     * Returns the offset at which the algorithm begins: the last mark with code before the translation, since earlier ones are old
+     * versions in comments. Without such a mark it is the first with code, or else the first.
+     */
     Optional<Integer> start() {
         List<Integer> all = ALGORITHM.matcher(text).results().map(MatchResult::start).filter(start -> !isInLineComment(start)).toList();
-        return Stream.concat(all.stream().filter(start -> HEAD.matcher(TlaSource.withoutComments(text.substring(start))).lookingAt()),
-                all.stream()).findFirst();
+        List<Integer> withCode = all.stream().filter(start -> HEAD.matcher(TlaSource.withoutComments(text.substring(start))).lookingAt())
+                .toList();
+        int translation = begin().map(MatchResult::start).orElse(0);
+        return withCode.stream().filter(start -> start < translation).reduce((earlier, later) -> later)
+                .or(() -> Stream.concat(withCode.stream(), all.stream()).findFirst());
     }
 
     /** Only a line comment ends at a line break. */

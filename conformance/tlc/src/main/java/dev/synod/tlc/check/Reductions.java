@@ -65,6 +65,9 @@ final class Reductions {
                 || result instanceof CheckResult.ToolCrash)) {
             return Plan.NONE;
         }
+        if (review.lacksEngine()) {
+            return withoutEngine(result);
+        }
         ModelFacts.View view = review.facts().map(ModelFacts::view).orElse(ModelFacts.View.REDUCING);
         if (view == ModelFacts.View.COMPLETE) {
             used.remove(Keyword.VIEW);
@@ -78,8 +81,24 @@ final class Reductions {
                 : why), Optional.empty());
     }
 
+    /** Nothing is known of the VIEW then, and the model may be another one without it. So only TLC's own warning is acted on. */
+    private Plan withoutEngine(CheckResult result) {
+        boolean again = !recorded && warnsOfSymmetry(result);
+        if (again) {
+            used.remove(Keyword.SYMMETRY);
+        }
+        return new Plan(again ? Set.of(Keyword.SYMMETRY) : Set.of(), true,
+                Optional.of("the result assumes that the reduction by " + named(used) + " is valid, which was not tested: "
+                        + review.failure()).filter(warning -> !used.isEmpty()),
+                Optional.of("TLC's liveness check is unsound with SYMMETRY").filter(note -> again));
+    }
+
+    private static boolean warnsOfSymmetry(CheckResult result) {
+        return result.details().warnings().stream().anyMatch(warning -> warning.contains(SYMMETRY_WARNING));
+    }
+
     private Plan judge(CheckResult result, Optional<Duration> timeLimit) throws InterruptedException {
-        if (result.details().warnings().stream().anyMatch(warning -> warning.contains(SYMMETRY_WARNING))
+        if (warnsOfSymmetry(result)
                 || review.facts().map(ModelFacts::checksLiveness).orElse(!config.names("PROPERTY").isEmpty())) {
             return underLiveness();
         }

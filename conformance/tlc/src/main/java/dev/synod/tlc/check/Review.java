@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class Review {
     /** How TLC names a part of a property that it reached through an instance. */
     private static final Pattern POSITION = Pattern.compile("line (\\d+), col (\\d+) .* of module (\\w+)");
-    private static final Set<ResultKind> DECIDED = Set.of(ResultKind.SUCCESS, ResultKind.SAFETY_FAILURE, ResultKind.DEADLOCK_FAILURE);
+    private static final Set<ResultKind> DECIDED = Set.of(ResultKind.SUCCESS, ResultKind.SAFETY_FAILURE, ResultKind.DEADLOCK_FAILURE,
+            ResultKind.LIVENESS_FAILURE);
 
     private final Model model;
     private final ModelAnalysis analysis;
@@ -49,6 +50,11 @@ final class Review {
         return Optional.ofNullable(facts);
     }
 
+    /** Returns whether there are no facts because the engine is not on the class path. */
+    boolean lacksEngine() {
+        return facts().isEmpty() && failure != null && !failure.isOfModel();
+    }
+
     /** Returns why there are no facts. */
     String failure() {
         return failure == null ? "" : String.valueOf(failure.getMessage()).strip().replaceAll("\\s+", " ");
@@ -67,7 +73,7 @@ final class Review {
             warnings.addAll(known.ignoredAssignments());
             warnings.addAll(known.warnings());
         });
-        if (failure != null && failure.isOfModel() && DECIDED.contains(kind)) {
+        if (failure != null && DECIDED.contains(kind)) {
             warnings.add("the model was not checked for misleading results: " + failure());
         }
         return warnings;
@@ -77,7 +83,7 @@ final class Review {
     Optional<String> doubt(Outcome outcome) {
         return switch (outcome.kind()) {
             case SUCCESS -> Doubts.vacuity(model, outcome).or(() -> Doubts.reduction(outcome));
-            case SAFETY_FAILURE, DEADLOCK_FAILURE -> facts().flatMap(ModelFacts::doubtAboutViolations);
+            case SAFETY_FAILURE, DEADLOCK_FAILURE -> facts().map(ModelFacts::doubtAboutViolations).orElseGet(() -> Doubts.fromText(model));
             case LIVENESS_FAILURE -> Doubts.lostFairness(outcome).or(() -> Doubts.reduction(outcome));
             default -> Optional.empty();
         };
@@ -89,8 +95,9 @@ final class Review {
         if (!outcome.standsUnderProperty() || !position.matches()) {
             return outcome.properties();
         }
-        return facts().map(known -> known.propertiesAt(position.group(3), Integer.parseInt(position.group(1)),
-                        Integer.parseInt(position.group(2))))
-                .filter(owners -> !owners.isEmpty()).orElseGet(() -> ConfigFile.parse(model.config().text()).properties());
+        List<String> all = ConfigFile.parse(model.config().text()).properties();
+        List<String> owners = facts().map(known -> known.propertiesAt(position.group(3), Integer.parseInt(position.group(1)),
+                Integer.parseInt(position.group(2)))).orElseGet(() -> PropertyPlace.owners(model.module(), all, position.group()));
+        return owners.isEmpty() ? all : owners;
     }
 }

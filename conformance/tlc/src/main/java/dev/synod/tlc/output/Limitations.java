@@ -25,6 +25,8 @@ final class Limitations {
     private static final Pattern NOT_ENUMERATED = Pattern.compile(
             "non-enumerable quantifier bound|Attempted to enumerate|compute cardinality of|number of elements in the overridden");
     private static final Pattern INFINITE_SET = Pattern.compile("(?<![\\w\"])(Nat|Int|Real|STRING|Seq(?=\\())(?![\\w\"])");
+    /** These errors do not show the value, so an infinite set cannot be told from a value that is no set. */
+    private static final Pattern NOT_ENUMERABLE = Pattern.compile("(?:S was|right side of \\S+ is) not enumerable");
     private static final String COMPOSITION = "does not support action composition";
 
     private Limitations() {
@@ -59,7 +61,9 @@ final class Limitations {
         String remedy = "; use a finite set, or replace the definition in the configuration";
         return found(UNBOUNDED, text).map(binder -> "TLC cannot evaluate an unbounded " + binder + place + remedy)
                 .or(() -> found(INFINITE_SET, text).filter(set -> NOT_ENUMERATED.matcher(text).find())
-                        .map(set -> "TLC cannot enumerate the infinite set " + set + place + remedy));
+                        .map(set -> "TLC cannot enumerate the infinite set " + set + place + remedy))
+                .or(() -> Optional.of("TLC cannot enumerate a value" + place + ", which is an infinite set or no set" + remedy)
+                        .filter(why -> NOT_ENUMERABLE.matcher(text).find()));
     }
 
     private static Optional<String> found(Pattern pattern, String text) {

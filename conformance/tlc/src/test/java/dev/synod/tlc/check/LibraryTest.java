@@ -142,10 +142,10 @@ class LibraryTest {
 
     @Test
     void jsonNumbersThatTlcLacksAreNeverRounded() throws Exception {
-        Files.writeString(folder.resolve("n.json"), "{\"large\":4294967301,\"part\":100.9,\"whole\":1.0e2}");
+        Files.writeString(folder.resolve("n.json"), "{\"large\":4294967301,\"part\":100.9,\"whole\":1.0e2,\"same\":100.90}");
         String read = "N == JsonDeserialize(\"n.json\")\nASSUME ";
         holds("Integers, Json, TLC", read + "N.whole = 100 /\\ N.large # N.part /\\ ToString(N.large) = \"4294967301\""
-                + " /\\ ToJson(<<N.part>>) = \"[100.9]\"");
+                + " /\\ ToJson(<<N.part>>) = \"[100.9]\" /\\ ToString(N.same) = ToString(N.part)");
         for (String use : List.of("N.large = 5", "5 = N.large", "N.part <= 100", "N.part \\in 0..100", "N.large \\in Nat")) {
             assertThat(MODELS.check(model("Integers, Json", read + use)).verdict()).as(use).isEqualTo(ModelVerdict.UNDECIDED);
         }

@@ -89,12 +89,20 @@ class StaleSourcesTest {
     @ParameterizedTest
     @ValueSource(strings = {"\\* The --algorithm below counts (* see the text *).", "(* A --fair algorithm with --fairness. *)",
         "\\* --algorithm old { { skip } }", "\\* Edit nothing from BEGIN TRANSLATION\n\\* to END TRANSLATION.",
-        "Text == \"--algorithm *)\""})
+        "Text == \"--algorithm *)\"", "(* Earlier: (* --algorithm old { { skip } } *) *)", "Text == \"--algorithm old begin\""})
     void proseIsNotTakenForAMark(String prose) throws IOException {
         String module = MODULE.replace("(* --fair", prose + "\n(* --fair");
 
         assertThat(stale(module, "SPECIFICATION Spec")).isEmpty();
         assertThat(stale(module.replace("while (n < 2)", "while (n < 3)"), "SPECIFICATION Spec").orElseThrow()).contains("does not match");
+    }
+
+    @Test
+    void commentInsideTheMarkHidesNothing() throws IOException {
+        String module = MODULE.replace("--fair", "--fair (* weakly *)");
+
+        assertThat(stale(module, "SPECIFICATION Spec")).isEmpty();
+        assertThat(stale(module.replace("while (n < 2)", "while (n < 3)"), "SPECIFICATION Spec")).isPresent();
     }
 
     @Test
@@ -135,7 +143,7 @@ class StaleSourcesTest {
         try (SmallModels models = new SmallModels()) {
             ModelReport report = models.check(SmallModels.model(folder.resolve("P.tla"), Optional.empty()));
             assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
-            assertThat(report.outcome().orElseThrow().warnings()).singleElement().asString().contains("Work in the fair process one");
+            assertThat(report.outcome().orElseThrow().warnings()).first().asString().contains("Work in the fair process one");
         }
     }
 

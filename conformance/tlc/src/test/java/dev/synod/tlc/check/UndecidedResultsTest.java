@@ -124,6 +124,9 @@ class UndecidedResultsTest {
             Overflow              | Next == x' = (x + 1) * 100000 /\\ y' = y
             number this big       | Next == Turn /\\ x < 4294967296
             infinite set Nat      | Next == Turn   ASSUME \\E n \\in Nat : n > 3
+            an infinite set       | Next == x' \\in Nat /\\ y' = y
+            an infinite set       | Next == Turn /\\ x # CHOOSE n \\in Nat : n > 3
+            an infinite set       | Next == Turn /\\ Nat \\subseteq Int
             unbounded CHOOSE      | Next == Turn /\\ x # CHOOSE n : n \\notin Int
             """)
     void limitIsNeitherSuccessNorFailure(String reason, String definitions) throws IOException, InterruptedException {

@@ -64,14 +64,15 @@ class ReportsTest {
     @Test
     void tableHasALineForEachModel() {
         List<String> lines = TextReport.lines(report);
-        assertThat(lines).hasSize(7);
+        assertThat(lines).hasSize(8);
         assertThat(lines.get(0)).startsWith("model").endsWith("verdict");
         assertThat(lines.get(1)).matches("specs/Counter +success +9 +8 +8 +\\d.* s +ok");
         assertThat(lines.get(2)).contains("safety failure: Small").endsWith("FAILED");
         assertThat(lines.get(3)).contains("liveness failure: Returns or StaysDown");
         assertThat(lines.get(4)).contains("configuration error").endsWith("UNUSABLE");
         assertThat(lines.get(5)).endsWith("skipped: deep");
-        assertThat(lines.get(6)).startsWith("5 models: 1 ok, 2 FAILED, 1 UNUSABLE, 1 skipped, in ");
+        assertThat(lines.get(6)).startsWith("warning: ").contains("synod-engine is not on the class path");
+        assertThat(lines.get(7)).startsWith("5 models: 1 ok, 2 FAILED, 1 UNUSABLE, 1 skipped, in ");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.synod.replay.engine.specification;
 import dev.synod.bridge.JavaOverrides;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
+import dev.synod.engine.analysis.LostOverrides;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
@@ -112,6 +113,7 @@ public final class SpecLoader {
         boundDefinitions = tables(bounded) + ModelText.bounds(bounds, checks, bounded);
         overrides = overrides(bounded);
         ResolvedSpec spec = resolve(properties == null ? "" : instance(properties));
+        checkOverrides(spec);
         List<String> words = new ArrayList<>();
         Set<String> models = new LinkedHashSet<>();
         configuration.constants().values().forEach(value -> words(value, words::add, words::add));
@@ -184,6 +186,19 @@ public final class SpecLoader {
                         && !configuration.substitutions().containsKey(name)).map(Name::of);
         return new Overrides(replaced, Stream.concat(assigned, configuration.valuesWithin().keySet().stream()
                 .map(w -> new Name(w.module(), w.name()))).collect(Collectors.toSet()));
+    }
+
+    /** Refuses an override that would not take effect inside an instance. */
+    private void checkOverrides(ResolvedSpec spec) {
+        List<String> evaluated = Stream.of(Stream.of(behaviour.formula(), behaviour.init(), behaviour.next()).filter(Objects::nonNull),
+                configuration.constraints().stream(), configuration.actionConstraints().stream(),
+                configuration.properties().invariants().stream(), configuration.properties().properties().stream())
+                .flatMap(names -> names).toList();
+        List<String> lost = new LostOverrides(other -> modules.read(root.name(), "", other).spec(), root, spec, evaluated)
+                .find(configuration.substitutions(), configuration.constants().keySet(), configuration.within());
+        if (!lost.isEmpty()) {
+            throw new SpecException(configuration.place() + ": " + String.join("\n", lost));
+        }
     }
 
     private ResolvedSpec read(String definitions) {

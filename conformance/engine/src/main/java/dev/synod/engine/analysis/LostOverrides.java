@@ -1,0 +1,128 @@
+package dev.synod.engine.analysis;
+
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.Configuration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks for uses of an overridden definition that still mean the original. INSTANCE copies definitions, and TLC overrides only the
+ * copy, which the instantiated module's other definitions do not use (tlaplus/tlaplus#792). The resolved form does the same.
+ */
+@NullMarked
+public final class LostOverrides {
+    private final Function<Overrides, ResolvedSpec> resolver;
+    private final ResolvedSpec plain;
+    private final ResolvedSpec configured;
+    private final List<Expr> formulas = new ArrayList<>();
+
+    /**
+     * Prepares the search.
+     *
+     * @param plain      the specification without overrides
+     * @param configured the specification with the configuration's overrides
+     * @param evaluated  the names of the formulas that are evaluated, besides the assumptions
+     */
+    public LostOverrides(Function<Overrides, ResolvedSpec> resolver, ResolvedSpec plain, ResolvedSpec configured,
+            Collection<String> evaluated) {
+        this.resolver = resolver;
+        this.plain = plain;
+        this.configured = configured;
+        evaluated.forEach(name -> configured.definition(name).filter(formula -> formula.arity() == 0).map(Exprs::name)
+                .ifPresent(formulas::add));
+        for (Step statement : configured.statements()) {
+            if (statement.claim() instanceof Step.Assume assumed) {
+                formulas.add(assumed.statement());
+            }
+        }
+    }
+
+    /**
+     * Describes each lost override of a configuration, with a remedy.
+     *
+     * @param valued the names that are given values
+     */
+    public List<String> find(Map<String, String> substitutions, Set<String> valued, List<Configuration.Within> within) {
+        return Stream.concat(
+                Stream.concat(substitutions.keySet().stream(), valued.stream()).map(name -> inRoot(name, substitutions.get(name))),
+                within.stream().map(this::inModule)).flatMap(Optional::stream).toList();
+    }
+
+    private Optional<Expr.Call> useOfRootName(String name) {
+        if (!plain.names().containsKey(name)) {
+            // Such as None = None, which declares a model value and leaves the None of a named instance as it is.
+            return use(used -> isOfNamedInstance(used, name), plain.name(), Optional.empty());
+        }
+        return plain.definition(name).flatMap(original -> use(
+                used -> used.name().equals(original.name()) && used.position().equals(original.position()), plain.name(),
+                configured.definition(name)));
+    }
+
+    private boolean isOfNamedInstance(Definition used, String name) {
+        return !used.source().builtIn() && used.source().name().equals(name) && plain.names().entrySet().stream()
+                .anyMatch(entry -> entry.getKey().endsWith("!" + name) && entry.getValue().position().equals(used.position()));
+    }
+
+    private Optional<String> inRoot(String name, @Nullable String replacement) {
+        return useOfRootName(name).map(use -> described(name, use, replacement));
+    }
+
+    /** The named module may itself have the definition from an instance. Giving it a value shows where it is written. */
+    private Optional<String> inModule(Configuration.Within within) {
+        Overrides.Name name = new Overrides.Name(within.module(), within.name());
+        Optional<Position> written = resolver.apply(new Overrides(Map.of(), Set.of(name))).constants().stream()
+                .filter(constant -> constant.name().equals(name.toString())).map(Symbol::position).findFirst();
+        String replacement = within.value() == null ? within.definition() : null;
+        return written.filter(position -> !position.module().equals(within.module()))
+                .flatMap(position -> use(used -> used.position().equals(position), within.module(),
+                        Optional.ofNullable(replacement).flatMap(configured::definition)))
+                .map(use -> described(within.name() + " in " + within.module(), use, replacement));
+    }
+
+    private static String described(String name, Expr.Call use, @Nullable String replacement) {
+        Definition.Source source = ((Definition) use.symbol()).source();
+        String module = "[" + source.module() + "]";
+        return "the override of " + name + " has no effect at " + use.position() + ", because TLC does not apply it inside an instance."
+                + " Write " + source.name() + (replacement == null ? " = " + module + " before the value" : " <- " + module + replacement);
+    }
+
+    /**
+     * The root module, the override's module and the replacement may name the original on purpose, through an instance. The library's
+     * uses are its own.
+     */
+    private Optional<Expr.Call> use(Predicate<Definition> original, String module, Optional<Definition> replacement) {
+        Set<Definition> entered = new HashSet<>();
+        List<Expr> waiting = new ArrayList<>(formulas);
+        while (!waiting.isEmpty()) {
+            Expr expr = waiting.remove(waiting.size() - 1);
+            if (expr instanceof Expr.Call call && call.symbol() instanceof Definition used) {
+                String user = call.position().module();
+                if (original.test(used) && !user.equals(plain.name()) && !user.equals(module) && !call.position().equals(used.position())) {
+                    return Optional.of(call);
+                } else if (!used.source().builtIn() && replacement.filter(by -> by.position().equals(used.position())).isEmpty()
+                        && entered.add(used)) {
+                    waiting.add(used.body());
+                }
+            }
+            waiting.addAll(expr instanceof Expr.Let let ? List.of(let.body()) : expr.parts());
+        }
+        return Optional.empty();
+    }
+}
