@@ -3,6 +3,7 @@ package dev.synod.prove;
 import dev.synod.prove.counterexamples.Examples;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.UntranslatableException;
+import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Proves invariants and properties of specifications by induction, for any number of processes.
@@ -149,9 +151,13 @@ public final class Prover {
             result = refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
             Confirmation confirmation = new Confirmation(induction, invariant, cache, limit);
             if (kernelOnly) {
-                return confirmation.required(result, each);
+                result = confirmation.required(result, each);
+            } else if (refuting) {
+                result = confirmation.attempted(result, sizes, module, library, each);
             }
-            return refuting ? confirmation.attempted(result, sizes, module, library, each) : result;
+            List<String> ignored = IgnoredModules.of(specification.resolved(), module, library);
+            return new ProofResult(result.module(), result.obligations(), Stream.concat(result.rests().stream(), ignored.stream()).toList(),
+                    result.notes());
         } catch (UntranslatableException e) {
             ProofResult.Judged judged = new ProofResult.Judged("the specification has a translation", "", "", ProofVerdict.UNKNOWN,
                     e.place() + " " + e.getMessage(), Optional.empty());

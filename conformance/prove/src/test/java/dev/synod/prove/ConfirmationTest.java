@@ -60,6 +60,21 @@ class ConfirmationTest {
     }
 
     @Test
+    void aFileThatIsNamedLikeAStandardModuleIsReportedAsNotRead() throws IOException {
+        module("FiniteSets", "Cardinality(S) == 7");
+        String ignored = "the standard module FiniteSets (your file FiniteSets.tla is not read)";
+        Path automatic = module("One_proof", """
+                EXTENDS Integers, FiniteSets
+                VARIABLE x
+                Invariant == x \\in Int /\\ Cardinality({x}) = 1
+                THEOREM x = 0 /\\ [][x' = x]_x => []Invariant
+                """);
+        assertThat(prove(new Prover().kernelOnly(), automatic).rests()).containsOnlyOnce(ignored).noneMatch(each -> each.contains("Integers"));
+        Path written = module("Empty", "EXTENDS FiniteSetTheorems\nTHEOREM Cardinality({}) = 0 BY FS_EmptySet");
+        assertThat(new ProofChecker().check(written, List.of(), leaf -> { }).rests()).contains(ignored);
+    }
+
+    @Test
     void theKernelProvesAnInvariantThatLeavesTypesImplicit() throws IOException {
         ProofResult result = prove(new Prover().kernelOnly(), module("Lock_proof", LOCK + """
                 Invariant == Exclusion /\\ Counted

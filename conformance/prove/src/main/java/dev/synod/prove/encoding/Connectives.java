@@ -43,7 +43,7 @@ final class Connectives {
         Set<Term> parts = new LinkedHashSet<>();
         for (Term formula : formulas) {
             Term part = truth(formula);
-            parts.addAll(part.is(op) ? part.args() : List.of(part));
+            parts.addAll(part.is(op) ? part.args().stream().map(Connectives::truth).toList() : List.of(part));
         }
         parts.remove(neutral);
         if (parts.contains(not(neutral))) {

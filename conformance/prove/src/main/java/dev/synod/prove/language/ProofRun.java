@@ -12,6 +12,7 @@ import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.obligations.Fact;
+import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.Walk;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
@@ -100,6 +101,7 @@ final class ProofRun {
             }
         });
         conflicts.forEach(why -> all.add(unchecked(CONSISTENCY, syntax.module().origin(), why)));
+        rests.addAll(IgnoredModules.of(root.spec(), rootFile, folders));
         return new CheckedProof(syntax.root(), all, List.copyOf(rests));
     }
 
