@@ -69,7 +69,8 @@ class ConfirmationTest {
                 Invariant == x \\in Int /\\ Cardinality({x}) = 1
                 THEOREM x = 0 /\\ [][x' = x]_x => []Invariant
                 """);
-        assertThat(prove(new Prover().kernelOnly(), automatic).rests()).containsOnlyOnce(ignored).noneMatch(each -> each.contains("Integers"));
+        assertThat(prove(new Prover().kernelOnly(), automatic).rests()).containsOnlyOnce(ignored)
+                .noneMatch(each -> each.contains("Integers"));
         Path written = module("Empty", "EXTENDS FiniteSetTheorems\nTHEOREM Cardinality({}) = 0 BY FS_EmptySet");
         assertThat(new ProofChecker().check(written, List.of(), leaf -> { }).rests()).contains(ignored);
     }
