@@ -197,6 +197,10 @@ SilentSlotsAreFree ==
 LEMMA Invariant => VotesHaveALast'
   BY VotesHaveAHighest
 
+\* A promise reports the highest vote in each slot that the candidate has not applied.
+LEMMA Invariant => PromisesAreTrue'
+  BY VotesAreKept, VotesHaveAHighest, PreparedFrom
+
 \* When a candidate collects a promise, when it begins with its own votes, and when somebody has
 \* asked for something in a lower ballot since: nobody who promised votes for that.
 LEMMA Invariant => PromisesStayTrue'
@@ -224,6 +228,8 @@ LEMMA Invariant => FreeSlots'
 \* told of, or for none.  Take a majority; it has a node in common with those that promised.
 LEMMA Invariant => Safe'
   BY EachMajorityPromised, PromisesStayTrue, OneCommandPerBallot, VotesHaveAHighest
+LEMMA Invariant => Safe'
+  BY EachMajorityPromised, PromisesStayTrue
 LEMMA Invariant => Safe'
   BY VotesAreTrue
 \* When a leader asks for something new.

@@ -38,20 +38,47 @@ final class Confirmation {
 
     private final Induction induction;
     private final String invariant;
+    private final Map<String, Integer> sizes;
     private final @Nullable Path cache;
     private final Duration limit;
+    private @Nullable List<String> open;
 
     /**
      * Prepares the confirmation.
      *
      * @param induction one whose obligations the sorted encoding has translated
      * @param invariant the name of the invariant
+     * @param sizes     the constant sets that have a fixed number of elements
      */
-    Confirmation(Induction induction, String invariant, @Nullable Path cache, Duration limit) {
+    Confirmation(Induction induction, String invariant, Map<String, Integer> sizes, @Nullable Path cache, Duration limit) {
         this.induction = induction;
         this.invariant = invariant;
+        this.sizes = sizes;
         this.cache = cache;
         this.limit = limit;
+    }
+
+    /** Returns whether an obligation is open only because the search in the sorted encoding has run out of time or instances. */
+    static boolean isUndecided(ProofResult.Judged obligation) {
+        return obligation.verdict() == ProofVerdict.UNKNOWN && obligation.reason().equals(Proving.NO_PROOF);
+    }
+
+    /**
+     * Returns a result in which the undecided obligations are proved, if nothing else is open and the kernel proves the theorems.
+     *
+     * @param each receives the final verdict of these obligations
+     */
+    ProofResult completed(ProofResult result, Consumer<ProofResult.Judged> each) {
+        boolean proved = result.verdict() == ProofVerdict.UNKNOWN
+                && result.obligations().stream().allMatch(one -> one.verdict() == ProofVerdict.PROVED || isUndecided(one)) && open().isEmpty();
+        List<ProofResult.Judged> obligations = new ArrayList<>();
+        for (ProofResult.Judged one : result.obligations()) {
+            obligations.add(proved ? new ProofResult.Judged(one.name(), one.step(), one.goal(), ProofVerdict.PROVED, "", Optional.empty()) : one);
+            if (isUndecided(one)) {
+                each.accept(obligations.get(obligations.size() - 1));
+            }
+        }
+        return new ProofResult(result.module(), obligations, result.rests(), result.notes());
     }
 
     /** Returns a proved result with the kernel's obligations added, from the module's own assumptions; any other result as it is. */
@@ -74,32 +101,20 @@ final class Confirmation {
     /**
      * Returns a proved result that says whether the kernel has confirmed it; any other result as it is. A proof that the kernel cannot
      * confirm stays proved only if a finite instance satisfies the facts that the sorted encoding has added.
-     *
-     * @param sizes the constant sets that have a fixed number of elements
      */
-    ProofResult attempted(ProofResult result, Map<String, Integer> sizes, Path module, List<Path> library,
-            Consumer<ProofResult.Judged> each) {
+    ProofResult attempted(ProofResult result, Path module, List<Path> library, Consumer<ProofResult.Judged> each) {
         if (result.verdict() != ProofVerdict.PROVED) {
             return result;
         }
-        // The result lists these kinds and sizes among what it relies on.
-        InvarianceClaim claim = claim();
-        for (Map.Entry<String, Kind> kind : induction.inferred().entrySet()) {
-            claim = claim.assuming(kind.getKey(), constant -> KindFormula.of(constant, kind.getValue()));
-        }
-        for (Map.Entry<String, Integer> size : sizes.entrySet()) {
-            claim = claim.assuming(size.getKey(), constant -> hasSize(constant, size.getValue()));
-        }
-        List<String> open = new ArrayList<>();
         Stream<String> listed = result.rests().stream().skip(1);
-        if (proves(claim, (lemma, proved) -> proved || !open.add(lemma))) {
+        if (open().isEmpty()) {
             // The sorted encoding names an unnamed assumption by its line and column, and the kernel by its line.
-            Stream<String> unlisted = assumptions(claim)
+            Stream<String> unlisted = assumptions(claim())
                     .filter(name -> result.rests().stream().noneMatch(known -> known.startsWith("ASSUME " + name + ":")));
             return new ProofResult(result.module(), result.obligations(),
                     rests(result, Stream.of(KERNEL), Stream.concat(listed, unlisted)), result.notes());
         }
-        String unconfirmed = "The kernel found no proof that " + (open.isEmpty() ? "the theorems hold" : open.get(0));
+        String unconfirmed = "The kernel found no proof that " + open().get(0);
         List<String> rests = rests(result, Stream.of("the sorted encoding (unconfirmed)"), listed);
         AddedFacts.Result facts = AddedFacts.test(induction, module, library);
         if (facts instanceof AddedFacts.Satisfied satisfied) {
@@ -115,6 +130,24 @@ final class Confirmation {
                 Optional.empty());
         each.accept(doubt);
         return new ProofResult(result.module(), Stream.concat(result.obligations().stream(), Stream.of(doubt)).toList(), rests, result.notes());
+    }
+
+    /** Returns the first lemma that the kernel does not prove with the inferred kinds and the sizes; none if it proves the theorems. */
+    private List<String> open() {
+        if (open == null) {
+            // The result lists these kinds and sizes among what it relies on.
+            InvarianceClaim claim = claim();
+            for (Map.Entry<String, Kind> kind : induction.inferred().entrySet()) {
+                claim = claim.assuming(kind.getKey(), constant -> KindFormula.of(constant, kind.getValue()));
+            }
+            for (Map.Entry<String, Integer> size : sizes.entrySet()) {
+                claim = claim.assuming(size.getKey(), constant -> hasSize(constant, size.getValue()));
+            }
+            List<String> failed = new ArrayList<>();
+            boolean proved = proves(claim, (lemma, holds) -> holds || !failed.add(lemma));
+            open = proved || !failed.isEmpty() ? failed : List.of("the theorems hold");
+        }
+        return open;
     }
 
     private InvarianceClaim claim() {

@@ -145,15 +145,21 @@ public final class Prover {
         FlatModule specification = FlatModule.read(module, library, replaced);
         Induction induction = new Induction(specification, invariant, without, sizes);
         try (Proving proof = new Proving(specification, module, library, induction, cache, (int) limit.toMillis(), refuting)) {
-            ProofResult result = proof.prove(whole, each);
+            Confirmation confirmation = new Confirmation(induction, invariant, sizes, cache, limit);
+            boolean completing = whole && refuting;
+            ProofResult result = proof.prove(whole, one -> {
+                if (!completing || !Confirmation.isUndecided(one)) {
+                    each.accept(one);
+                }
+            });
+            result = completing ? confirmation.completed(result, each) : result;
             result = Retesting.consistent(result, induction, module, library, each);
             result = new StepLemmas(induction, limit, cache, kernelOnly).added(result, invariant, each);
             result = refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
-            Confirmation confirmation = new Confirmation(induction, invariant, cache, limit);
             if (kernelOnly) {
                 result = confirmation.required(result, each);
             } else if (refuting) {
-                result = confirmation.attempted(result, sizes, module, library, each);
+                result = confirmation.attempted(result, module, library, each);
             }
             List<String> ignored = IgnoredModules.of(specification.resolved(), module, library);
             return new ProofResult(result.module(), result.obligations(), Stream.concat(result.rests().stream(), ignored.stream()).toList(),

@@ -210,7 +210,7 @@ final class Suggesting {
         Induction induction = induction(file, conjuncts);
         induction.translate(Context::new, null, true).logic.z3.close();
         ProofResult proved = new ProofResult(NAME, List.of(), List.of("the solver"), List.of());
-        return new Confirmation(induction, NAME, null, limit).attempted(proved, Map.of(), module, folders, each -> { })
+        return new Confirmation(induction, NAME, Map.of(), null, limit).attempted(proved, module, folders, each -> { })
                 .verdict() == ProofVerdict.PROVED;
     }
 

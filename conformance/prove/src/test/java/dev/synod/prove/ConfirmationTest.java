@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With {@code kernelOnly}, no verdict rests on the sorted encoding. */
+/** The kernel confirms automatic proofs. With {@code kernelOnly}, no verdict rests on the sorted encoding. */
 class ConfirmationTest {
     /** The invariant gives neither the domain nor the type of {@code count}. */
     private static final String LOCK = """
@@ -101,6 +102,65 @@ class ConfirmationTest {
         assertThat(prove(prover.kernelOnly(), module("Counter_proof", COUNTER + "ASSUME Number == Start \\in Int")))
                 .satisfies(result -> assertThat(result.verdict()).isEqualTo(ProofVerdict.PROVED))
                 .satisfies(result -> assertThat(result.rests()).endsWith("the kernel", "Number"));
+    }
+
+    @Test
+    void byDefaultTheKernelAssumesTheInferredTypeThatTheResultLists() throws IOException {
+        ProofResult result = prove(new Prover(), module("Counter_proof", COUNTER));
+
+        assertThat(result.verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(result.rests()).endsWith("the kernel", "Start is a whole number");
+    }
+
+    @Test
+    void theKernelCountsAndUsesBagsWithoutALibrary() throws IOException {
+        ProofResult result = prove(new Prover().kernelOnly(), module("Tally_proof", """
+                EXTENDS Integers, FiniteSets, Bags
+                CONSTANT Voter
+                ASSUME IsFiniteSet(Voter)
+                VARIABLES voted, count, box
+                Vote(v) == v \\notin voted /\\ voted' = voted \\cup {v} /\\ count' = count + 1 /\\ box' = box (+) SetToBag({v})
+                Spec == voted = {} /\\ count = 0 /\\ box = EmptyBag /\\ [][\\E v \\in Voter : Vote(v)]_<<voted, count, box>>
+                Invariant == voted \\subseteq Voter /\\ count = Cardinality(voted) /\\ \\A v \\in DOMAIN box : v \\in voted /\\ box[v] = 1
+                THEOREM Spec => [](count =< Cardinality(Voter) /\\ \\A v \\in Voter : CopiesIn(v, box) =< 1)
+                """));
+
+        assertThat(result.verdict()).as(result.toString()).isEqualTo(ProofVerdict.PROVED);
+    }
+
+    /** An infinite set has no size in TLA+. The sorted encoding lists as an assumption that the set is finite, and the kernel has none. */
+    @Test
+    void aProofThatTheKernelCannotConfirmIsMarkedAndTested() throws IOException {
+        ProofResult result = prove(new Prover().within(Duration.ofMillis(300)), module("Size_proof", """
+                EXTENDS Integers, FiniteSets
+                CONSTANT Node
+                ASSUME Cardinality(Node) > 0
+                VARIABLE x
+                Spec == x = 0 /\\ [][x' = 1 - x]_x
+                Invariant == x \\in 0 .. 1
+                THEOREM Spec => [](x =< Cardinality(Node))
+                """));
+
+        assertThat(result.verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(result.rests()).contains("the sorted encoding (unconfirmed)").doesNotContain("the kernel");
+        assertThat(result.notes()).singleElement().asString().matches("Unconfirmed: .* tested on [1-9]\\d* states and [1-9]\\d* steps .*");
+    }
+
+    /** The sorted encoding knows nothing of a product of two variables. */
+    @ParameterizedTest
+    @CsvSource({"0, PROVED", "1, REFUTED"})
+    void theKernelDecidesWhatTheSortedEncodingLeavesOpen(int least, ProofVerdict verdict) throws IOException {
+        List<ProofResult.Judged> reported = new ArrayList<>();
+        ProofResult result = new Prover().within(Duration.ofSeconds(1)).prove(module("Square_proof", """
+                EXTENDS Integers
+                VARIABLE x
+                Spec == x = 0 /\\ [][x' = x - 1]_x
+                Invariant == x \\in Int
+                THEOREM Spec => [](x * x >= %d)
+                """.formatted(least)), List.of(), reported::add);
+
+        assertThat(result.verdict()).isEqualTo(verdict);
+        assertThat(reported).containsExactlyInAnyOrderElementsOf(result.obligations());
     }
 
     /** The search runs as if an unsound sorted encoding had proved the module, and had inferred a wrong type. */

@@ -52,6 +52,7 @@ class ProofsTest {
         ProofResult result = new Prover().remembering(Path.of("target", "proofs")).prove(module, List.of(), each -> { });
 
         assertThat(result.obligations()).allSatisfy(o -> assertThat(o.verdict()).as(o.toString()).isEqualTo(ProofVerdict.PROVED));
+        assertThat(result.rests()).as(result.notes().toString()).contains("the kernel");
     }
 
     @Test

@@ -82,8 +82,8 @@ public final class Encoder {
                 encoder.script.add(form("isint", encoder.term(number)));
                 encoder.integers.add(number);
             }
-            if (style.has(Option.CLAUSES) && fact.is(Op.IN) && !isNumbers(fact.arg(1))) {
-                encoder.script.add(form("stated", encoder.term(fact.arg(0)), encoder.term(fact.arg(1))));
+            if (style.has(Option.CLAUSES) && fact.is(Op.IN)) {
+                encoder.script.add(encoder.stated(fact));
             }
         }
         encoder.extensional = style.has(Option.EXTENSIONAL);
@@ -251,14 +251,16 @@ public final class Encoder {
             }
         }
         String matrix = form("=>", junction(true, guards), formula(clause.matrix(), polarity));
+        boolean focused = style.has(Option.FOCUSED);
         Triggers triggers = new Triggers(clause, this::isComputed);
         Set<String> attributes = new LinkedHashSet<>();
         // Comparing two sizes gives new elements, each of which would give a new size.
         boolean counts = !style.has(Option.LIBERAL) && clause.conclusion().has(term -> Counting.symbol(term) != null && !term.isGround());
-        triggers.selective().forEach(trigger -> attributes.add(pattern(trigger, term -> counts && triggers.isBound(term))));
-        if (style.has(Option.FOCUSED) || style.has(Option.LIBERAL)) {
-            boolean focused = style.has(Option.FOCUSED);
-            triggers.separate(focused).forEach(trigger -> attributes.add(pattern(trigger, term -> focused && triggers.isBound(term))));
+        triggers.selective().forEach(trigger -> attributes.add(pattern(trigger, term -> counts && triggers.isBound(term)
+                || focused && triggers.isOnlyNumber(term))));
+        if (focused || style.has(Option.LIBERAL)) {
+            triggers.separate(focused).forEach(trigger -> attributes.add(pattern(trigger, term -> focused
+                    && (triggers.isBound(term) || triggers.isOnlyNumber(term)))));
         }
         attributes.add(" :weight " + clause.weight());
         // Another clause of the formula has the same variables, perhaps without these premises.
@@ -275,9 +277,16 @@ public final class Encoder {
         return trigger.stream().map(t -> {
             if (!t.is(Op.IN)) {
                 return term(t);
+            } else if (stated.test(t)) {
+                return stated(t);
             }
-            return isNumbers(t.arg(1)) ? form("isint", term(t.arg(0))) : form(stated.test(t) ? "stated" : "mem", term(t.arg(0)), term(t.arg(1)));
+            return isNumbers(t.arg(1)) ? form("isint", term(t.arg(0))) : form("mem", term(t.arg(0)), term(t.arg(1)));
         }).collect(Collectors.joining(" ", " :pattern (", ")"));
+    }
+
+    /** Returns the marker of a membership. All sets of numbers share one. */
+    private String stated(Term membership) {
+        return form("stated", term(membership.arg(0)), isNumbers(membership.arg(1)) ? "tt" : term(membership.arg(1)));
     }
 
     private String quantified(Term t, int polarity) {

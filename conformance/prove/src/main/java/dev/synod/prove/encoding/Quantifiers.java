@@ -64,9 +64,10 @@ final class Quantifiers {
         }
         for (int i = 0; i < formula.guards().size(); i++) {
             Term guard = formula.guards().get(i);
-            if (hasShape(x, guard)) {
-                List<Term> components = guard.arg(1).args().stream().map(part -> fresh.apply("c")).toList();
-                Term result = instance(body, x, new Term(guard.arg(1).op(), guard.arg(1).label(), components, ""));
+            List<Term> components = new ArrayList<>();
+            Term shape = shape(x, guard, components);
+            if (shape != null) {
+                Term result = instance(body, x, shape);
                 for (int k = components.size() - 1; k >= 0; k--) {
                     result = bind(op, components.get(k), result);
                 }
@@ -96,18 +97,38 @@ final class Quantifiers {
         return pattern.equals(x) ? other : null;
     }
 
-    /** Returns whether a formula says that a variable is the tuple or record of its own components. */
-    private static boolean hasShape(Term x, Term formula) {
-        return formula.is(Op.EQ) && formula.arg(0).equals(x) && (formula.arg(1).is(Op.TUPLE) || formula.arg(1).is(Op.RECORD))
-                && formula.arg(1).args().equals(SetTheory.keys(formula.arg(1)).stream().map(key -> Terms.apply(x, key)).toList());
+    /**
+     * Returns a variable in terms of new ones, if a formula says that it is a tuple or record which only some of its own components
+     * determine, as in {@code x = <<x[1], x[1] + 1>>}; else null.
+     *
+     * @param components receives the new variables, which stand for these components
+     */
+    private @Nullable Term shape(Term x, Term formula, List<Term> components) {
+        if (!formula.is(Op.EQ) || !formula.arg(0).equals(x) || !(formula.arg(1).is(Op.TUPLE) || formula.arg(1).is(Op.RECORD))) {
+            return null;
+        }
+        Term shape = formula.arg(1);
+        List<Term> keys = SetTheory.keys(shape);
+        for (int i = 0; i < keys.size(); i++) {
+            Term component = Terms.apply(x, keys.get(i));
+            if (formula.arg(1).arg(i).equals(component)) {
+                components.add(fresh.apply("c"));
+                shape = replaced(shape, component, components.get(components.size() - 1));
+            }
+        }
+        return shape.has(x::equals) ? null : shape;
+    }
+
+    private static Term replaced(Term term, Term part, Term by) {
+        return term.equals(part) ? by : Terms.map(term, (arg, binds) -> replaced(arg, part, by));
     }
 
     /** Returns whether the variable has only one value in some case of a formula. */
-    private static boolean hasEquation(Term x, Term formula) {
+    private boolean hasEquation(Term x, Term formula) {
         return switch (formula.op()) {
             case AND, OR, EXISTS -> formula.args().stream().anyMatch(part -> hasEquation(x, part));
             case IF -> hasEquation(x, formula.arg(1)) || hasEquation(x, formula.arg(2));
-            case EQ -> formula.args().contains(x) && onlyValue(x, formula) != null;
+            case EQ -> formula.args().contains(x) && onlyValue(x, formula) != null || shape(x, formula, new ArrayList<>()) != null;
             default -> false;
         };
     }

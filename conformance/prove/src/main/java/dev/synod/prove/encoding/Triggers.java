@@ -107,6 +107,11 @@ final class Triggers {
                 && (term.arg(1).is(Op.NAT) || term.arg(1).is(Op.INT) || term.arg(1).is(Op.RANGE));
     }
 
+    /** Returns whether a candidate says that a variable is a number, and nothing better mentions that variable. */
+    boolean isOnlyNumber(Term term) {
+        return isNumber(term) && candidates.stream().allMatch(other -> isNumber(other) || !other.has(term.arg(0)::equals));
+    }
+
     /** Returns whether a term is encoded by uninterpreted functions alone, apart from its ground parts. */
     private boolean isPath(Term term) {
         if (term.loose() > 0 || term.is(Op.CALL) && term.name().toString().equals(UNSPECIFIED)) {
@@ -144,7 +149,7 @@ final class Triggers {
     /** Returns the candidates up to a rank that contain no equally good one; those with most variables first. */
     private List<Term> usable(Rank worst) {
         List<Term> all = candidates.stream()
-                .filter(term -> rank(term).compareTo(worst) <= 0 && (worst.compareTo(Rank.ANY) >= 0 || isBound(term) || !loops(term)))
+                .filter(term -> isOnlyNumber(term) || rank(term).compareTo(worst) <= 0 && (worst.compareTo(Rank.ANY) >= 0 || isBound(term) || !loops(term)))
                 .toList();
         return all.stream().filter(term -> all.stream().noneMatch(part -> !part.equals(term) && term.has(part::equals)
                         && covered(part).equals(covered(term)) && rank(part).compareTo(rank(term)) <= 0))

@@ -54,11 +54,11 @@ final class CaseSplits {
         return term.is(Op.CALL) && term.args().isEmpty();
     }
 
-    /** Compares a chosen maximum with the numbers that the facts bound. Each of the three outcomes usually has its own reason. */
+    /** Compares the highest of some records with the numbers that the facts bound. Each of the three outcomes usually has its own reason. */
     private static Stream<Term> order(Term choice, List<Term> facts, List<Term> splits) {
         Set<Term> maxima = new LinkedHashSet<>();
         Terms.open(choice, choice).visit(part -> {
-            if (part.is(Op.LE) && part.arg(1).loose() == 0 && part.arg(1).has(choice::equals)) {
+            if (part.is(Op.LE) && part.arg(1).is(Op.APPLY) && part.arg(1).loose() == 0 && part.arg(1).has(choice::equals)) {
                 maxima.add(part.arg(1));
             }
         });
