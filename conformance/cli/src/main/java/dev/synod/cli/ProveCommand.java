@@ -82,8 +82,8 @@ final class ProveCommand implements Callable<Integer> {
             description = "The solver's time limit per formula. Default: ${DEFAULT-VALUE}")
     private int seconds;
 
-    @Option(names = "--kernel-only", description = "Count as proved only what the kernel has checked, so that less code is trusted. "
-            + "This is slower and proves less.")
+    @Option(names = "--kernel-only", description = "Count as proved only what the kernel has confirmed from the module's own assumptions: "
+            + "no unconfirmed proof, and no inferred type of a constant.")
     private boolean kernelOnly;
 
     @Option(names = "--export-smt", paramLabel = "DIR",

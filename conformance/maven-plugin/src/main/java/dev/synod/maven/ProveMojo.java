@@ -13,6 +13,7 @@ import dev.synod.tlc.ModuleReport.Status;
 import dev.synod.tlc.process.ModuleTools;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ public final class ProveMojo extends AbstractModulesMojo {
     @Parameter(property = "synod.tlapm", defaultValue = "tlapm")
     private String tlapm;
 
-    /** Whether to count as proved only what the kernel has checked, so that less code is trusted. */
+    /** Whether to count as proved only what the kernel has confirmed from the module's own assumptions. */
     @Parameter(property = "synod.kernelOnly", defaultValue = "false")
     private boolean kernelOnly;
 
@@ -76,13 +77,19 @@ public final class ProveMojo extends AbstractModulesMojo {
             ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).remembering(known);
             CheckedProof proof = timeLimit().map(checker::within).orElse(checker).check(module, library(), each -> { });
             List<CheckedLeaf> leaves = proof.theorems().stream().flatMap(t -> t.leaves().stream()).toList();
-            return report(module, proof.verdict(), leaves.size() + " leaves", Stream.concat(leaves.stream().flatMap(ProveMojo::lines),
-                    proof.theorems().stream().flatMap(ProveMojo::lines)));
+            return report(module, proof.verdict(), leaves.size() + " leaves" + unconfirmed(proof.rests()),
+                    Stream.concat(leaves.stream().flatMap(ProveMojo::lines), proof.theorems().stream().flatMap(ProveMojo::lines)));
         }
         Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).remembering(known);
         ProofResult result = timeLimit().map(prover::within).orElse(prover).prove(module, library(), each -> { });
-        return report(module, result.verdict(), result.proved() + " obligations", result.obligations().stream()
-                .flatMap(o -> o.story().stream()));
+        return report(module, result.verdict(), result.proved() + " obligations" + unconfirmed(result.rests()),
+                result.obligations().stream().flatMap(o -> o.story().stream()));
+    }
+
+    /** Returns the parts of a proof that the kernel has not confirmed, as the end of a sentence. */
+    private static String unconfirmed(Collection<String> rests) {
+        List<String> parts = rests.stream().filter(rest -> rest.endsWith("(unconfirmed)")).toList();
+        return parts.isEmpty() ? "" : "; relies on " + String.join(", ", parts);
     }
 
     private static Stream<String> lines(CheckedLeaf leaf) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -70,10 +71,12 @@ final class Confirmation {
      */
     ProofResult completed(ProofResult result, Consumer<ProofResult.Judged> each) {
         boolean proved = result.verdict() == ProofVerdict.UNKNOWN
-                && result.obligations().stream().allMatch(one -> one.verdict() == ProofVerdict.PROVED || isUndecided(one)) && open().isEmpty();
+                && result.obligations().stream().allMatch(one -> one.verdict() == ProofVerdict.PROVED || isUndecided(one))
+                && open().isEmpty();
         List<ProofResult.Judged> obligations = new ArrayList<>();
         for (ProofResult.Judged one : result.obligations()) {
-            obligations.add(proved ? new ProofResult.Judged(one.name(), one.step(), one.goal(), ProofVerdict.PROVED, "", Optional.empty()) : one);
+            obligations.add(!proved ? one
+                    : new ProofResult.Judged(one.name(), one.step(), one.goal(), ProofVerdict.PROVED, "", Optional.empty()));
             if (isUndecided(one)) {
                 each.accept(obligations.get(obligations.size() - 1));
             }
@@ -88,13 +91,15 @@ final class Confirmation {
         }
         InvarianceClaim claim = claim();
         List<ProofResult.Judged> obligations = new ArrayList<>(result.obligations());
-        BiPredicate<String, Boolean> report = (name, proved) -> {
+        BiConsumer<String, Boolean> report = (name, proved) -> {
             obligations.add(new ProofResult.Judged("the kernel confirms that " + name, "", "",
                     proved ? ProofVerdict.PROVED : ProofVerdict.UNKNOWN, proved ? "" : OPEN, Optional.empty()));
             each.accept(obligations.get(obligations.size() - 1));
-            return true;
         };
-        report.test("the theorems hold", proves(claim, report));
+        report.accept("the theorems hold", proves(claim, (lemma, proved) -> {
+            report.accept(lemma, proved);
+            return true;
+        }));
         return new ProofResult(result.module(), obligations, rests(result, Stream.of(KERNEL), assumptions(claim)), result.notes());
     }
 
@@ -118,18 +123,18 @@ final class Confirmation {
         List<String> rests = rests(result, Stream.of("the sorted encoding (unconfirmed)"), listed);
         AddedFacts.Result facts = AddedFacts.test(induction, module, library);
         if (facts instanceof AddedFacts.Satisfied satisfied) {
-            String note = "Unconfirmed: %s. The facts that the sorted encoding adds were tested on %d states and %d steps of a finite instance. %s"
-                    .formatted(unconfirmed, satisfied.states(), satisfied.steps(), ADVICE);
-            return new ProofResult(result.module(), result.obligations(), rests, Stream.concat(result.notes().stream(), Stream.of(note)).toList());
+            String note = "Unconfirmed: " + unconfirmed + ". The facts that the sorted encoding adds were tested on " + satisfied.states()
+                    + " states and " + satisfied.steps() + " steps of a finite instance. " + ADVICE;
+            return new ProofResult(result.module(), result.obligations(), rests, plus(result.notes(), note));
         }
         String reason = facts instanceof AddedFacts.Contradicted wrong
                 ? "The sorted encoding assumes " + wrong.fact() + ", which is false in " + wrong.state() + ". This is an error in Synod"
                 : "No finite instance was found on which to test the sorted encoding. Put a TLC model beside the module: X.cfg, or MCX.tla "
                         + "and MCX.cfg, for a module X";
-        ProofResult.Judged doubt = new ProofResult.Judged("the proof is confirmed", "", "", ProofVerdict.UNKNOWN, unconfirmed + ". " + reason,
-                Optional.empty());
+        ProofResult.Judged doubt = new ProofResult.Judged("the proof is confirmed", "", "", ProofVerdict.UNKNOWN,
+                unconfirmed + ". " + reason, Optional.empty());
         each.accept(doubt);
-        return new ProofResult(result.module(), Stream.concat(result.obligations().stream(), Stream.of(doubt)).toList(), rests, result.notes());
+        return new ProofResult(result.module(), plus(result.obligations(), doubt), rests, result.notes());
     }
 
     /** Returns the first lemma that the kernel does not prove with the inferred kinds and the sizes; none if it proves the theorems. */
@@ -148,6 +153,10 @@ final class Confirmation {
             open = proved || !failed.isEmpty() ? failed : List.of("the theorems hold");
         }
         return open;
+    }
+
+    private static <T> List<T> plus(List<T> all, T last) {
+        return Stream.concat(all.stream(), Stream.of(last)).toList();
     }
 
     private InvarianceClaim claim() {

@@ -32,7 +32,8 @@ record Clause(List<Term> variables, List<Term> premises, Term conclusion) {
         } else if (formula.is(Op.IMPLIES)) {
             parts = Stream.of(given(formula.arg(0), fresh).showing(formula.arg(1)));
         } else if (formula.is(Op.IFF)) {
-            parts = Stream.of(showing(Terms.implies(formula.arg(0), formula.arg(1))), showing(Terms.implies(formula.arg(1), formula.arg(0))));
+            parts = Stream.of(showing(Terms.implies(formula.arg(0), formula.arg(1))),
+                    showing(Terms.implies(formula.arg(1), formula.arg(0))));
         } else if (formula.is(Op.IF)) {
             parts = Stream.of(showing(Terms.implies(formula.arg(0), formula.arg(1))),
                     showing(Terms.implies(Terms.not(formula.arg(0)), formula.arg(2))));
@@ -47,8 +48,9 @@ record Clause(List<Term> variables, List<Term> premises, Term conclusion) {
         for (Term x : variables) {
             List<Term> about = premises.stream().filter(premise -> premise.has(x::equals)).toList();
             List<Term> others = premises.stream().filter(premise -> !about.contains(premise)).toList();
-            if (!conclusion.has(x::equals) && about.stream().allMatch(bound -> bound.is(Op.IN) && bound.arg(0).equals(x) && about.size() == 1
-                    && others.stream().anyMatch(other -> other.is(Op.IN) && other.arg(1).equals(bound.arg(1))))) {
+            boolean onlyBound = about.size() <= 1 && about.stream().allMatch(bound -> bound.is(Op.IN) && bound.arg(0).equals(x)
+                    && others.stream().anyMatch(other -> other.is(Op.IN) && other.arg(1).equals(bound.arg(1))));
+            if (onlyBound && !conclusion.has(x::equals)) {
                 return new Clause(variables.stream().filter(other -> !other.equals(x)).toList(), others, conclusion).withoutIdleVariables();
             }
         }
@@ -56,7 +58,7 @@ record Clause(List<Term> variables, List<Term> premises, Term conclusion) {
     }
 
     /**
-     * Returns how long the solver is to put off instances. One that asserts that something exists gives it a new term, and so more instances.
+     * Returns how long the solver is to put off instances. One that asserts that something exists gives it a new term to match.
      * That is worst for the negation of a formula such as {@code \E v \in S : \A w \in S : ...}, whose instances trigger each other.
      */
     int weight() {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Evaluates first-order terms symbolically: it applies constructed functions to their arguments, tests membership in constructed sets, and
- * eliminates bound variables that have only one value. What a formula says about the next state then becomes a formula about the current one.
+ * eliminates bound variables that have only one value. A formula about the next state then becomes one about the current state.
  *
  * <p>Every rule is an equation of untyped TLA+. A value that the rules leave unspecified, such as that of a function outside its domain,
  * gets a new symbol. So a result equals its input for one meaning of these symbols, and a sequent is valid if its simplified form is.

@@ -149,7 +149,8 @@ final class Triggers {
     /** Returns the candidates up to a rank that contain no equally good one; those with most variables first. */
     private List<Term> usable(Rank worst) {
         List<Term> all = candidates.stream()
-                .filter(term -> isOnlyNumber(term) || rank(term).compareTo(worst) <= 0 && (worst.compareTo(Rank.ANY) >= 0 || isBound(term) || !loops(term)))
+                .filter(term -> isOnlyNumber(term)
+                        || rank(term).compareTo(worst) <= 0 && (worst.compareTo(Rank.ANY) >= 0 || isBound(term) || !loops(term)))
                 .toList();
         return all.stream().filter(term -> all.stream().noneMatch(part -> !part.equals(term) && term.has(part::equals)
                         && covered(part).equals(covered(term)) && rank(part).compareTo(rank(term)) <= 0))
@@ -169,7 +170,7 @@ final class Triggers {
         return covered.size() == variables.size() ? cover : List.of();
     }
 
-    /** Returns whether an instance of the clause has a larger term that matches a trigger again, as {@code f[g[x]]} matches {@code f[x]}. */
+    /** Returns whether an instance has a larger term that matches a trigger again, as {@code f[g[x]]} matches {@code f[x]}. */
     private boolean loops(Term trigger) {
         return seen.stream().anyMatch(term -> {
             List<Term> values = new ArrayList<>();

@@ -54,7 +54,7 @@ final class CaseSplits {
         return term.is(Op.CALL) && term.args().isEmpty();
     }
 
-    /** Compares the highest of some records with the numbers that the facts bound. Each of the three outcomes usually has its own reason. */
+    /** Compares the highest of some records with the numbers that the facts bound. Each outcome usually has its own reason. */
     private static Stream<Term> order(Term choice, List<Term> facts, List<Term> splits) {
         Set<Term> maxima = new LinkedHashSet<>();
         Terms.open(choice, choice).visit(part -> {

@@ -60,7 +60,8 @@ final class TypeGuesses {
 
     /** Returns the conjuncts of a formula, also those under existential quantifiers. */
     private static List<Term> parts(Term formula) {
-        return Terms.conjuncts(formula).stream().flatMap(part -> part.is(Op.EXISTS) ? parts(part.body()).stream() : Stream.of(part)).toList();
+        return Terms.conjuncts(formula).stream().flatMap(part -> part.is(Op.EXISTS) ? parts(part.body()).stream() : Stream.of(part))
+                .toList();
     }
 
     private static boolean isVariable(Term term) {

@@ -118,7 +118,8 @@ class SimplifiedGoalsTest {
                 ASSUME f \\in [0 .. 2 -> Int] /\\ DOMAIN f = 0 .. 2 /\\ f[0] = %d /\\ f[1] = %d /\\ f[2] = %d
                 """.formatted(values);
         List<Walk.Theorem> claims = Walk.theorems(FlatModule.read(module(folder, "Claims", premises + theorems.stream()
-                .map(theorem -> "THEOREM " + theorem + " /\\ TRUE OBVIOUS").collect(Collectors.joining("\n"))), List.of(), Map.of()).resolved());
+                .map(theorem -> "THEOREM " + theorem + " /\\ TRUE OBVIOUS").collect(Collectors.joining("\n"))), List.of(), Map.of())
+                .resolved());
         List<String> wrong = new ArrayList<>();
         int proved = 0;
         try (Context context = Z3Library.open()) {
