@@ -3,15 +3,18 @@ package dev.synod.prove;
 import dev.synod.prove.encoding.sorted.Kind;
 import dev.synod.prove.instance.AddedFacts;
 import dev.synod.prove.kernel.LeafProof;
+import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
+import dev.synod.prove.logic.UnsupportedException;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.KindFormula;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Proposal;
+import dev.synod.prove.search.Search;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +76,13 @@ final class Confirmation {
         boolean proved = result.verdict() == ProofVerdict.UNKNOWN
                 && result.obligations().stream().allMatch(one -> one.verdict() == ProofVerdict.PROVED || isUndecided(one))
                 && open().isEmpty();
+        if (proved && isContradictory()) {
+            ProofResult.Judged impossible = new ProofResult.Judged("what is assumed is possible", "", "", ProofVerdict.UNKNOWN,
+                    "The assumptions contradict each other, so anything would follow from them", Optional.empty());
+            each.accept(impossible);
+            return new ProofResult(result.module(), List.of(impossible), rests(result, result.rests().stream(), assumptions(claim())),
+                    List.of());
+        }
         List<ProofResult.Judged> obligations = new ArrayList<>();
         for (ProofResult.Judged one : result.obligations()) {
             obligations.add(!proved ? one
@@ -81,7 +91,19 @@ final class Confirmation {
                 each.accept(obligations.get(obligations.size() - 1));
             }
         }
-        return new ProofResult(result.module(), obligations, result.rests(), result.notes());
+        // The notes name the assumptions that the sorted encoding has left out, and the kernel may have used these.
+        return new ProofResult(result.module(), obligations, result.rests(), proved ? List.of() : result.notes());
+    }
+
+    /** The sorted encoding looks for a contradiction only among the assumptions that it can translate, and the kernel uses all. */
+    private boolean isContradictory() {
+        LeafProof absurd = new LeafProof(typedClaim().leaf().showing(Terms.FALSE));
+        Search.warmUp();
+        try {
+            return Deadline.within(limit, () -> new Search(absurd).prove(), false);
+        } catch (UnsupportedException e) {
+            return false;
+        }
     }
 
     /** Returns a proved result with the kernel's obligations added, from the module's own assumptions; any other result as it is. */
@@ -140,16 +162,8 @@ final class Confirmation {
     /** Returns the first lemma that the kernel does not prove with the inferred kinds and the sizes; none if it proves the theorems. */
     private List<String> open() {
         if (open == null) {
-            // The result lists these kinds and sizes among what it relies on.
-            InvarianceClaim claim = claim();
-            for (Map.Entry<String, Kind> kind : induction.inferred().entrySet()) {
-                claim = claim.assuming(kind.getKey(), constant -> KindFormula.of(constant, kind.getValue()));
-            }
-            for (Map.Entry<String, Integer> size : sizes.entrySet()) {
-                claim = claim.assuming(size.getKey(), constant -> hasSize(constant, size.getValue()));
-            }
             List<String> failed = new ArrayList<>();
-            boolean proved = proves(claim, (lemma, holds) -> holds || !failed.add(lemma));
+            boolean proved = proves(typedClaim(), (lemma, holds) -> holds || !failed.add(lemma));
             open = proved || !failed.isEmpty() ? failed : List.of("the theorems hold");
         }
         return open;
@@ -157,6 +171,18 @@ final class Confirmation {
 
     private static <T> List<T> plus(List<T> all, T last) {
         return Stream.concat(all.stream(), Stream.of(last)).toList();
+    }
+
+    /** Returns the claim under the inferred kinds and the sizes, which the result lists among what it relies on. */
+    private InvarianceClaim typedClaim() {
+        InvarianceClaim claim = claim();
+        for (Map.Entry<String, Kind> kind : induction.inferred().entrySet()) {
+            claim = claim.assuming(kind.getKey(), constant -> KindFormula.of(constant, kind.getValue()));
+        }
+        for (Map.Entry<String, Integer> size : sizes.entrySet()) {
+            claim = claim.assuming(size.getKey(), constant -> hasSize(constant, size.getValue()));
+        }
+        return claim;
     }
 
     private InvarianceClaim claim() {

@@ -61,6 +61,19 @@ class ConfirmationTest {
     }
 
     @Test
+    void theKernelCompletesNoProofFromContradictoryAssumptions() throws IOException {
+        ProofResult result = prove(new Prover().within(Duration.ofSeconds(1)), module("Absurd_proof", """
+                EXTENDS Integers
+                CONSTANT F(_)
+                ASSUME F(1) = 1 /\\ F(1) = 2
+                VARIABLE x
+                Invariant == x >= 0 /\\ x < 1000000
+                THEOREM x = 0 /\\ [][x' = x + 1]_x => []Invariant
+                """));
+        assertThat(result.verdict()).isEqualTo(ProofVerdict.UNKNOWN);
+    }
+
+    @Test
     void aFileThatIsNamedLikeAStandardModuleIsReportedAsNotRead() throws IOException {
         module("FiniteSets", "Cardinality(S) == 7");
         String ignored = "the standard module FiniteSets (your file FiniteSets.tla is not read)";
