@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Confirmation {
     /** How many times the limit for one formula a case may take. Without types the solver needs more instances. */
-    private static final int PATIENCE = 2;
+    private static final int PATIENCE = 3;
     private static final String KERNEL = "the kernel";
     private static final String OPEN = "The kernel found no proof. It knows the type of a constant only from an ASSUME";
     private static final String ADVICE = "Add a hint, raise --within, or write the proof in steps";

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,6 +175,22 @@ class ConfirmationTest {
 
         assertThat(result.verdict()).isEqualTo(verdict);
         assertThat(reported).containsExactlyInAnyOrderElementsOf(result.obligations());
+    }
+
+    @Test
+    void theKernelDoesNotUseAConjunctThatIsLeftOut() throws IOException {
+        Path module = module("Square_proof", """
+                EXTENDS Integers
+                VARIABLE x
+                Spec == x = 0 /\\ [][x' = x]_x
+                Small == x \\in 0 .. 20
+                Invariant == Small /\\ LET y == x IN y \\in Int /\\ y >= 0
+                THEOREM Spec => [](x * x < 1000)
+                """);
+        Prover prover = new Prover().within(Duration.ofMillis(500));
+
+        assertThat(prove(prover, module).verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(prove(prover.without(Set.of("Small")), module).verdict()).isNotEqualTo(ProofVerdict.PROVED);
     }
 
     /** The search runs as if an unsound sorted encoding had proved the module, and had inferred a wrong type. */

@@ -26,7 +26,9 @@ public record Proposal(Map<String, Term> conjuncts, Map<String, List<Set<String>
         List<Term> parts = Terms.conjuncts(Objects.requireNonNullElse(Terms.unfold(invariant), invariant));
         List<ProofModule.Conjunct> written = ProofModule.of(induction.specification(), name).conjuncts();
         Map<String, Term> conjuncts = new LinkedHashMap<>();
-        for (int i = 0; i < parts.size(); i++) {
+        // Parts that cannot be matched with the written conjuncts may include one that was to be left out.
+        boolean usable = parts.size() == written.size() || induction.proof().conjuncts().size() == written.size();
+        for (int i = 0; usable && i < parts.size(); i++) {
             // A conjunct may turn into several when its LET is unfolded.
             String label = parts.size() == written.size() ? written.get(i).name() : "conjunct " + (i + 1);
             if (parts.size() != written.size() || induction.proof().conjuncts().stream().anyMatch(used -> used.name().equals(label))) {

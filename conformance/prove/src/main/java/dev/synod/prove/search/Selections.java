@@ -78,24 +78,24 @@ final class Selections {
         Set<String> most = Set.copyOf(facts.keySet());
         do {
             unfinished = false;
-            if (tryLikely() || likely.stream().limit(RECENT).anyMatch(names -> grow(names, related)) || tryLikelyForLonger()
-                    || provesWithLikely(CLAUSAL.get(1))
+            Duration longer = slice.multipliedBy(GROWTH);
+            if (tryLikely() || likely.stream().limit(RECENT).anyMatch(names -> grow(names, related))
+                    || provesWithLikely(CLAUSAL.get(1)) || provesWithLikely(CLAUSAL.get(2))
+                    || trySmallest(likely.size() - 1, longer) || trySmallest(RECENT, longer.multipliedBy(GROWTH))
                     || related.stream().anyMatch(name -> proves(new Choice(with(likely.get(0), name), USUAL)))
                     || CLAUSAL.stream().anyMatch(this::provesWithLikely)
                     || Attempt.ALL.stream().anyMatch(attempt -> proves(new Choice(likely.size() > 2 ? likely.get(1) : most, attempt)))) {
                 return true;
             }
-            slice = slice.multipliedBy(GROWTH);
+            slice = longer;
         } while (unfinished);
         return false;
     }
 
-    /** Gives the most promising choices the time of the next round, except those with nearly all facts. */
-    private boolean tryLikelyForLonger() {
-        int most = likely.stream().mapToInt(Set::size).max().orElse(0);
-        return Stream.concat(successful.stream().limit(1), likely.stream().filter(names -> likely.size() == 1 || names.size() < most)
-                .map(names -> new Choice(names, USUAL))).toList()
-                .stream().anyMatch(choice -> proves(choice, slice.multipliedBy(GROWTH)));
+    /** Gives more time to the smallest of the likely selections that have run out of it. */
+    private boolean trySmallest(int count, Duration time) {
+        return likely.stream().sorted(Comparator.comparingInt(Set::size)).map(names -> new Choice(names, USUAL))
+                .filter(choice -> !saturated.contains(choice)).limit(count).toList().stream().anyMatch(choice -> proves(choice, time));
     }
 
     private boolean provesWithLikely(Attempt attempt) {
