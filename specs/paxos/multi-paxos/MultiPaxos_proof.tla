@@ -192,6 +192,14 @@ SilentSlotsAreFree ==
       k.type = "Accept" /\ k.bal < maxBal[p] /\ k.slot > applied[p] /\ (\A v \in reported[p] : v.slot < k.slot) =>
         IsLost(k.bal, k.slot)
 
+\* Nor can anything be chosen in a lower ballot that is above all votes reported for the slot.
+UnreportedBallotsAreLost ==
+  \A p \in Node : status[p] = "candidate" /\ promised[p] \in Enough(p) /\ applied[p] >= settled[p] =>
+    \A k \in msgs :
+      /\ k.type = "Accept" /\ k.bal < maxBal[p] /\ k.slot > applied[p]
+      /\ \A v \in reported[p] : v.slot = k.slot => v.bal < k.bal
+      => IsLost(k.bal, k.slot)
+
 \* What each conjunct rests on.  Where there are several lemmas, each is about a case.  Who asks
 \* again for votes for what it has voted for says nothing new (VotesAreTrue).
 LEMMA Invariant => VotesHaveALast'
@@ -229,7 +237,7 @@ LEMMA Invariant => FreeSlots'
 LEMMA Invariant => Safe'
   BY EachMajorityPromised, PromisesStayTrue, OneCommandPerBallot, VotesHaveAHighest
 LEMMA Invariant => Safe'
-  BY EachMajorityPromised, PromisesStayTrue
+  BY UnreportedBallotsAreLost
 LEMMA Invariant => Safe'
   BY VotesAreTrue
 \* When a leader asks for something new.
@@ -250,6 +258,8 @@ THEOREM NobodyForgets => []EachMajorityPromised
 THEOREM NobodyForgets => []AllAreAMajority
 
 THEOREM NobodyForgets => []SilentSlotsAreFree
+  BY EachMajorityPromised, PromisesStayTrue
+THEOREM NobodyForgets => []UnreportedBallotsAreLost
   BY EachMajorityPromised, PromisesStayTrue
 
 OneIsChosen ==

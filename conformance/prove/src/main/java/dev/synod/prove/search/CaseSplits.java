@@ -34,7 +34,8 @@ final class CaseSplits {
         }));
         // That there is a maximum to choose usually follows from other conjuncts than the goal does.
         Stream<Term> chosen = choices.stream().map(choice -> Terms.open(choice, choice));
-        return Stream.of(identity(formulas).stream(), chosen, choices.stream().flatMap(choice -> order(choice, facts, splits)))
+        return Stream.of(identity(formulas).stream(), guards(formulas, choices), chosen,
+                        choices.stream().flatMap(choice -> order(choice, facts, splits)))
                 .flatMap(some -> some).filter(formula -> !splits.contains(formula)).findFirst();
     }
 
@@ -48,6 +49,17 @@ final class CaseSplits {
             }
         }));
         return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    }
+
+    /** Returns the conditions under which a choice is made, such as that there is something to choose from. */
+    private static Stream<Term> guards(List<Term> formulas, Set<Term> choices) {
+        Set<Term> guards = new LinkedHashSet<>();
+        formulas.forEach(formula -> formula.visit(part -> {
+            if (part.is(Op.IF) && part.loose() == 0 && !part.arg(0).has(choices::contains) && part.has(choices::contains)) {
+                guards.add(part.arg(0));
+            }
+        }));
+        return guards.stream();
     }
 
     private static boolean isName(Term term) {
