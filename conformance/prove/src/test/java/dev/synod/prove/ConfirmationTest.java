@@ -227,7 +227,7 @@ class ConfirmationTest {
                 EXTENDS Integers, FiniteSets
                 THEOREM Cardinality({1, 2}) = 2 OBVIOUS
                 """);
-        ProofChecker checker = new ProofChecker().remembering(folder.resolve("cache"));
+        ProofChecker checker = new ProofChecker().within(Duration.ofSeconds(2)).remembering(folder.resolve("cache"));
 
         CheckedProof both = checker.check(module, List.of(), leaf -> { });
         CheckedProof kernel = checker.kernelOnly().within(Duration.ofMillis(500)).check(module, List.of(), leaf -> { });

@@ -39,10 +39,10 @@ final class TypeGuesses {
                 if (part.is(Op.EQ) && value.is(Op.CALL) && value.loose() == 0 && kinds.get(variable.toString()) instanceof Kind.Fun) {
                     guesses.put("the domain of " + variable,
                             and(Terms.of(Op.IS_FUNCTION, variable), eq(Terms.of(Op.DOMAIN, variable), Terms.of(Op.DOMAIN, value))));
-                } else if (isFunction(value) && value.arg(0).loose() == 0) {
+                } else if (hasFixedDomain(value)) {
                     guesses.put("the domain of " + variable, hasDomain(variable, value));
                     Term inner = value.arg(1);
-                    if (isFunction(inner) && inner.arg(0).loose() == 0 && !inner.arg(0).equals(Terms.of(Op.SET))) {
+                    if (hasFixedDomain(inner)) {
                         guesses.put("the inner domains of " + variable,
                                 all(x -> implies(in(x, value.arg(0)), hasDomain(Terms.apply(variable, x), inner))));
                     }
@@ -68,8 +68,9 @@ final class TypeGuesses {
         return term.is(Op.CALL) && term.name().kind() == Name.Kind.VARIABLE;
     }
 
-    private static boolean isFunction(Term value) {
-        return value.is(Op.FUNCTION) || value.is(Op.FUNCTIONS);
+    /** Returns whether an initial value is a function whose domain may stay. An empty one, such as an empty bag, is meant to grow. */
+    private static boolean hasFixedDomain(Term value) {
+        return (value.is(Op.FUNCTION) || value.is(Op.FUNCTIONS)) && value.arg(0).loose() == 0 && !value.arg(0).equals(Terms.of(Op.SET));
     }
 
     private static Term hasDomain(Term function, Term like) {
