@@ -58,6 +58,7 @@ class SimplifiedGoalsTest {
                     "<<<N>, <N>>> \\in {<<$, o$>> \\in <S> \\X <S> : $ # o$}", "<F> \\in [0 .. 2 -> <S>]", "<Q> \\in Seq(<S>)",
                     "<S> \\in {o$ \\in SUBSET (0 .. 2) : 2 * Cardinality(o$) > 3}", "Cardinality(<S>) =< Cardinality(<S>)",
                     "IsFiniteSet(<S>)", "IsFiniteSet(Nat \\ <S>)", "LET o$ == <Q> IN \\A $ \\in DOMAIN o$ : o$[$] < <N+>",
+                    "\\A $ \\in 0 .. 2 : IF f[$] < k + 1 THEN f[$] < 2 ELSE f[$] > <N+>", "Tail(Append(q, <N>))[(k % 2) + 1] < <N>",
                     "LET o$ == SelectSeq(<Q>, LAMBDA $ : <B+>) IN Len(o$) > 1 /\\ o$[1] = o$[2]"),
             "N", List.of("<N> + 1", "(<N> - 1) + 1", "(<N> - 2) + 1", "<N> * <N>", "<N> % (k + 1)", "<F>[<N> % 3]", "Len(<Q>)", "<Q>[1]",
                     "Append(<Q>, <N>)[<N>]", "Tail(<Q>)[<N>]", "Cardinality(<S>)", "Cardinality({<N>, <N>, <N>})",
