@@ -2,6 +2,7 @@ package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -36,6 +37,8 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
     private final String name;
     /** The mapping by which the file is read; null if there is none. */
     private final Mapping given;
+    private final JsonNode root;
+    private final Map<String, Value> constants;
     private final TraceHeader header;
     private final EventMapper mapper;
     private final List<JsonNode> states = new ArrayList<>();
@@ -50,6 +53,8 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
     }
 
     private ItfReader(JsonNode root, String name, Mapping given, Map<String, Value> constants) {
+        this.root = root;
+        this.constants = constants;
         this.name = name;
         this.given = given;
         for (Map.Entry<String, JsonNode> e : root.properties()) {
@@ -161,6 +166,25 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the behaviour with each variant as a function from its tag to its value; null if it has no variant. */
+    ItfReader withVariants() {
+        JsonNode converted = variants(root);
+        return converted.equals(root) ? null : new ItfReader(converted, name, given, constants);
+    }
+
+    private static JsonNode variants(JsonNode json) {
+        if (json.size() == 2 && json.path("tag").isTextual() && json.has("value")) {
+            return JsonTrees.tagged(json.get("tag").textValue(), variants(json.get("value")));
+        } else if (json.isArray()) {
+            ArrayNode array = JsonTrees.NODES.arrayNode();
+            json.forEach(element -> array.add(variants(element)));
+            return array;
+        }
+        ObjectNode object = JsonTrees.NODES.objectNode();
+        json.properties().forEach(e -> object.set(e.getKey(), variants(e.getValue())));
+        return json.isObject() ? object : json;
     }
 
     private void add(JsonNode state, int number, Set<String> declared, List<String> params) {

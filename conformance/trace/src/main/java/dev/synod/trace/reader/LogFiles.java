@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Recognises the format of a trace by its content, and opens it. */
 @NullMarked
@@ -145,5 +146,16 @@ public final class LogFiles {
      */
     public static TraceSource inTermsOf(TraceSource states, List<String> variables, Predicate<String> isFunction) {
         return new ItfStates(states, variables, isFunction);
+    }
+
+    /**
+     * Returns a behaviour in the Informal Trace Format with each record {@code {tag, value}} as a function from the tag to the value; null
+     * if there is no such record.
+     *
+     * @deprecated Trace validation reads a file once, through {@link #inTermsOf}.
+     */
+    @Deprecated
+    public static @Nullable TraceSource withVariants(TraceSource states) {
+        return states instanceof ItfReader reader ? reader.withVariants() : null;
     }
 }
