@@ -13,6 +13,7 @@
   <description>Evaluates formulas of TLA+ by the definition of the language.</description>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-trace</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -20,8 +20,10 @@
     <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-engine</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-evaluate</artifactId></dependency>
-    <dependency><groupId>dev.synod</groupId><artifactId>synod-replay</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-trace</artifactId></dependency>
     <dependency><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId></dependency>
+    <!-- Writes models for TLC, which AgreementTest compares with the prover. -->
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-replay</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -2,7 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.engine.search.ConfiguredModel;
+import dev.synod.engine.model.ModelLoader;
 import dev.synod.explore.opinion.CheckOpinion;
 import dev.synod.explore.opinion.DifferingState;
 import dev.synod.tlc.Configuration;
@@ -112,8 +112,8 @@ class CheckOpinionTest {
         return DifferingState.find(loaded(model, ""), graph, null);
     }
 
-    private static dev.synod.engine.search.Model loaded(Model model, String more) {
-        return ConfiguredModel.load(model.module(), Configuration.parse("Ring.cfg", model.config().text() + " " + more), List.of());
+    private static dev.synod.engine.model.Model loaded(Model model, String more) {
+        return ModelLoader.load(model.module(), Configuration.parse("Ring.cfg", model.config().text() + " " + more), List.of());
     }
 
     @Test

@@ -43,6 +43,11 @@ public final class Evaluator {
         this.engine = engine;
     }
 
+    /** Returns the specification that it evaluates. */
+    public Engine engine() {
+        return engine;
+    }
+
     /** Returns the time budget and the observations. */
     public Watch watch() {
         return watch;

@@ -3,7 +3,7 @@ package dev.synod.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.engine.search.ConfiguredModel;
+import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.check.CheckListener;
@@ -94,7 +94,7 @@ class FailingModelsTest {
     private static void search(Model model, Expectation expected) throws InterruptedException {
         Configuration configuration = Configuration.parse(model.config().place(), model.config().text());
 
-        ModelSearch.Result found = ModelSearch.run(ConfiguredModel.load(model.module(), configuration, List.of()), 1, LIMIT, state -> { });
+        ModelSearch.Result found = ModelSearch.run(ModelLoader.load(model.module(), configuration, List.of()), 1, LIMIT, state -> { });
 
         assertThat(found.verdict()).as("%s: %s", model.name(), found.reason()).isEqualTo(
                 expected.result() == ExpectedResult.DEADLOCK_FAILURE ? ModelSearch.Verdict.DEADLOCK : ModelSearch.Verdict.VIOLATION);

@@ -2,12 +2,9 @@ package dev.synod.prove;
 
 import com.microsoft.z3.Context;
 import dev.synod.engine.State;
-import dev.synod.engine.value.ArraySet;
+import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
-import dev.synod.engine.value.FunctionValue;
-import dev.synod.engine.value.IntValue;
-import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.files.OutputFile;
 import dev.synod.prove.encoding.sorted.FlatModule;
@@ -33,7 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -239,32 +235,14 @@ final class Suggesting {
 
     private static Inference.Failure failure(Counterexample step, ResolvedSpec spec) {
         Atoms atoms = new Atoms(spec.words());
+        PlainValues plain = new PlainValues(atoms);
         Map<String, Value> constants = new LinkedHashMap<>();
-        step.constants().forEach((name, value) -> constants.put(name, value(value, atoms)));
+        step.constants().forEach((name, value) -> constants.put(name, plain.of(value)));
         spec.constants().forEach(constant -> constants.putIfAbsent(constant.name(), atoms.model(constant.name())));
         FiniteInstance instance = new FiniteInstance(spec, constants, atoms);
         Function<Map<String, dev.synod.trace.Value>, Sample> sample = values -> new Sample(instance,
-                new State(spec.variables().stream().map(variable -> value(values.get(variable.name()), atoms)).toArray(Value[]::new)));
+                new State(spec.variables().stream().map(variable -> plain.of(values.get(variable.name()))).toArray(Value[]::new)));
         return new Inference.Failure(step.before().isEmpty() ? null : sample.apply(step.before()),
                 sample.apply(step.after().isEmpty() ? step.before() : step.after()));
-    }
-
-    private static Value value(dev.synod.trace.Value value, Atoms atoms) {
-        Map<Value, Value> entries = new HashMap<>();
-        if (value instanceof dev.synod.trace.Value.SetOf set) {
-            return ArraySet.of(set.elements().stream().map(each -> value(each, atoms)).toList());
-        } else if (value instanceof dev.synod.trace.Value.Tup tuple) {
-            return TupleValue.of(tuple.elements().stream().map(each -> value(each, atoms)).toList());
-        } else if (value instanceof dev.synod.trace.Value.Rec fields) {
-            fields.fields().forEach((name, field) -> entries.put(atoms.string(name), value(field, atoms)));
-        } else if (value instanceof dev.synod.trace.Value.Fun function) {
-            function.entries().forEach(entry -> entries.put(value(entry.key(), atoms), value(entry.value(), atoms)));
-        } else {
-            return value instanceof dev.synod.trace.Value.Int number ? IntValue.of(number.value())
-                    : value instanceof dev.synod.trace.Value.Bool truth ? BoolValue.of(truth.value())
-                    : value instanceof dev.synod.trace.Value.Str text ? atoms.string(text.value())
-                    : atoms.model(value instanceof dev.synod.trace.Value.Model model ? model.name() : String.valueOf(value));
-        }
-        return FunctionValue.of(entries);
     }
 }

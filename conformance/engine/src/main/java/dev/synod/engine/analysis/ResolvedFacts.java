@@ -1,6 +1,7 @@
 package dev.synod.engine.analysis;
 
-import dev.synod.engine.search.ConfiguredModel;
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.ReductionSearch;
 import dev.synod.engine.value.EvalException;
@@ -30,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -42,6 +42,7 @@ final class ResolvedFacts implements ModelFacts {
     private static final Set<String> WITH_EFFECTS = Set.of("TLCExt", "IOUtils", "CSV", "Json", RandomChoices.MODULE);
     private static final Set<String> OF_TLC_WITH_EFFECTS = Set.of("TLCGet", "TLCSet", "RandomElement", "JavaTime", "Print", "PrintT");
 
+    private final ModuleSource source;
     private final Configuration configuration;
     private final ResolvedSpec spec;
     private final List<String> ignored;
@@ -49,11 +50,12 @@ final class ResolvedFacts implements ModelFacts {
     private final Optional<String> doubt;
     private final boolean liveness;
 
-    ResolvedFacts(Function<Overrides, ResolvedSpec> resolver, Configuration given) {
-        ResolvedSpec plain = resolver.apply(Overrides.NONE);
-        IgnoredAssignments assignments = new IgnoredAssignments(resolver, plain);
+    ResolvedFacts(ModuleSource source, Configuration given) {
+        this.source = source;
+        ResolvedSpec plain = source.resolve(Overrides.NONE);
+        IgnoredAssignments assignments = new IgnoredAssignments(source::resolve, plain);
         configuration = assignments.withoutUnknownNames(given);
-        spec = resolver.apply(ConfiguredModel.overrides(configuration));
+        spec = source.resolve(ModelLoader.overrides(configuration));
         assignments.findLost(configuration, spec);
         ignored = assignments.found();
         formulas(Keyword.INVARIANT).forEach(this::checkInvariant);
@@ -188,7 +190,7 @@ final class ResolvedFacts implements ModelFacts {
                 configuration.within(), names);
         ExecutorService thread = ModelSearch.threads(1);
         try {
-            return thread.submit(() -> ReductionSearch.run(ConfiguredModel.of(spec, tested), steps, time)).get();
+            return thread.submit(() -> ReductionSearch.run(ModelLoader.load(source, tested), steps, time)).get();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             return new ReductionTest(ReductionTest.Verdict.UNTESTED, String.valueOf(

@@ -4,15 +4,17 @@ import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula.When;
-import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Step;
+import dev.synod.spec.resolved.Position;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -124,6 +126,7 @@ public final class ModelSearch {
 
     private final class Worker {
         private final Evaluator evaluator = new Evaluator(engine);
+        private final ModelEvaluator steps = new ModelEvaluator(model, evaluator);
         private final List<List<State>> found = new ArrayList<>();
         private final Model.Check[] onStates = checks(When.ALWAYS);
         private final Model.Check[] onSteps = checks(When.STEP);
@@ -163,18 +166,14 @@ public final class ModelSearch {
         }
 
         void begin() {
-            for (Step statement : engine.spec().statements()) {
-                if (statement.claim() instanceof Step.Assume assumed && !evaluator.grants(assumed.statement())) {
-                    fail(Verdict.ASSUMPTION, "the assumption at " + statement.position(), null);
-                    return;
-                }
+            Optional<Position> assumption = steps.falseAssumption();
+            if (assumption.isPresent()) {
+                fail(Verdict.ASSUMPTION, "the assumption at " + assumption.get(), null);
+                return;
             }
             Model.Check[] initially = checks(When.INITIAL);
-            List<Item> initial = model.initial();
-            if (!initial.isEmpty()) {
-                evaluator.initialStates(initial, engine.unknown(), state -> reach(null, state) || violates(initially, state, state));
-                settle();
-            }
+            steps.initialStates(engine.unknown(), state -> reach(null, state) || violates(initially, state, state));
+            settle();
         }
 
         void expand(Queue<List<State>> level) {
@@ -186,7 +185,7 @@ public final class ModelSearch {
                     guarded(state, () -> {
                         moved = false;
                         evaluator.watch().level(depth);
-                        evaluator.nextStates(model.next(), state, engine.unknown(), next -> reach(state, next));
+                        steps.successors(state, next -> reach(state, next));
                         if (!moved && model.deadlock()) {
                             fail(Verdict.DEADLOCK, "deadlock", state);
                         }
@@ -252,16 +251,7 @@ public final class ModelSearch {
 
         private boolean allHold(List<Expr> formulas, State from, State to, int level) {
             evaluator.watch().level(level);
-            for (Expr formula : formulas) {
-                if (!holds(formula, from, to)) {
-                    return false;
-                }
-            }
-            return true;
-        }
-
-        private boolean holds(Expr formula, State from, State to) {
-            return evaluator.holds(formula, engine.top(), from, to);
+            return steps.allHold(formulas, from, to);
         }
     }
 }

@@ -3,6 +3,8 @@ package dev.synod.engine.search;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula.When;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Renaming;
@@ -60,6 +62,7 @@ public final class ReductionSearch {
 
     private final Model model;
     private final Evaluator evaluator;
+    private final ModelEvaluator states;
     private final StateIdentity identity;
     private final boolean byLevel;
     private final long stepsOfAPhase;
@@ -76,6 +79,7 @@ public final class ReductionSearch {
     private ReductionSearch(Model model, long steps, Duration time) {
         this.model = model;
         this.evaluator = new Evaluator(model.engine());
+        this.states = new ModelEvaluator(model, evaluator);
         evaluator.watch().limit(time.multipliedBy(2).toNanos());
         this.identity = new StateIdentity(model, evaluator);
         this.byLevel = model.asksForLevel();
@@ -125,7 +129,7 @@ public final class ReductionSearch {
     private boolean initialStates(List<Node> found) {
         beginPhase();
         Map<Long, Representative> first = new HashMap<>();
-        return model.initial().isEmpty() || !evaluator.initialStates(model.initial(), model.engine().unknown(), state -> {
+        return !states.initialStates(model.engine().unknown(), state -> {
             stepsLeft--;
             if (allHold(model.constraints(), state, model.engine().unknown(), 1)) {
                 Node node = node(state, 1);
@@ -254,7 +258,7 @@ public final class ReductionSearch {
             }
             List<State> generated = new ArrayList<>();
             evaluator.watch().level(level);
-            evaluator.nextStates(model.next(), from, model.engine().unknown(), to -> !generated.add(to));
+            states.successors(from, to -> !generated.add(to));
             stepsLeft -= generated.size();
             return generated.isEmpty() && model.deadlock() ? new Expansion("is a deadlock", List.of()) : checked(from, generated, level);
         } catch (EvalException.FailedAssertion e) {
@@ -294,6 +298,6 @@ public final class ReductionSearch {
 
     private boolean allHold(List<Expr> formulas, State from, State to, int level) {
         evaluator.watch().level(level);
-        return formulas.stream().allMatch(formula -> evaluator.holds(formula, model.engine().top(), from, to));
+        return states.allHold(formulas, from, to);
     }
 }

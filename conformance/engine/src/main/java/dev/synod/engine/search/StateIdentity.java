@@ -2,6 +2,7 @@ package dev.synod.engine.search;
 
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
+import dev.synod.engine.model.Model;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;

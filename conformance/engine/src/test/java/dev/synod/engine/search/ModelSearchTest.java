@@ -3,6 +3,7 @@ package dev.synod.engine.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.search.ModelSearch.Result;
 import dev.synod.engine.search.ModelSearch.Verdict;
 import dev.synod.tlc.Configuration;
@@ -50,7 +51,7 @@ class ModelSearchTest {
                 Bounded == x < Limit
                 ====
                 """);
-        return ModelSearch.run(ConfiguredModel.load(module, Configuration.parse("M.cfg", configuration), List.of()), workers, null,
+        return ModelSearch.run(ModelLoader.load(module, Configuration.parse("M.cfg", configuration), List.of()), workers, null,
                 state -> { });
     }
 

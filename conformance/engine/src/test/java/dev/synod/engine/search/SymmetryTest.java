@@ -2,6 +2,7 @@ package dev.synod.engine.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.engine.model.ModelLoader;
 import dev.synod.tlc.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ class SymmetryTest {
                 """.formatted(states));
         Configuration configuration = Configuration.parse("M.cfg", "INIT Init NEXT Next SYMMETRY All CONSTANT Node = {" + nodes + "}");
 
-        assertThat(ModelSearch.run(ConfiguredModel.load(module, configuration, List.of()), 1, null, state -> { }).distinct())
+        assertThat(ModelSearch.run(ModelLoader.load(module, configuration, List.of()), 1, null, state -> { }).distinct())
                 .isEqualTo(expected);
     }
 }

@@ -1,8 +1,8 @@
 package dev.synod.explore.opinion;
 
 import dev.synod.engine.State;
-import dev.synod.engine.search.ConfiguredModel;
-import dev.synod.engine.search.Model;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.ModelSearch.Result;
 import dev.synod.engine.search.ModelSearch.Verdict;
@@ -77,7 +77,7 @@ public final class CheckOpinion {
             if (tlc.kind() != ResultKind.SUCCESS && configuration.name(Keyword.POSTCONDITION) != null) {
                 return noted(report, "no second opinion: postconditions are not evaluated");
             }
-            Model model = ConfiguredModel.load(report.model().module(), configuration, library);
+            Model model = ModelLoader.load(report.model().module(), configuration, library);
             ModelSearch.Result own = ModelSearch.run(model, Math.max(1, tlc.workers()), limit, state -> { });
             ModelReport compared = compared(report, tlc, model, own);
             // Several workers of TLC may reach a state first on a path that is not the shortest. An error that they miss so still counts.

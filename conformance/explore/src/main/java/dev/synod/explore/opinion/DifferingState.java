@@ -3,8 +3,8 @@ package dev.synod.explore.opinion;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
-import dev.synod.engine.search.ConfiguredModel;
-import dev.synod.engine.search.Model;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.StateIdentity;
 import dev.synod.engine.value.EvalException;
@@ -55,7 +55,7 @@ public final class DifferingState {
             if (!names.contains(variable.name())) {
                 throw new EvalException("a state of TLC has no " + variable.name());
             }
-            return ConfiguredModel.value(TlaValue.parse(values[names.indexOf(variable.name()) + 1].strip()), engine.atoms());
+            return new PlainValues(engine.atoms()).of(TlaValue.parse(values[names.indexOf(variable.name()) + 1].strip()));
         }).toArray(Value[]::new));
     }
 }

@@ -3,9 +3,11 @@ package dev.synod.explore.steps;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
-import dev.synod.engine.compile.Context;
+import dev.synod.engine.model.ActionInstance;
+import dev.synod.engine.model.Behaviour;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.value.ArraySet;
-import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
@@ -22,8 +24,8 @@ import dev.synod.runtime.Rounds;
 import dev.synod.runtime.network.Letter;
 import dev.synod.runtime.system.Chance;
 import dev.synod.runtime.trace.TraceSink;
-import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,8 +63,7 @@ final class Comparison<S extends Record> {
     private final Evaluator evaluator;
     private final EngineValues values;
     private final Translation<S> translation;
-    private final List<Disjunct> disjuncts;
-    private final Map<String, Expr> bodies = new HashMap<>();
+    private final List<ComparedAction> disjuncts;
     private final Tally tally;
     private final @Nullable Guards<S> guards;
     /** The messages under way to the node that is being compared. */
@@ -104,28 +105,22 @@ final class Comparison<S extends Record> {
         this.ensemble = ensemble;
         this.tally = tally;
         Machine<S, ?> machine = ensemble.machines().get(0);
-        // This order decides a CHOOSE among strings, and is that of trace validation.
-        List<String> words = new ArrayList<>(spec.words());
-        TraceSink.header(ensemble, Map.of()).constants().values().forEach(value -> EngineValues.strings(value, words));
-        Atoms atoms = new Atoms(words);
-        values = new EngineValues(atoms, machine);
-        Map<String, Value> constants = new HashMap<>();
-        machine.constants().forEach((name, value) -> constants.put(name, values.of(value)));
+        Map<String, dev.synod.trace.Value> constants = new LinkedHashMap<>(TraceSink.header(ensemble, Map.of()).constants());
         if (machine.nullConstant() != null) {
-            constants.put(machine.nullConstant(), values.of(null));
+            constants.put(machine.nullConstant(), dev.synod.trace.Value.NULL);
         }
-        engine = new Engine(spec, constants, atoms, definition -> null);
+        engine = ModelLoader.ofPlain(spec, constants, EngineValues.nullName(machine)).engine();
+        values = new EngineValues(engine.atoms(), machine);
+        Model model = Model.of(engine, Behaviour.of(engine, formula(spec, "Init"), formula(spec, "Next")));
         evaluator = new Evaluator(engine);
         guards = coverage == null ? null : new Guards<>(engine, evaluator, coverage, ensemble.algorithm().traitorsVariable().orElse(""));
-        translation = new Translation<>(engine, ensemble, values, body(spec, "Init"));
-        disjuncts = Disjunct.of(engine, body(spec, "Next"),
-                ensemble.actions().stream().map(MachineAction::name).collect(Collectors.toSet()));
-        disjuncts.forEach(disjunct -> bodies.put(disjunct.action(), WithoutHistory.of(engine,
-                ((Definition) disjunct.call().symbol()).body(), ensemble.algorithm().history())));
+        translation = new Translation<>(model, ensemble, values);
+        disjuncts = ComparedAction.of(model, ensemble.actions().stream().map(MachineAction::name).collect(Collectors.toSet()),
+                ensemble.algorithm().history());
     }
 
-    private static Expr body(ResolvedSpec spec, String name) {
-        return spec.definition(name).orElseThrow(() -> new UnsupportedException("the specification does not define " + name)).body();
+    private static Expr formula(ResolvedSpec spec, String name) {
+        return Exprs.name(spec.definition(name).orElseThrow(() -> new UnsupportedException("the specification does not define " + name)));
     }
 
     Ensemble<S, ?> ensemble() {
@@ -154,10 +149,10 @@ final class Comparison<S extends Record> {
         arriving = world.network().underWayTo(node).map(Letter::message).filter(Objects::nonNull).toList();
         copy = guards == null ? null : Copies.EQUAL.record(world.states().get(node));
         Machine<S, ?> machine = ensemble.machines().get(node);
-        for (Disjunct disjunct : disjuncts) {
+        for (ComparedAction disjunct : disjuncts) {
             for (MachineAction<S> action : machine.actions()) {
                 // What traitors say, and whom the last messages of a crashing node reach, is the runtime's choice and not the code's.
-                if (action.name().equals(disjunct.action()) && chosen.test(action.name())
+                if (action.name().equals(disjunct.name()) && chosen.test(action.name())
                         && (!action.isEnvironment() || action.parameters().size() == 1)) {
                     List<World<S>> reached = new Trial(world, node, state, action, whole, chance).run(disjunct);
                     if (!reached.isEmpty()) {
@@ -198,12 +193,11 @@ final class Comparison<S extends Record> {
             this.chance = chance;
         }
 
-        List<World<S>> run(Disjunct disjunct) {
-            Expr body = Objects.requireNonNull(bodies.get(action.name()));
+        List<World<S>> run(ComparedAction disjunct) {
             try {
-                disjunct.instances(engine, evaluator, state, this::choose, (arguments, context) -> {
+                disjunct.instances(evaluator, state, this::choose, (arguments, instance) -> {
                     if (arguments.size() == parameters.size() && arguments.get(0).equals(translation.node(node))) {
-                        compare(arguments, new Context.Item(body, context.enter(disjunct.call())));
+                        compare(arguments, instance);
                     }
                 });
             } catch (EvalException | LimitException e) {
@@ -305,13 +299,13 @@ final class Comparison<S extends Record> {
             }
         }
 
-        private void compare(List<Value> arguments, Context.Item call) {
+        private void compare(List<Value> arguments, ActionInstance call) {
             tally.steps++;
             List<State> allowed = successors(call, state);
             boolean moves = allowed.stream().anyMatch(next -> !translation.agree(state, next));
             if (guards != null) {
-                guards.observe(new SpecCoverage.Place<>(world, node, tally.origin), action.name(), call, state, !allowed.isEmpty(),
-                        IntStream.range(1, arguments.size()).allMatch(
+                guards.observe(new SpecCoverage.Place<>(world, node, tally.origin), action.name(), call.conjuncts().get(0), state,
+                        !allowed.isEmpty(), IntStream.range(1, arguments.size()).allMatch(
                                 i -> parameters.get(i).kind() == Parameter.Kind.INBOX || offered(i).containsKey(arguments.get(i))));
             }
             List<@Nullable Object> objects = new ArrayList<>(List.of(ensemble.nodes().get(node)));
@@ -347,7 +341,7 @@ final class Comparison<S extends Record> {
         }
 
         /** A set of messages does not show what is sent again, so the step is also compared as if all had been lost. */
-        private void compareAfterLoss(List<Value> arguments, Context.Item call, Transition<S> step, List<Letter> taken) {
+        private void compareAfterLoss(List<Value> arguments, ActionInstance call, Transition<S> step, List<Letter> taken) {
             List<Letter> sent = ensemble.letters(node, step);
             if (mayLackReceivers(sent)) {
                 return;
@@ -378,7 +372,7 @@ final class Comparison<S extends Record> {
          */
         private void compareReceivers(List<Value> arguments, Transition<S> step, List<Letter> taken) {
             List<Letter> sent = ensemble.letters(node, step);
-            Receivers<S> receivers = new Receivers<>(engine, evaluator, translation, disjuncts, bodies);
+            Receivers<S> receivers = new Receivers<>(evaluator, translation, disjuncts);
             List<Integer> named = sent.isEmpty() ? List.of() : IntStream.range(0, world.states().size()).filter(each -> arguments.stream()
                     .skip(1).anyMatch(argument -> Receivers.holds(argument, translation.node(each)))).boxed().toList();
             for (Record message : sent.stream().map(Letter::message).distinct().toList()) {
@@ -414,9 +408,9 @@ final class Comparison<S extends Record> {
             }
         }
 
-        private List<State> successors(Context.Item call, State from) {
+        private List<State> successors(ActionInstance call, State from) {
             List<State> allowed = new ArrayList<>();
-            boolean cut = evaluator.nextStates(List.of(call), from, engine.unknown(),
+            boolean cut = call.successors(evaluator, from, engine.unknown(),
                     next -> allowed.add(next) && allowed.size() == MOST_SUCCESSORS);
             if (cut || !allowed.stream().allMatch(next -> translation.compared().stream().allMatch(each -> next.find(each) != null))) {
                 throw new LimitException("the action does not determine a few next states");

@@ -1,32 +1,24 @@
 package dev.synod.explore.steps;
 
-import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
-import dev.synod.engine.compile.Context;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.runtime.MachineAction;
 import dev.synod.runtime.Parameter;
-import dev.synod.spec.resolved.Expr;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the receivers of a message in a specification whose network is a set of messages without addresses: the nodes that can take a
  * step with it that changes something.
- *
- * @param bodies the definition of each action
  */
 @NullMarked
-record Receivers<S extends Record>(Engine engine, Evaluator evaluator, Translation<S> translation, List<Disjunct> disjuncts,
-        Map<String, Expr> bodies) {
+record Receivers<S extends Record>(Evaluator evaluator, Translation<S> translation, List<ComparedAction> disjuncts) {
 
     private static final int LARGEST_RANGE = 12;
 
@@ -34,14 +26,12 @@ record Receivers<S extends Record>(Engine engine, Evaluator evaluator, Translati
     Optional<String> receiving(State state, int node, MachineAction<S> action, Value message) {
         int at = World.position(action, Parameter.Kind.MESSAGE);
         List<String> found = new ArrayList<>();
-        for (Disjunct disjunct : disjuncts) {
-            if (disjunct.action().equals(action.name())) {
-                disjunct.instances(engine, evaluator, state, (position, range) -> position == 0 ? only(translation.node(node), range)
-                        : position == at ? only(message, range) : few(range), (arguments, context) -> {
-                            if (arguments.get(0).equals(translation.node(node)) && arguments.contains(message) && evaluator.nextStates(
-                                    List.of(new Context.Item(Objects.requireNonNull(bodies.get(action.name())),
-                                            context.enter(disjunct.call()))), state, engine.unknown(),
-                                    next -> !translation.agree(state, next))) {
+        for (ComparedAction disjunct : disjuncts) {
+            if (disjunct.name().equals(action.name())) {
+                disjunct.instances(evaluator, state, (position, range) -> position == 0 ? only(translation.node(node), range)
+                        : position == at ? only(message, range) : few(range), (arguments, instance) -> {
+                            if (arguments.get(0).equals(translation.node(node)) && arguments.contains(message) && instance.successors(
+                                    evaluator, state, evaluator.engine().unknown(), next -> !translation.agree(state, next))) {
                                 found.add(action.name());
                             }
                         });

@@ -1,5 +1,6 @@
 package dev.synod.explore.steps;
 
+import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.explore.Schedule;
@@ -17,13 +18,10 @@ import dev.synod.runtime.values.NodeId;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.sany.ResolvedReader;
-import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.Words;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.reader.TraceReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Compares the steps of an algorithm's machines with those of its specification, until the first difference. */
@@ -83,21 +80,17 @@ public final class StepCheck<S extends Record, M> {
 
     /** A specification that is read once, however many checks use it. */
     public static final class Specification {
-        private final Path module;
+        private final ModuleSource source;
         private final Map<Set<String>, ResolvedSpec> read = new HashMap<>();
 
         /** Creates the specification in a file. */
         public Specification(Path module) {
-            this.module = module;
-        }
-
-        private List<Path> library() {
-            return SharedModules.library(module, List.of()).stream().filter(Files::isDirectory).toList();
+            this.source = ModuleSource.of(module, List.of());
         }
 
         private ResolvedSpec withConstants(Set<String> constants) {
-            return read.computeIfAbsent(constants, names -> ResolvedReader.read(module, library(),
-                    new Overrides(Map.of(), names.stream().map(Overrides.Name::of).collect(Collectors.toSet())), false));
+            return read.computeIfAbsent(constants, names -> source.resolve(
+                    new Overrides(Map.of(), names.stream().map(Overrides.Name::of).collect(Collectors.toSet()))));
         }
     }
 
@@ -156,8 +149,7 @@ public final class StepCheck<S extends Record, M> {
      * @throws dev.synod.tlc.UnusableInputException if the file of reasons is malformed
      */
     public Conjuncts conjuncts() {
-        return Conjuncts.of(coverage, Stream.concat(Stream.of(specification.module.toAbsolutePath().resolveSibling("")),
-                specification.library().stream()).toList(),
+        return Conjuncts.of(coverage, specification.source.places(),
                 actions().stream().filter(action -> coverage.enabling(action).isEmpty()).toList());
     }
 

@@ -1,10 +1,10 @@
 package dev.synod.explore.steps;
 
 import dev.synod.engine.Engine;
-import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
-import dev.synod.engine.compile.Context;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.SetValue;
@@ -14,7 +14,6 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.network.Letter;
 import dev.synod.runtime.values.RecordShape;
-import dev.synod.spec.resolved.Expr;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +50,8 @@ final class Translation<S extends Record> {
         }
     }
 
-    Translation(Engine engine, Ensemble<S, ?> ensemble, EngineValues values, Expr init) {
+    Translation(Model model, Ensemble<S, ?> ensemble, EngineValues values) {
+        Engine engine = model.engine();
         this.ensemble = ensemble;
         this.values = values;
         this.nodes = ensemble.nodes().stream().map(values::of).toList();
@@ -78,7 +78,7 @@ final class Translation<S extends Record> {
                 Collectors.toMap(nodes::get, node -> values.of(component(last.states().get(node), name))))));
         setNetwork(last, given);
         List<State> initial = new ArrayList<>();
-        new Evaluator(engine).initialStates(List.of(new Context.Item(init, engine.top())), new State(given), initial::add);
+        new ModelEvaluator(model).initialStates(new State(given), initial::add);
         if (initial.isEmpty() || !initial.get(0).isComplete()) {
             throw new UnsupportedException("the machines do not start in an initial state of the specification");
         }

@@ -1,16 +1,16 @@
 package dev.synod.junit.model;
 
 import dev.synod.engine.Engine;
-import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
-import dev.synod.engine.search.Model;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelEvaluator;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
 import dev.synod.junit.model.Transitions.Action;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
-import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.UnusableInputException;
 import java.lang.reflect.Method;
@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -41,20 +42,17 @@ final class DrivenModel {
 
     DrivenModel(Model model, Class<? extends ModelDriver> type, List<String> skip, List<String> hidden, String nullIs) {
         engine = model.engine();
-        if (model.next().isEmpty()) {
+        if (model.behaviour().next().isEmpty()) {
             throw new UnusableInputException(name(), "a configuration without a behaviour", "SPECIFICATION, or INIT and NEXT", "add it");
         }
-        Evaluator evaluator = new Evaluator(engine);
-        for (Step statement : engine.spec().statements()) {
-            if (statement.claim() instanceof Step.Assume assumed
-                    && !evaluator.holds(assumed.statement(), engine.top(), engine.unknown(), engine.unknown())) {
-                throw new UnusableInputException(statement.position().toString(), "a false assumption", "constants that satisfy it",
-                        "correct the configuration");
-            }
-        }
-        values = new JavaValues(nullIs.isEmpty() ? null : evaluator.value(function(nullIs, "nullIs")));
+        ModelEvaluator evaluator = new ModelEvaluator(model);
+        evaluator.falseAssumption().ifPresent(position -> {
+            throw new UnusableInputException(position.toString(), "a false assumption", "constants that satisfy it",
+                    "correct the configuration");
+        });
+        values = new JavaValues(nullIs.isEmpty() ? null : evaluator.value(function(nullIs, "nullIs"), engine.unknown()));
         driver = new DriverType(type, values);
-        transitions = new Transitions(model, bind(model.next().get(0).expr(), skip, hidden),
+        transitions = new Transitions(model, bind(model, skip, hidden),
                 Arrays.stream(driver.constructor().getParameters())
                         .map(parameter -> function(parameter.getAnnotation(From.class).value(), driver.name() + ", @From")).toList());
         if (transitions.enabled(List.of(), true).isEmpty()) {
@@ -80,16 +78,17 @@ final class DrivenModel {
         return Exprs.name(symbol);
     }
 
-    private List<Action> bind(Expr next, List<String> skip, List<String> hidden) {
+    private List<Action> bind(Model model, List<String> skip, List<String> hidden) {
         List<Action> bound = new ArrayList<>();
         Set<String> unused = Stream.concat(skip.stream(), hidden.stream()).collect(Collectors.toCollection(LinkedHashSet::new));
         Set<String> missing = new LinkedHashSet<>();
-        for (ActionPath path : ActionPath.split(engine, next,
-                name -> skip.contains(name) || hidden.contains(name) || driver.method(name).isPresent())) {
+        Predicate<String> known = name -> skip.contains(name) || hidden.contains(name) || driver.method(name).isPresent();
+        for (Plan plan : model.actions().downTo(definition -> known.test(definition.source().name()))) {
+            ActionPath path = new ActionPath(plan);
             String name = path.name();
             if (!path.isWholeAction()) {
                 if (!onlyStutters(path)) {
-                    missing.add("the unnamed action at " + path.body().position());
+                    missing.add("the unnamed action at " + plan.disjunct().body().position());
                 }
             } else if (skip.contains(name) || hidden.contains(name)) {
                 unused.remove(name);
@@ -117,8 +116,7 @@ final class DrivenModel {
 
     /** Recognises disjuncts such as PlusCal's {@code Terminating}. */
     private static boolean onlyStutters(ActionPath path) {
-        return Stream.concat(Stream.of(path.body()),
-                path.layers().stream().filter(layer -> layer.role() != ActionPath.Role.SCOPE).map(ActionPath.Layer::expr))
+        return Stream.concat(Stream.of(path.plan().disjunct().body()), path.plan().disjunct().beside().stream())
                 .flatMap(expr -> Exprs.conjuncts(expr).stream())
                 .allMatch(conjunct -> conjunct.is(Builtin.UNCHANGED) || conjunct.level().atMost(Level.STATE));
     }

@@ -1,7 +1,7 @@
 package dev.synod.junit.model;
 
 import dev.synod.engine.State;
-import dev.synod.engine.search.ConfiguredModel;
+import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.runtime.system.Chance;
@@ -322,7 +322,7 @@ public final class ModelTest {
         if (model == null) {
             Path module = locate(spec);
             Path cfg = locate(option("cfg").isEmpty() ? module.toString().replaceFirst("(\\.tla)?$", ".cfg") : option("cfg").get(0));
-            model = new DrivenModel(ConfiguredModel.load(module, Configuration.read(cfg),
+            model = new DrivenModel(ModelLoader.load(module, Configuration.read(cfg),
                     option("library").stream().map(ModelTest::locate).toList()), driver, option("skip"), option("hidden"),
                     String.join("", option("nullIs")));
         }

@@ -5,20 +5,18 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.compile.Context;
-import dev.synod.engine.compile.Context.Item;
-import dev.synod.engine.search.Model;
+import dev.synod.engine.model.ActionInstance;
+import dev.synod.engine.model.Binding;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Order;
 import dev.synod.engine.value.SetValue;
-import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
-import dev.synod.junit.model.ActionPath.Layer;
-import dev.synod.junit.model.ActionPath.Role;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.NextRelation;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -26,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -60,6 +57,7 @@ final class Transitions {
     private final Model model;
     private final Engine engine;
     private final Evaluator evaluator;
+    private final ModelEvaluator questions;
     private final List<Action> actions;
     private final Map<Call, Set<Outcome>> starts = new LinkedHashMap<>();
     private final Map<State, Steps> cache = new HashMap<>();
@@ -69,16 +67,17 @@ final class Transitions {
         this.model = model;
         this.engine = model.engine();
         this.evaluator = new Evaluator(engine);
+        this.questions = new ModelEvaluator(model, evaluator);
         this.actions = actions;
         Set<State> initial = new LinkedHashSet<>();
-        evaluator.initialStates(model.initial(), engine.unknown(), state -> {
+        questions.initialStates(engine.unknown(), state -> {
             add(initial, complete(state, "the initial predicate"), "initial states");
             return false;
         });
         for (State state : initial) {
             Call call = new Call(Call.INIT, initialArguments.stream().map(argument -> value(argument, state)).toList());
             starts.computeIfAbsent(call, key -> new LinkedHashSet<>())
-                    .add(new Outcome(null, state, allHold(model.constraints(), state, engine.unknown())));
+                    .add(new Outcome(null, state, questions.allHold(model.constraints(), state, engine.unknown())));
         }
     }
 
@@ -127,7 +126,7 @@ final class Transitions {
             }
         }
         return model.deadlock() && from(state).calls().isEmpty()
-                && !evaluator.nextStates(model.next(), state, engine.unknown(), next -> true) ? "a deadlock" : null;
+                && !questions.successors(state, next -> true) ? "a deadlock" : null;
     }
 
     Steps from(State state) {
@@ -135,7 +134,7 @@ final class Transitions {
         if (steps == null) {
             steps = new Steps(new LinkedHashMap<>(), new LinkedHashSet<>());
             for (Action action : actions) {
-                new Expansion(action, state, steps).enter(0, model.next().get(0).context(), List.of(), List.of());
+                Binding.of(evaluator, action.path().plan()).walk(state, engine.unknown(), new Expansion(action, state, steps));
             }
             if (cache.size() == MAX_STATES) {
                 cache.clear();
@@ -152,12 +151,8 @@ final class Transitions {
         return state;
     }
 
-    private boolean allHold(List<Expr> formulas, State from, State to) {
-        return formulas.stream().allMatch(formula -> evaluator.holds(formula, engine.top(), from, to));
-    }
-
     /** Enumerates the steps of one disjunct from one state. */
-    private final class Expansion {
+    private final class Expansion implements Binding.Visitor {
         private final Action action;
         private final State from;
         private final Steps steps;
@@ -168,59 +163,23 @@ final class Transitions {
             this.steps = steps;
         }
 
-        void enter(int index, Context context, List<Item> earlier, List<Item> later) {
-            if (index == action.path().layers().size()) {
-                List<Item> conjuncts = joined(earlier, joined(List.of(new Item(action.path().body(), context)), later));
-                evaluator.nextStates(conjuncts, from, engine.unknown(), to -> record(context, complete(to, action.path().name())));
-                return;
-            }
-            Layer layer = action.path().layers().get(index);
-            List<Item> item = List.of(new Item(layer.expr(), context));
-            if (layer.role() == Role.LATER_CONJUNCT) {
-                enter(index + 1, context, earlier, joined(item, later));
-            } else if (layer.role() == Role.EARLIER_CONJUNCT) {
-                // A guard is tested at once, because the sets of the quantifiers after it may be undefined without it.
-                if (!TemporalFormula.level(layer.expr(), context).atMost(Level.STATE)) {
-                    enter(index + 1, context, joined(earlier, item), later);
-                } else if (evaluator.holds(layer.expr(), context, from, engine.unknown())) {
-                    enter(index + 1, context, earlier, later);
-                }
-            } else if (layer.expr() instanceof Expr.Bind bind) {
-                bindings(bind, context).forEach(inner -> enter(index + 1, inner, earlier, later));
-            } else {
-                enter(index + 1, layer.expr() instanceof Expr.Let let ? context.enter(let) : context.enter((Expr.Call) layer.expr()),
-                        earlier, later);
-            }
+        @Override
+        public void body(ActionInstance instance) {
+            instance.successors(evaluator, from, engine.unknown(), to -> record(instance.context(), complete(to, action.path().name())));
         }
 
-        private List<Context> bindings(Expr.Bind bind, Context outer) {
-            List<Context> contexts = List.of(outer);
-            for (Expr.Range range : bind.ranges()) {
-                Expr set = Objects.requireNonNull(range.set());
-                List<Value> elements;
-                try {
-                    elements = Order.sorted(SetValue.cast(evaluator.value(set, outer, from, engine.unknown())));
-                } catch (EvalException e) {
-                    throw e.at(set.position());
-                }
-                List<Context> bound = new ArrayList<>();
-                for (Context context : contexts) {
-                    elements.forEach(element -> bound.add(bind(context, range, element)));
-                }
-                contexts = bound;
-            }
-            return contexts;
+        @Override
+        public boolean skipsDisabled() {
+            return true;
         }
 
-        private Context bind(Context outer, Expr.Range range, Value element) {
-            if (range.tuple() && TupleValue.sequence(element).size() != range.symbols().size()) {
-                throw new EvalException(element + " is not a tuple of " + range.symbols().size());
+        @Override
+        public List<Value> choices(NextRelation.Exists exists, SetValue set) {
+            try {
+                return Order.sorted(set);
+            } catch (EvalException e) {
+                throw e.at(exists.bound().position());
             }
-            Context context = outer;
-            for (int i = 0; i < range.symbols().size(); i++) {
-                context = context.bind(range.symbols().get(i), range.tuple() ? TupleValue.sequence(element).item(i) : element);
-            }
-            return context;
         }
 
         private boolean record(Context context, State to) {
@@ -233,12 +192,9 @@ final class Transitions {
             Expr result = action.result();
             steps.calls().computeIfAbsent(call, key -> new LinkedHashSet<>()).add(new Outcome(
                     result == null ? null : evaluator.value(result, context, from, to), to,
-                    allHold(model.constraints(), to, engine.unknown()) && allHold(model.actionConstraints(), from, to)));
+                    questions.allHold(model.constraints(), to, engine.unknown())
+                            && questions.allHold(model.actionConstraints(), from, to)));
             return false;
         }
-    }
-
-    private static List<Item> joined(List<Item> first, List<Item> second) {
-        return first.isEmpty() ? second : second.isEmpty() ? first : Stream.concat(first.stream(), second.stream()).toList();
     }
 }

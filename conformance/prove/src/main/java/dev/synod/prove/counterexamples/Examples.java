@@ -1,13 +1,14 @@
 package dev.synod.prove.counterexamples;
 
+import dev.synod.engine.State;
+import dev.synod.engine.model.Behaviour;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.PlainValues;
+import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.EvalException;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.replay.BoundedSpec;
-import dev.synod.replay.SpecStepper;
-import dev.synod.replay.source.PrintedValues;
-import dev.synod.replay.source.SpecConfiguration;
-import dev.synod.replay.source.SpecException;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
@@ -80,7 +81,7 @@ public final class Examples {
                     try {
                         String conjunct = name.substring(WITHOUT.length());
                         confirmed.put(conjunct, example(name, conjunct));
-                    } catch (SpecException e) {
+                    } catch (NoAnswerException e) {
                         wrong.add(name + ": " + e.getMessage());
                     }
                 });
@@ -111,7 +112,8 @@ public final class Examples {
         Configuration read = configuration();
         Set<String> declared = specification.resolved().constants().stream().map(Symbol::name)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        Map<String, Value> values = new LinkedHashMap<>(SpecConfiguration.of(read).constants());
+        Map<String, Value> values = new LinkedHashMap<>();
+        read.values().forEach((name, value) -> values.put(name, plain(value)));
         Map<String, String> definitions = new LinkedHashMap<>(read.substitutions());
         definitions.remove(NATURALS);
         Set<String> given = new LinkedHashSet<>(values.keySet());
@@ -126,13 +128,20 @@ public final class Examples {
         definitions.forEach((name, by) -> evaluator.replace(specification.root(), name, by));
         definitions.forEach((name, by) -> {
             try {
-                values.put(name, PrintedValues.read(TlaValue.parse(evaluator.value(by, null, null).toString())).orElseThrow());
-            } catch (dev.synod.evaluate.Undetermined | java.util.NoSuchElementException e) {
+                values.put(name, plain(TlaValue.parse(evaluator.value(by, null, null).toString())));
+            } catch (dev.synod.evaluate.Undetermined | EvalException e) {
                 throw new UnusableInputException(read.file(), name + " <- " + by + ", which has no value: " + e.getMessage(),
                         "a definition of one finite value", "correct it");
             }
         });
         return values;
+    }
+
+    private static Value plain(TlaValue value) {
+        List<String> words = new ArrayList<>();
+        PlainValues.words(value, words::add);
+        PlainValues values = new PlainValues(new Atoms(words));
+        return values.plain(values.of(value));
     }
 
     private static String difference(String words, Set<String> these, Set<String> those) {
@@ -143,12 +152,12 @@ public final class Examples {
     /**
      * Returns what an example shows.
      *
-     * @throws SpecException if that is nothing; the message says why
+     * @throws NoAnswerException if that is nothing; the message says why
      */
     private Candidate example(String name, String conjunct) {
         List<ProofModule.Conjunct> all = induction.proof().conjuncts();
         ProofModule.Conjunct missing = all.stream().filter(c -> c.name().equals(conjunct)).findFirst()
-                .orElseThrow(() -> new SpecException("the invariant has no conjunct " + conjunct + ", but "
+                .orElseThrow(() -> new NoAnswerException("the invariant has no conjunct " + conjunct + ", but "
                         + all.stream().map(ProofModule.Conjunct::name).collect(Collectors.joining(", "))));
         List<ProofModule.Conjunct> held = all.stream().filter(c -> !c.equals(missing)).toList();
         Map<String, Value> state = state(name);
@@ -163,7 +172,7 @@ public final class Examples {
                         : "after " + found.action() + " ") + found.goal() + " is false") + ", but " + judged.confirmed().get();
             }
         }
-        throw new SpecException(doubt != null ? doubt : "no step leads out of the other conjuncts from there, and all properties are true");
+        throw new NoAnswerException(doubt != null ? doubt : "no step leads out of the other conjuncts from there, and all properties are true");
     }
 
     /** Returns all that may go wrong from a state by the engine: what is false or has no meaning there, and then the steps. */
@@ -172,42 +181,38 @@ public final class Examples {
         List<ProofModule.Conjunct> all = new ArrayList<>(held);
         all.addAll(induction.proof().properties());
         all.add(missing);
-        try (BoundedSpec spec = judge.load(constants, Judge.numbers(highest), all.stream().map(ProofModule.Conjunct::name).toList(),
-                SpecConfiguration.NONE)) {
-            SpecStepper stepper = spec.stepper();
-            int[] here = stepper.variables().stream().mapToInt(v -> stepper.number(state.get(v))).toArray();
-            if (stepper.holds(all.size() - 1, here)) {
-                throw new SpecException(missing.name() + " is true there");
-            }
-            List<Candidate> found = new ArrayList<>();
-            List<String> wrong = new ArrayList<>();
-            // The properties come first: the last of them most often is what the algorithm is for.
-            List<ProofModule.Conjunct> others = new ArrayList<>(all.subList(0, all.size() - 1));
-            Collections.reverse(others);
-            for (ProofModule.Conjunct other : others) {
-                try {
-                    if (!stepper.holds(all.indexOf(other), here) && held.contains(other)) {
-                        wrong.add(other.name());
-                    } else if (!stepper.holds(all.indexOf(other), here)) {
-                        found.add(counterexample(state, "", Map.of(), Map.of(), other.name()));
-                    }
-                } catch (SpecException e) {
-                    found.add(counterexample(state, "", Map.of(), Map.of(), other.name()).undefined(e.getMessage(), false));
-                }
-            }
-            if (!wrong.isEmpty()) {
-                throw new SpecException("there " + String.join(" and ", wrong) + (wrong.size() == 1 ? " is" : " are") + " false, too");
-            }
-            List<int[]> after = new ArrayList<>();
-            try {
-                stepper.successors(here, after::add);
-                after.forEach(next -> held.stream().filter(c -> !stepper.holds(held.indexOf(c), next)).forEach(c -> stepper.taken(here, next)
-                        .ifPresent(t -> found.add(counterexample(state, t.action(), t.arguments(), stepper.values(next), c.name())))));
-            } catch (SpecException e) {
-                withoutMeaning(state).forEach(step -> found.add(step.undefined(e.getMessage(), true)));
-            }
-            return found;
+        BoundedInstance stepper = judge.load(constants, Judge.numbers(highest), all.stream().map(ProofModule.Conjunct::name).toList());
+        State here = stepper.state(state);
+        if (stepper.holds(all.size() - 1, here)) {
+            throw new NoAnswerException(missing.name() + " is true there");
         }
+        List<Candidate> found = new ArrayList<>();
+        List<String> wrong = new ArrayList<>();
+        // The properties come first: the last of them most often is what the algorithm is for.
+        List<ProofModule.Conjunct> others = new ArrayList<>(all.subList(0, all.size() - 1));
+        Collections.reverse(others);
+        for (ProofModule.Conjunct other : others) {
+            try {
+                if (!stepper.holds(all.indexOf(other), here) && held.contains(other)) {
+                    wrong.add(other.name());
+                } else if (!stepper.holds(all.indexOf(other), here)) {
+                    found.add(counterexample(state, "", Map.of(), Map.of(), other.name()));
+                }
+            } catch (NoAnswerException e) {
+                found.add(counterexample(state, "", Map.of(), Map.of(), other.name()).undefined(e.getMessage(), false));
+            }
+        }
+        if (!wrong.isEmpty()) {
+            throw new NoAnswerException("there " + String.join(" and ", wrong) + (wrong.size() == 1 ? " is" : " are") + " false, too");
+        }
+        try {
+            List<State> after = stepper.successors(here);
+            after.forEach(next -> held.stream().filter(c -> !stepper.holds(held.indexOf(c), next)).forEach(c -> stepper.taken(here, next)
+                    .ifPresent(t -> found.add(counterexample(state, t.action(), t.arguments(), stepper.values(next), c.name())))));
+        } catch (NoAnswerException e) {
+            withoutMeaning(state).forEach(step -> found.add(step.undefined(e.getMessage(), true)));
+        }
+        return found;
     }
 
     private Candidate counterexample(Map<String, Value> before, String action, Map<String, Value> arguments, Map<String, Value> after,
@@ -244,13 +249,12 @@ public final class Examples {
 
     /** Returns the one state of which a predicate is true. */
     private Map<String, Value> state(String predicate) {
-        try (BoundedSpec spec = judge.load(constants, FEW, List.of(), SpecConfiguration.NONE.withInit(predicate).withNext(induction.whole()))) {
-            SpecStepper stepper = spec.stepper();
-            List<Map<String, Value>> states = stepper.initial().stream().map(stepper::values).distinct().toList();
-            if (states.size() != 1) {
-                throw new SpecException("it is true of " + (states.isEmpty() ? "no state" : states.size() + " states") + ", and not of one");
-            }
-            return states.get(0);
+        BoundedInstance stepper = judge.load(constants, FEW, List.of(),
+                engine -> Behaviour.of(engine, Model.formula(engine, predicate), Model.formula(engine, induction.whole())));
+        List<Map<String, Value>> states = stepper.initial().stream().map(stepper::values).distinct().toList();
+        if (states.size() != 1) {
+            throw new NoAnswerException("it is true of " + (states.isEmpty() ? "no state" : states.size() + " states") + ", and not of one");
         }
+        return states.get(0);
     }
 }

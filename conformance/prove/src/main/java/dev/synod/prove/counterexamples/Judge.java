@@ -1,29 +1,27 @@
 package dev.synod.prove.counterexamples;
 
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.TemporalFormula;
+import dev.synod.engine.model.Behaviour;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModuleSource;
 import dev.synod.evaluate.Truth;
 import dev.synod.evaluate.Undetermined;
+import dev.synod.evaluate.trace.ReferenceValues;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.replay.BoundedSpec;
-import dev.synod.replay.EvaluatedValues;
-import dev.synod.replay.SpecStepper;
-import dev.synod.replay.source.SpecBounds;
-import dev.synod.replay.source.SpecConfiguration;
-import dev.synod.replay.source.SpecException;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Parameter;
 import dev.synod.spec.resolved.Definition;
-import dev.synod.trace.TraceEvent;
-import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import java.nio.IntBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +33,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -49,16 +49,14 @@ public final class Judge {
     private static final long NONE = Long.MIN_VALUE;
 
     private final FlatModule specification;
-    private final Path module;
-    private final List<Path> library;
+    private final ModuleSource source;
     private final Induction induction;
     /** How many states the next search explores: what is wrong with the specification itself the first one finds, most often. */
     private int most = MOST;
 
     public Judge(FlatModule specification, Path module, List<Path> library, Induction induction) {
         this.specification = specification;
-        this.module = module;
-        this.library = List.copyOf(library);
+        this.source = ModuleSource.of(module, library);
         this.induction = induction;
     }
 
@@ -126,23 +124,23 @@ public final class Judge {
 
     /** Returns what the engine says against a step or a goal that has no meaning; nothing if it fails there. */
     private Optional<String> meaning(Candidate found, List<ProofModule.Conjunct> held, int highest) {
-        try (BoundedSpec spec = load(found, numbers(highest), List.of(found.goal().isEmpty() ? ProofModule.text(held) : found.goal()))) {
-            SpecStepper stepper = spec.stepper();
-            int[] before = state(stepper, found.before());
+        try {
+            BoundedInstance stepper = load(found, numbers(highest), List.of(found.goal().isEmpty() ? ProofModule.text(held) : found.goal()));
+            State before = stepper.state(found.before());
             if (found.goal().isEmpty() && !stepper.holds(0, before)) {
                 return Optional.of("by the engine the invariant is false before the step");
             }
             try {
                 if (found.goal().isEmpty()) {
-                    stepper.event(new TraceEvent(1, "-", null, found.action(), found.arguments(), Map.of())).from(before, next -> { });
+                    stepper.successors(before, found.action(), found.arguments());
                 } else {
                     stepper.holds(0, before);
                 }
                 return Optional.of("by the engine it is defined");
-            } catch (SpecException e) {
+            } catch (NoAnswerException e) {
                 return Optional.empty();
             }
-        } catch (SpecException e) {
+        } catch (NoAnswerException e) {
             return Optional.of("by the engine " + e.getMessage());
         }
     }
@@ -155,25 +153,32 @@ public final class Judge {
 
     static Map<String, dev.synod.evaluate.Value> values(Map<String, Value> values) {
         Map<String, dev.synod.evaluate.Value> all = new LinkedHashMap<>();
-        values.forEach((name, value) -> all.put(name, EvaluatedValues.of(value, null)));
+        values.forEach((name, value) -> all.put(name, ReferenceValues.of(value, null)));
         return all;
     }
 
     /** Returns the specification with a counterexample's constants, asked for some predicates. */
-    private BoundedSpec load(Candidate found, int naturals, List<String> asked) {
-        return load(found, naturals, asked, SpecConfiguration.NONE);
+    BoundedInstance load(Candidate found, int naturals, List<String> asked) {
+        return load(found, naturals, asked, this::behaviour);
     }
 
-    /** Returns the same with the initial predicate and the next-state relation that a configuration names. */
-    BoundedSpec load(Candidate found, int naturals, List<String> asked, SpecConfiguration behaviour) {
+    /** Returns the behaviour that the proof is about, by the names of its parts if they have names. */
+    private Behaviour behaviour(Engine engine) {
+        String init = ProofModule.name(induction.proof().init());
+        if (specification.isVisible(init) && specification.isVisible(induction.whole())) {
+            return Behaviour.of(engine, Model.formula(engine, init), Model.formula(engine, induction.whole()));
+        }
+        return Behaviour.of(engine, TemporalFormula.of(Model.formula(engine, "Spec"), engine, new Evaluator(engine)));
+    }
+
+    /** Returns the same with another behaviour. */
+    BoundedInstance load(Candidate found, int naturals, List<String> asked, Function<Engine, Behaviour> behaviour) {
         Map<String, Value> constants = new LinkedHashMap<>(found.constants());
         // Nobody has asked what the others are, so they may be anything.
         specification.resolved().constants().stream().filter(c -> c.arity() == 0)
                 .forEach(c -> constants.putIfAbsent(c.name(), new Value.Model(c.name())));
-        // Of a step that has no meaning nothing is known, so that no variable need stay as it is.
-        List<String> variables = found.isWithoutMeaning() ? List.of()
-                : List.copyOf(found.after().isEmpty() ? found.before().keySet() : found.after().keySet());
-        TraceHeader header = TraceHeader.of(specification.root()).withConstants(constants).withShared(variables);
+        constants.keySet().removeIf(name -> !specification.resolved().names().containsKey(name)
+                || specification.resolved().names().get(name).arity() > 0);
         Map<String, String> replaced = new LinkedHashMap<>();
         if (specification.isVisible("Nat")) {
             replaced.put("Nat", "0.." + naturals);
@@ -185,8 +190,7 @@ public final class Judge {
             }
         });
         specification.replaced().forEach((name, by) -> replaced.put(applied(name, name), applied(name, by)));
-        return new BoundedSpec(module, library, header, new SpecBounds(replaced, List.of(), Map.of(), null, List.of(), asked), behaviour,
-                null);
+        return new BoundedInstance(source, constants, replaced, asked, behaviour);
     }
 
     /** Returns whether a step belongs to no action, so that it may be any of the specification's. */
@@ -195,35 +199,28 @@ public final class Judge {
     }
 
     private Optional<String> disagreement(Candidate found, String invariant, int highest) {
-        try (BoundedSpec spec = load(found, numbers(highest), List.of(invariant, found.goal()))) {
-            SpecStepper stepper = spec.stepper();
+        try {
+            BoundedInstance stepper = load(found, numbers(highest), List.of(invariant, found.goal()));
             if (found.before().isEmpty()) {
-                int[] first = state(stepper, found.after());
+                State first = stepper.state(found.after());
                 return stepper.holds(1, first) ? Optional.of("there " + found.goal() + " is true")
-                        : stepper.initial().stream().noneMatch(s -> Arrays.equals(s, first)) ? Optional.of("this is not an initial state")
+                        : !stepper.initial().contains(first) ? Optional.of("this is not an initial state")
                         : Optional.empty();
             }
-            int[] before = state(stepper, found.before());
+            State before = stepper.state(found.before());
             if (!stepper.holds(0, before)) {
                 return Optional.of("the invariant is false before the step");
             } else if (found.action().isEmpty()) {
                 return stepper.holds(1, before) ? Optional.of("there " + found.goal() + " is true") : Optional.empty();
             }
-            List<int[]> after = new ArrayList<>();
-            if (isNameless(found)) {
-                int[] wanted = state(stepper, found.after());
-                stepper.successors(before, next -> {
-                    if (Arrays.equals(next, wanted)) {
-                        after.add(next);
-                    }
-                });
-            } else {
-                stepper.event(new TraceEvent(1, "-", null, found.action(), found.arguments(), found.after())).from(before, after::add);
+            State after = stepper.state(found.after());
+            if (isNameless(found) ? !stepper.successors(before).contains(after)
+                    : !stepper.successors(before, found.action(), found.arguments()).contains(after)) {
+                return Optional.of("this is not a step" + (isNameless(found) ? ""
+                        : stepper.whyNot(before, found.action(), found.arguments(), after).map(why -> ": " + why).orElse("")));
             }
-            return after.isEmpty() ? Optional.of("this is not a step")
-                    : after.stream().allMatch(s -> stepper.holds(1, s)) ? Optional.of(found.goal() + " is true after the step")
-                    : Optional.empty();
-        } catch (SpecException e) {
+            return stepper.holds(1, after) ? Optional.of(found.goal() + " is true after the step") : Optional.empty();
+        } catch (NoAnswerException e) {
             return Optional.of(e.getMessage());
         }
     }
@@ -234,10 +231,6 @@ public final class Judge {
         return parameters.isEmpty() ? name : name + "(" + String.join(", ", parameters) + ")";
     }
 
-    private static int[] state(SpecStepper stepper, Map<String, Value> values) {
-        return stepper.variables().stream().mapToInt(v -> stepper.number(values.get(v))).toArray();
-    }
-
     /** Returns a counterexample with what is known of whether the state before the step can be reached. */
     Candidate reached(Candidate found) {
         if (found.before().isEmpty()) {
@@ -245,9 +238,10 @@ public final class Judge {
         }
         int highest = (int) Stream.concat(found.before().values().stream(), found.after().values().stream())
                 .mapToLong(Judge::highest).reduce(1, Math::max);
-        try (BoundedSpec spec = load(found, highest, asked(found).stream().map(ProofModule.Conjunct::name).toList())) {
-            return found.reached(reached(spec.stepper(), found, highest));
-        } catch (SpecException e) {
+        try {
+            BoundedInstance stepper = load(found, highest, asked(found).stream().map(ProofModule.Conjunct::name).toList());
+            return found.reached(reached(stepper, found, highest));
+        } catch (NoAnswerException e) {
             return found.reached("It is unknown whether that state is reachable: " + e.getMessage());
         }
     }
@@ -258,19 +252,19 @@ public final class Judge {
      * @param most    how many, about
      * @param further receives each, and says whether to go on
      */
-    private static void visit(SpecStepper stepper, int highest, int most, Predicate<int[]> further) {
-        Set<IntBuffer> seen = new HashSet<>();
-        Deque<IntBuffer> open = new ArrayDeque<>();
-        Map<Integer, Long> numbers = new HashMap<>();
-        stepper.initial().stream().map(IntBuffer::wrap).filter(seen::add).forEach(open::add);
+    private static void visit(BoundedInstance stepper, int highest, int most, Predicate<State> further) {
+        Set<State> seen = new HashSet<>();
+        Deque<State> open = new ArrayDeque<>();
+        Map<dev.synod.engine.value.Value, Long> numbers = new HashMap<>();
+        stepper.initial().stream().filter(seen::add).forEach(open::add);
         for (boolean more = true; more && !open.isEmpty();) {
             // Half of them in the order in which they were found, half of them as deep as they come.
-            int[] state = (seen.size() % 2 == 0 ? open.removeFirst() : open.removeLast()).array();
+            State state = seen.size() % 2 == 0 ? open.removeFirst() : open.removeLast();
             more = further.test(state);
             if (more && seen.size() < most) {
-                stepper.successors(state, next -> {
-                    if (isWithin(next, highest + 1, stepper, numbers) && seen.add(IntBuffer.wrap(next))) {
-                        open.add(IntBuffer.wrap(next));
+                stepper.successors(state).forEach(next -> {
+                    if (isWithin(next, highest + 1, stepper, numbers) && seen.add(next)) {
+                        open.add(next);
                     }
                 });
             }
@@ -289,20 +283,21 @@ public final class Judge {
         List<ProofModule.Conjunct> properties = induction.proof().properties();
         List<String> asked = Stream.of(held.stream(), properties.stream(), Stream.of(missing)).flatMap(all -> all)
                 .map(ProofModule.Conjunct::name).toList();
-        try (BoundedSpec spec = load(constants, 2 * highest + 2, asked)) {
-            List<int[]> reached = new ArrayList<>();
-            visit(spec.stepper(), highest, FEWER, reached::add);
+        try {
+            BoundedInstance stepper = load(constants, 2 * highest + 2, asked);
+            List<State> reached = new ArrayList<>();
+            visit(stepper, highest, FEWER, reached::add);
             Candidate[] confirmed = new Candidate[1];
             Random random = new Random(1);
             Variations variations = new Variations(induction.variables(), induction.domains(), induction::boxed, random);
-            Mixing mixing = new Mixing(spec.stepper(), reached, held, properties, missing, this::speaksOf, variations, random);
+            Mixing mixing = new Mixing(stepper, reached, held, properties, missing, this::speaksOf, variations, random);
             mixing.search(constants.constants(), found -> {
                 // The second evaluator is the quicker one here: the engine has taken the step already, and must load the specification again.
                 confirmed[0] = found.judged(objection(found, held).or(() -> refusal(found, held, highest + 1)));
                 return confirmed[0].confirmed().isEmpty();
             }, milliseconds);
             return Optional.ofNullable(confirmed[0]).filter(c -> c.confirmed().isEmpty());
-        } catch (SpecException e) {
+        } catch (NoAnswerException e) {
             return Optional.empty();
         }
     }
@@ -338,9 +333,9 @@ public final class Judge {
     }
 
     /** Returns whether no number in a state is above another one; numbers that only grow would keep a search busy for ever. */
-    private static boolean isWithin(int[] state, int highest, SpecStepper stepper, Map<Integer, Long> known) {
-        return Arrays.stream(state).limit(stepper.variables().size())
-                .allMatch(v -> known.computeIfAbsent(v, n -> highest(stepper.value(n))) <= highest);
+    private static boolean isWithin(State state, int highest, BoundedInstance stepper, Map<dev.synod.engine.value.Value, Long> known) {
+        dev.synod.engine.value.Value[] all = state.toArray();
+        return IntStream.range(0, all.length).allMatch(i -> known.computeIfAbsent(all[i], v -> highest(stepper.value(state, i))) <= highest);
     }
 
     /** Returns what a search for a counterexample's state asks of each state: the properties first, since nothing can save a false one. */
@@ -350,39 +345,39 @@ public final class Judge {
     }
 
     /** Returns what is false in a state that is reached. The second evaluator has to agree, which knows numbers of any size. */
-    private Optional<ProofModule.Conjunct> isFalse(SpecStepper stepper, Candidate found, List<ProofModule.Conjunct> asked, IntBuffer state) {
-        List<ProofModule.Conjunct> wrong = asked.stream().filter(c -> !stepper.holds(asked.indexOf(c), state.array())).toList();
+    private Optional<ProofModule.Conjunct> isFalse(BoundedInstance stepper, Candidate found, List<ProofModule.Conjunct> asked, State state) {
+        List<ProofModule.Conjunct> wrong = asked.stream().filter(c -> !stepper.holds(asked.indexOf(c), state)).toList();
         if (wrong.isEmpty()) {
             return Optional.empty();
         }
         dev.synod.evaluate.Evaluator second = second(found);
-        Map<String, Value> there = stepper.values(state.array());
+        Map<String, Value> there = stepper.values(state);
         return wrong.stream().filter(c -> second.truth(c.formula(), null, List.of(), values(there), null).isFalse()).findFirst();
     }
 
-    private static String way(SpecStepper stepper, Map<IntBuffer, IntBuffer> from, IntBuffer to) {
+    private static String way(BoundedInstance stepper, Map<State, State> from, State to) {
         LinkedList<String> steps = new LinkedList<>();
-        for (IntBuffer at = to; !from.get(at).equals(at); at = from.get(at)) {
-            steps.addFirst(stepper.step(from.get(at).array(), at.array()).orElse("a step"));
+        for (State at = to; !from.get(at).equals(at); at = from.get(at)) {
+            steps.addFirst(stepper.step(from.get(at), at).map(step -> step.instance().shown()).orElse("a step"));
         }
         return steps.isEmpty() ? ": it is an initial one" : ", by " + String.join(", ", steps);
     }
 
-    private String reached(SpecStepper stepper, Candidate found, int highest) {
-        IntBuffer wanted = IntBuffer.wrap(state(stepper, found.before()));
-        Map<IntBuffer, IntBuffer> from = new HashMap<>();
-        Deque<IntBuffer> open = new ArrayDeque<>();
-        for (int[] first : stepper.initial()) {
-            if (from.putIfAbsent(IntBuffer.wrap(first), IntBuffer.wrap(first)) == null) {
-                open.add(IntBuffer.wrap(first));
+    private String reached(BoundedInstance stepper, Candidate found, int highest) {
+        State wanted = stepper.state(found.before());
+        Map<State, State> from = new HashMap<>();
+        Deque<State> open = new ArrayDeque<>();
+        for (State first : stepper.initial()) {
+            if (from.putIfAbsent(first, first) == null) {
+                open.add(first);
             }
         }
-        Map<Integer, Long> known = new HashMap<>();
+        Map<dev.synod.engine.value.Value, Long> known = new HashMap<>();
         List<ProofModule.Conjunct> asked = asked(found);
         String noInvariant = null;
         // The search goes on where that state is found: something may be false before it.
         while (!open.isEmpty() && from.size() < most) {
-            IntBuffer state = open.remove();
+            State state = open.remove();
             Optional<ProofModule.Conjunct> wrong = asked.isEmpty() ? Optional.empty() : isFalse(stepper, found, asked, state);
             if (wrong.isPresent()) {
                 String there = wrong.get().name() + " is false in a reachable state" + way(stepper, from, state) + ". ";
@@ -393,9 +388,9 @@ public final class Judge {
                 noInvariant = there + "So it is not an invariant, whatever is added to it";
                 asked = induction.proof().properties();
             }
-            stepper.successors(state.array(), next -> {
-                if (isWithin(next, highest, stepper, known) && from.putIfAbsent(IntBuffer.wrap(next), state) == null) {
-                    open.add(IntBuffer.wrap(next));
+            stepper.successors(state).forEach(next -> {
+                if (isWithin(next, highest, stepper, known) && from.putIfAbsent(next, state) == null) {
+                    open.add(next);
                 }
             });
         }

@@ -1,8 +1,7 @@
 package dev.synod.prove.counterexamples;
 
+import dev.synod.engine.State;
 import dev.synod.prove.obligations.induction.ProofModule;
-import dev.synod.replay.SpecStepper;
-import dev.synod.replay.source.SpecException;
 import dev.synod.trace.Value;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
@@ -41,8 +40,8 @@ final class Mixing {
     /** How many such states to keep, from which to go on. */
     private static final int KEPT = 1000;
 
-    private final SpecStepper stepper;
-    private final List<int[]> reached;
+    private final BoundedInstance stepper;
+    private final List<State> reached;
     /** What is true before the step, and is to be false after it. */
     private final List<ProofModule.Conjunct> held;
     private final List<ProofModule.Conjunct> properties;
@@ -50,7 +49,7 @@ final class Mixing {
     /** For each predicate the places of the variables that it speaks of. */
     private final List<List<Integer>> spoken;
     /** States in which only the missing conjunct is false. */
-    private final List<int[]> kept = new ArrayList<>();
+    private final List<State> kept = new ArrayList<>();
     private final Random random;
 
     /**
@@ -64,7 +63,7 @@ final class Mixing {
      * @param missing    the conjunct that is missing
      * @param variations changes the values of variables
      */
-    Mixing(SpecStepper stepper, List<int[]> reached, List<ProofModule.Conjunct> held, List<ProofModule.Conjunct> properties,
+    Mixing(BoundedInstance stepper, List<State> reached, List<ProofModule.Conjunct> held, List<ProofModule.Conjunct> properties,
             ProofModule.Conjunct missing, Function<ProofModule.Conjunct, Set<String>> speaksOf, Variations variations, Random random) {
         this.stepper = stepper;
         this.reached = reached;
@@ -78,7 +77,7 @@ final class Mixing {
         spoken = all.stream().map(c -> speaksOf.apply(c).stream().map(stepper.variables()::indexOf).filter(i -> i >= 0).toList()).toList();
         // States that are deep have parts that others lack.
         reached.forEach(state -> IntStream.range(0, stepper.variables().size())
-                .forEach(i -> variations.learn(stepper.variables().get(i), stepper.value(state[i]))));
+                .forEach(i -> variations.learn(stepper.variables().get(i), stepper.value(state, i))));
     }
 
     /**
@@ -91,7 +90,7 @@ final class Mixing {
     Optional<Candidate> search(Map<String, Value> constants, Predicate<Candidate> isConfirmed, int milliseconds) {
         long end = spent() + milliseconds;
         while (spent() < end && !reached.isEmpty()) {
-            int[] state = repaired(refuting(kept.isEmpty() || random.nextInt(3) > 0 ? any(reached) : any(kept)));
+            State state = repaired(refuting(kept.isEmpty() || random.nextInt(3) > 0 ? any(reached) : any(kept)));
             if (state != null) {
                 keep(state);
                 Optional<Candidate> found = from(state, constants);
@@ -107,26 +106,26 @@ final class Mixing {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / NANOSECONDS;
     }
 
-    private int[] any(List<int[]> states) {
+    private State any(List<State> states) {
         return states.get(random.nextInt(states.size()));
     }
 
     /** Returns whether a predicate is true; it is not where it has no meaning. */
-    private boolean holds(int predicate, int[] state) {
+    private boolean holds(int predicate, State state) {
         try {
             return stepper.holds(predicate, state);
-        } catch (SpecException e) {
+        } catch (NoAnswerException e) {
             return false;
         }
     }
 
-    private boolean isMissing(int[] state) {
+    private boolean isMissing(State state) {
         return !holds(held.size() + properties.size(), state);
     }
 
     /** Changes what the missing conjunct speaks of until it is false; returns null if it stays true. */
-    private int[] refuting(int[] from) {
-        int[] state = from;
+    private State refuting(State from) {
+        State state = from;
         for (int changes = 0; changes < CHANGES && !isMissing(state); changes++) {
             state = changed(state, held.size() + properties.size());
         }
@@ -134,29 +133,27 @@ final class Mixing {
     }
 
     /** Changes something that a predicate speaks of. */
-    private int[] changed(int[] from, int predicate) {
+    private State changed(State from, int predicate) {
         List<Integer> places = spoken.get(predicate);
         int place = places.isEmpty() || random.nextInt(CHANGES) == 0 ? random.nextInt(stepper.variables().size())
                 : places.get(random.nextInt(places.size()));
-        int[] state = from.clone();
         try {
-            state[place] = stepper.number(variations.of(stepper.variables().get(place), stepper.value(state[place])));
-        } catch (SpecException e) {
+            return stepper.with(from, place, variations.of(stepper.variables().get(place), stepper.value(from, place)));
+        } catch (NoAnswerException e) {
             // The model has no such value.
             return from;
         }
-        return state;
     }
 
     /** Changes a state until all is true that is held, and the missing conjunct still false; returns null if it does not come to that. */
-    private int[] repaired(int[] from) {
-        int[] state = from;
+    private State repaired(State from) {
+        State state = from;
         List<Integer> wrong = state == null ? null : wrong(state, held.size());
         for (int repairs = 0; state != null && !wrong.isEmpty(); repairs++) {
             if (repairs == REPAIRS) {
                 return null;
             }
-            int[] next = changed(state, wrong.get(random.nextInt(wrong.size())));
+            State next = changed(state, wrong.get(random.nextInt(wrong.size())));
             List<Integer> then = next == state || !isMissing(next) ? null : wrong(next, wrong.size());
             if (then != null) {
                 state = next;
@@ -167,7 +164,7 @@ final class Mixing {
     }
 
     /** Returns which of those that are held are not true; null if there are more than so many. */
-    private List<Integer> wrong(int[] state, int most) {
+    private List<Integer> wrong(State state, int most) {
         List<Integer> wrong = new ArrayList<>();
         for (int i = 0; i < held.size(); i++) {
             if (!holds(i, state)) {
@@ -181,11 +178,11 @@ final class Mixing {
     }
 
     /** Goes steps from a state in which all is true that is held, until something is not: all of the nearest first, then some far ones. */
-    private Optional<Candidate> from(int[] first, Map<String, Value> constants) {
-        Deque<int[]> open = new ArrayDeque<>(List.of(first));
+    private Optional<Candidate> from(State first, Map<String, Value> constants) {
+        Deque<State> open = new ArrayDeque<>(List.of(first));
         for (int states = 0; states < NEAR + FAR && !open.isEmpty(); states++) {
-            int[] state = states < NEAR ? open.removeFirst() : open.removeLast();
-            List<int[]> next = new ArrayList<>();
+            State state = states < NEAR ? open.removeFirst() : open.removeLast();
+            List<State> next = new ArrayList<>();
             Optional<Candidate> found = at(state, constants, states < NEAR ? Integer.MAX_VALUE : FEW, next);
             if (found.isPresent()) {
                 return Optional.of(smallest(state, found.get(), constants));
@@ -205,7 +202,7 @@ final class Mixing {
      * @param most how many steps to try
      * @param next receives the states to which these lead, until one is found
      */
-    private Optional<Candidate> at(int[] state, Map<String, Value> constants, int most, List<int[]> next) {
+    private Optional<Candidate> at(State state, Map<String, Value> constants, int most, List<State> next) {
         try {
             for (int i = 0; i < properties.size(); i++) {
                 if (!stepper.holds(held.size() + i, state)) {
@@ -213,10 +210,9 @@ final class Mixing {
                             Optional.empty(), ""));
                 }
             }
-            List<int[]> all = new ArrayList<>();
-            stepper.successors(state, all::add);
+            List<State> all = stepper.successors(state);
             Collections.shuffle(all, random);
-            for (int[] after : all.subList(0, Math.min(all.size(), most))) {
+            for (State after : all.subList(0, Math.min(all.size(), most))) {
                 for (int i = 0; i < held.size(); i++) {
                     if (!stepper.holds(i, after)) {
                         String goal = held.get(i).name();
@@ -226,7 +222,7 @@ final class Mixing {
                 }
                 next.add(after);
             }
-        } catch (SpecException e) {
+        } catch (NoAnswerException e) {
             // Something has no meaning in that state, or the model has no such value.
             next.clear();
         }
@@ -234,16 +230,15 @@ final class Mixing {
     }
 
     /** Leaves out of a state what is not needed for a counterexample, so that a person has less to read. */
-    private Candidate smallest(int[] from, Candidate found, Map<String, Value> constants) {
-        int[] state = from;
+    private Candidate smallest(State from, Candidate found, Map<String, Value> constants) {
+        State state = from;
         Candidate smallest = found;
         int tried = 0;
         for (boolean isSmaller = true; isSmaller;) {
             isSmaller = false;
             for (int place = 0; place < stepper.variables().size(); place++) {
-                for (Value less : variations.less(stepper.variables().get(place), stepper.value(state[place]))) {
-                    int[] smaller = state.clone();
-                    smaller[place] = stepper.number(less);
+                for (Value less : variations.less(stepper.variables().get(place), stepper.value(state, place))) {
+                    State smaller = stepper.with(state, place, less);
                     if (tried++ < LEFT_OUT && wrong(smaller, 0) != null) {
                         Optional<Candidate> still = at(smaller, constants, Integer.MAX_VALUE, new ArrayList<>());
                         if (still.isPresent()) {
@@ -259,7 +254,7 @@ final class Mixing {
         return smallest;
     }
 
-    private void keep(int[] state) {
+    private void keep(State state) {
         if (kept.size() < KEPT) {
             kept.add(state);
         } else {

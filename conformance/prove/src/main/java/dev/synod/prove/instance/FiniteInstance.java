@@ -7,6 +7,10 @@ import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.TemporalFormula.When;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.Behaviour;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelEvaluator;
+import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
@@ -53,12 +57,11 @@ public final class FiniteInstance {
     private final Map<String, Value> constants;
     private final Engine engine;
     private final Evaluator evaluator;
-    private final List<Item> initial = new ArrayList<>();
-    private final List<Item> next = new ArrayList<>();
     private final List<Item> constraints = new ArrayList<>();
     private final IdentityHashMap<Expr, Optional<Value>> known = new IdentityHashMap<>();
     /** Whether {@code x \in S} is narrowed too. That loses states where it is a test, so it is the last resort. */
     private boolean narrowsVariables;
+    private ModelEvaluator states;
 
     /** Creates an instance without behaviours. A definition {@code None == CHOOSE v : v \notin S} gets a model value of its own. */
     public FiniteInstance(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms) {
@@ -66,11 +69,12 @@ public final class FiniteInstance {
         Map<Definition.Source, Value> outsiders = new HashMap<>();
         spec.names().values().stream().filter(FiniteInstance::isOutsider).map(Definition.class::cast)
                 .forEach(name -> outsiders.put(name.source(), constants.getOrDefault(name.name(), atoms.model(name.source().name()))));
-        engine = new Engine(spec, constants, atoms, source -> {
+        engine = ModelLoader.of(spec, constants, atoms).with(source -> {
             Value outsider = outsiders.get(source);
             return outsider == null ? null : arguments -> outsider;
-        });
+        }).engine();
         evaluator = new Evaluator(engine);
+        states = new ModelEvaluator(Model.of(engine, new Behaviour(List.of(), List.of(), null)), evaluator);
     }
 
     /** Returns whether a symbol is defined as some value outside a set. */
@@ -88,18 +92,18 @@ public final class FiniteInstance {
         }
         formula.parts(When.ALWAYS).forEach(part -> constraints.add(new Item(part.expr(), part.context())));
         specify(formula);
-        if (!initial.isEmpty() && initialStates().isEmpty()) {
+        boolean starts = !formula.parts(When.INITIAL).isEmpty();
+        if (starts && initialStates().isEmpty()) {
             narrowsVariables = true;
             specify(formula);
         }
-        return !initial.isEmpty() && !next.isEmpty();
+        return starts && !formula.parts(When.STEP).isEmpty();
     }
 
     private void specify(TemporalFormula formula) {
-        initial.clear();
-        next.clear();
-        formula.parts(When.INITIAL).forEach(part -> initial.add(bounded(part.expr(), part.context())));
-        formula.parts(When.STEP).forEach(part -> next.add(bounded(part.formula(), part.context())));
+        Behaviour narrowed = new Behaviour(formula.parts(When.INITIAL).stream().map(part -> bounded(part.expr(), part.context())).toList(),
+                formula.parts(When.STEP).stream().map(part -> bounded(part.formula(), part.context())).toList(), null);
+        states = new ModelEvaluator(Model.of(engine, narrowed), evaluator);
     }
 
     private static boolean isFairness(Expr expr) {
@@ -186,12 +190,12 @@ public final class FiniteInstance {
 
     /** Returns some of the initial states. */
     public List<State> initialStates() {
-        return states(sink -> evaluator.initialStates(initial, engine.unknown(), sink));
+        return states(sink -> states.initialStates(engine.unknown(), sink));
     }
 
     /** Returns some of the successors of a state. */
     public List<State> successors(State state) {
-        return states(sink -> evaluator.nextStates(next, state, engine.unknown(), sink));
+        return states(sink -> states.successors(state, sink));
     }
 
     private List<State> states(Function<Evaluator.Sink, Boolean> enumeration) {

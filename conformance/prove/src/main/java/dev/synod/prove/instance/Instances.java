@@ -2,18 +2,17 @@ package dev.synod.prove.instance;
 
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
-import dev.synod.engine.search.ConfiguredModel;
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
-import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
-import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.spec.Builtin;
@@ -224,33 +223,12 @@ public final class Instances {
 
     /** Returns the instance for some values of the constants, if they satisfy the assumptions. Each other constant is a model value. */
     Optional<FiniteInstance> of(Map<String, dev.synod.trace.Value> given) {
+        PlainValues plain = new PlainValues(atoms);
         Map<String, Value> values = new LinkedHashMap<>();
         spec.constants().stream().filter(constant -> constant.arity() == 0).map(Symbol::name)
-                .forEach(name -> values.put(name, converted(given.getOrDefault(name, new dev.synod.trace.Value.Model(name)))));
+                .forEach(name -> values.put(name, plain.of(given.getOrDefault(name, new dev.synod.trace.Value.Model(name)))));
         return values.entrySet().stream().allMatch(each -> admissible.test(each.getKey(), each.getValue())) ? usable(values, atoms)
                 : Optional.empty();
-    }
-
-    private Value converted(dev.synod.trace.Value value) {
-        Map<Value, Value> entries = new LinkedHashMap<>();
-        if (value instanceof dev.synod.trace.Value.Int number) {
-            return IntValue.of(number.value());
-        } else if (value instanceof dev.synod.trace.Value.Bool truth) {
-            return BoolValue.of(truth.value());
-        } else if (value instanceof dev.synod.trace.Value.Str text) {
-            return atoms.string(text.value());
-        } else if (value instanceof dev.synod.trace.Value.Model model) {
-            return atoms.model(model.name());
-        } else if (value instanceof dev.synod.trace.Value.SetOf set) {
-            return ArraySet.of(set.elements().stream().map(this::converted).toList());
-        } else if (value instanceof dev.synod.trace.Value.Tup tuple) {
-            return TupleValue.of(tuple.elements().stream().map(this::converted).toList());
-        } else if (value instanceof dev.synod.trace.Value.Rec record) {
-            record.fields().forEach((name, field) -> entries.put(atoms.string(name), converted(field)));
-        } else if (value instanceof dev.synod.trace.Value.Fun function) {
-            function.entries().forEach(entry -> entries.put(converted(entry.key()), converted(entry.value())));
-        }
-        return FunctionValue.of(entries);
     }
 
     /** Returns the instances of the models {@code M.cfg} and {@code MCM.cfg} beside a module, for each module M that it uses. */
@@ -261,7 +239,7 @@ public final class Instances {
             Path configuration = module.resolveSibling(name + ".cfg");
             if (Files.isRegularFile(model) && Files.isRegularFile(configuration)) {
                 try {
-                    ofModel(ConfiguredModel.load(model, Configuration.read(configuration), library).engine()).ifPresent(found::add);
+                    ofModel(ModelLoader.load(model, Configuration.read(configuration), library).engine()).ifPresent(found::add);
                 } catch (EvalException | LimitException | ResolutionException | UnusableInputException e) {
                     // A model that cannot be loaded says nothing about the proof. Model checking reports it.
                 }

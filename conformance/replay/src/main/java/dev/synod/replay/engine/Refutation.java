@@ -1,6 +1,7 @@
 package dev.synod.replay.engine;
 
 import dev.synod.engine.State;
+import dev.synod.engine.model.Partial;
 import dev.synod.replay.engine.explanation.Explainer;
 import dev.synod.replay.engine.search.DecodedEvent;
 import dev.synod.replay.engine.search.EventReader;
@@ -8,7 +9,6 @@ import dev.synod.replay.engine.search.SecondJudge;
 import dev.synod.replay.engine.search.TraceSearch;
 import dev.synod.replay.engine.search.TraceSearch.Refused;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.values.Partial;
 import dev.synod.replay.result.Divergence;
 import dev.synod.replay.result.Verdict;
 import java.util.Arrays;

@@ -1,6 +1,7 @@
 package dev.synod.replay.engine;
 
 import dev.synod.engine.State;
+import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.replay.ReplayLimits;
@@ -16,7 +17,6 @@ import dev.synod.replay.engine.search.ReducedStates;
 import dev.synod.replay.engine.search.TraceSearch;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.Encoding;
-import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.engine.values.StateDifference;
 import dev.synod.replay.result.Coverage;
 import dev.synod.replay.result.Unlogged;

@@ -1,5 +1,6 @@
 package dev.synod.replay.engine;
 
+import dev.synod.engine.model.SourceText;
 import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.SpecChecker;
 import dev.synod.replay.SpecOutline;
@@ -14,7 +15,6 @@ import dev.synod.replay.engine.search.SecondJudge;
 import dev.synod.replay.engine.search.TraceSearch;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.MappedNames;
-import dev.synod.replay.engine.specification.SourceText;
 import dev.synod.replay.engine.specification.SpecLoader;
 import dev.synod.replay.engine.specification.VariantShapes;
 import dev.synod.replay.engine.stepping.Stepper;

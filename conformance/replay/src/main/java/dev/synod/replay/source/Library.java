@@ -1,28 +1,15 @@
 package dev.synod.replay.source;
 
-import dev.synod.tlc.SharedModules;
+import dev.synod.bridge.Libraries;
+import dev.synod.engine.value.EvalException;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.library.BundledModules;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
-import java.net.URI;
 import java.net.URL;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.jar.JarFile;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
+import java.util.Map;
+import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The places from which the modules come that a specification extends or instantiates, and the Java classes that implement their
@@ -30,18 +17,11 @@ import java.util.zip.ZipEntry;
  *
  * <p>Whoever replays a trace names folders and jars. Classes are loaded from these, from the kit and from tla2tools, and from
  * nowhere else: a class that lies beside a module is passed over, and {@link #passedOver} tells of it. Also of what was
- * named no operator is taken that can start a program, read the environment or write a file ({@link JavaOperators}), unless
+ * named no operator is taken that can start a program, read the environment or write a file, unless
  * its module is allowed by name.
  */
 public final class Library {
-    private static final String CLASS = ".class";
-    private static final String OVERRIDES = "tlc2/overrides/";
-    /** Classes that TLC asks for whatever the modules are. */
-    private static final Set<String> ALWAYS = Set.of("Strings", "tlc2.overrides.TLCOverrides");
-
-    private final List<Path> named;
-    private final Set<String> allowed;
-    private final List<Path> searched;
+    private final Libraries libraries;
 
     /**
      * Creates the list of places in which modules are looked for.
@@ -52,20 +32,18 @@ public final class Library {
      * @throws UnusableInputException if there is no such folder or jar
      */
     public Library(Path module, List<Path> named, Collection<String> allowed) {
-        for (Path entry : named) {
-            if (!Files.isDirectory(entry) && !isJar(entry)) {
-                throw new UnusableInputException("--library", entry + ", which is neither a folder nor a jar",
-                        "folders and jars of modules", "correct the path");
-            }
-        }
-        this.named = named.stream().map(p -> p.toAbsolutePath().normalize()).toList();
-        this.allowed = Set.copyOf(allowed);
-        this.searched = SharedModules.library(module, this.named).stream().filter(Files::isDirectory).toList();
+        libraries = new Libraries(module, named, allowed);
+    }
+
+    /** Returns the same places as the engine takes them. For Synod's own use. */
+    @API(status = API.Status.INTERNAL)
+    public Libraries libraries() {
+        return libraries;
     }
 
     /** Returns the folders in which modules are searched, besides that of the specification. */
     public List<Path> folders() {
-        return searched;
+        return libraries.folders();
     }
 
     /**
@@ -75,63 +53,12 @@ public final class Library {
      * @return its content; null if there is none
      */
     public byte[] read(String file) {
-        for (Path entry : named) {
-            try {
-                if (!isJar(entry)) {
-                    Path inside = entry.resolve(file).normalize();
-                    if (inside.startsWith(entry) && Files.isRegularFile(inside)) {
-                        return Files.readAllBytes(inside);
-                    }
-                    continue;
-                }
-                try (JarFile jar = new JarFile(entry.toFile())) {
-                    ZipEntry found = jar.getEntry(file);
-                    if (found != null && !found.isDirectory() && !isReplaced(jar, file)) {
-                        try (InputStream in = jar.getInputStream(found)) {
-                            return in.readAllBytes();
-                        }
-                    }
-                }
-            } catch (InvalidPathException e) {
-                return null;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return null;
-    }
-
-    /**
-     * Returns whether a file of a jar gives way to Synod's own implementation. The code in the CommunityModules jar needs TLC's evaluator,
-     * and the definitions that it overrides are often placeholders. Whoever allows Java code by name gets the jar as it is.
-     */
-    private boolean isReplaced(JarFile jar, String file) {
-        return allowed.isEmpty() && jar.getEntry(OVERRIDES + "TLCOverrides" + CLASS) != null
-                && jar.getEntry(OVERRIDES + "SequencesExt" + CLASS) != null
-                && (file.startsWith(OVERRIDES)
-                        || BundledModules.has(file) && jar.getEntry(OVERRIDES + file.replace(".tla", CLASS)) != null);
+        return libraries.read(file);
     }
 
     /** Returns where such a file is; null if there is none. */
     public URL url(String file) {
-        for (Path entry : named) {
-            try {
-                if (isJar(entry)) {
-                    try (JarFile jar = new JarFile(entry.toFile())) {
-                        if (jar.getEntry(file) != null) {
-                            return URI.create("jar:" + entry.toUri() + "!/" + file).toURL();
-                        }
-                    }
-                } else if (Files.isRegularFile(entry.resolve(file))) {
-                    return entry.resolve(file).toUri().toURL();
-                }
-            } catch (InvalidPathException | MalformedURLException e) {
-                return null;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return null;
+        return libraries.url(file);
     }
 
     /**
@@ -141,19 +68,18 @@ public final class Library {
      * @throws SpecException if one of them has operators of that kind, and is not allowed to
      */
     public void check(Collection<String> modules) {
-        JavaOperators operators = new JavaOperators(this::read, this::classNames);
-        Set<String> asked = new TreeSet<>(modules);
-        asked.addAll(ALWAYS);
-        for (String module : asked) {
-            if (!allowed.contains(module)) {
-                operators.reason(module).ifPresent(reason -> {
-                    throw new SpecException("the specification uses the module " + module + ", whose operators are Java "
-                            + "code that " + reason + ". A replay runs no code that can start programs, read the "
-                            + "environment or write files. Leave the module out of what is replayed, or allow it "
-                            + "(--allow-java " + module + ")");
-                });
-            }
+        Optional<Map.Entry<String, String>> found;
+        try {
+            found = libraries.refused(modules);
+        } catch (EvalException e) {
+            throw new SpecException(e.getMessage());
         }
+        found.ifPresent(refused -> {
+            throw new SpecException("the specification uses the module " + refused.getKey() + ", whose operators are Java "
+                    + "code that " + refused.getValue() + ". A replay runs no code that can start programs, read the "
+                    + "environment or write files. Leave the module out of what is replayed, or allow it "
+                    + "(--allow-java " + refused.getKey() + ")");
+        });
     }
 
     /**
@@ -164,70 +90,11 @@ public final class Library {
      * @param folders  where its modules were searched
      */
     public List<String> passedOver(Collection<String> modules, Collection<String> standard, Collection<Path> folders) {
-        Set<Path> places = new LinkedHashSet<>();
-        folders.forEach(f -> places.add(f.toAbsolutePath().normalize()));
-        List<String> notes = new ArrayList<>();
-        for (Path place : places) {
-            if (!named.contains(place)) {
-                Stream.concat(ALWAYS.stream(), new TreeSet<>(modules).stream()).distinct()
-                        .map(name -> place.resolve(name + CLASS)).filter(Files::exists)
-                        .forEach(file -> notes.add(file + " is ignored: code beside a module is not run. If its operators "
-                                + "are meant, name the folder (--library " + place + ")"));
-            }
-            for (String name : new TreeSet<>(standard)) {
-                Path file = place.resolve(name + ".tla");
-                if (Files.exists(file)) {
-                    notes.add(file + " is ignored: " + name + " is a standard module, and is taken from tla2tools");
-                }
-            }
-        }
-        return notes;
-    }
-
-    /** Returns the names of all classes of this library, with their folders. */
-    private Set<String> classNames() {
-        Set<String> names = new TreeSet<>();
-        for (Path entry : named) {
-            try {
-                if (isJar(entry)) {
-                    try (JarFile jar = new JarFile(entry.toFile())) {
-                        jar.stream().map(ZipEntry::getName).filter(n -> n.endsWith(CLASS)).forEach(names::add);
-                    }
-                } else {
-                    names.addAll(inFolder(entry));
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return names.stream().map(n -> n.substring(0, n.length() - CLASS.length()))
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    /** Returns the classes of a folder that TLC can load: those at its top, and those of the package for operators. */
-    private static Set<String> inFolder(Path folder) throws IOException {
-        Set<String> names = new TreeSet<>();
-        TreeMap<String, Path> places = new TreeMap<>();
-        places.put("", folder);
-        places.put("tlc2/overrides/", folder.resolve("tlc2").resolve("overrides"));
-        places.put("tlc2/module/", folder.resolve("tlc2").resolve("module"));
-        for (var place : places.entrySet()) {
-            if (Files.isDirectory(place.getValue())) {
-                try (Stream<Path> files = Files.list(place.getValue())) {
-                    files.map(f -> f.getFileName().toString()).filter(n -> n.endsWith(CLASS))
-                            .forEach(n -> names.add(place.getKey() + n));
-                }
-            }
-        }
-        return names;
-    }
-
-    private static boolean isJar(Path entry) {
-        return Files.isRegularFile(entry) && entry.getFileName().toString().endsWith(".jar");
+        return libraries.passedOver(modules, standard, folders);
     }
 
     /** Returns whether any folder or jar was named, from which alone classes are loaded. */
     public boolean hasCode() {
-        return !named.isEmpty();
+        return libraries.hasCode();
     }
 }

@@ -74,14 +74,64 @@ public final class NextRelation {
             }
             return calls;
         }
+
+        /** Returns the conjuncts and the conditions that stand beside the path. */
+        public List<Expr> beside() {
+            List<Expr> found = new ArrayList<>();
+            for (Node node : path) {
+                if (node instanceof Condition condition) {
+                    found.add(condition.expression());
+                } else if (node instanceof Conjunction conjunction) {
+                    found.addAll(conjunction.before());
+                    found.addAll(conjunction.after());
+                }
+            }
+            return found;
+        }
+
+        /** Returns the call whose whole definition the body is; null if the body is a part of one, or of the relation itself. */
+        public @Nullable Call whole() {
+            return defined(body, path);
+        }
+
+        /** Returns this disjunct with its path extended through the body's next existential quantifier; null if there is none. */
+        public @Nullable Disjunct withInnerChoice() {
+            List<Node> longer = path;
+            Expr inside = body;
+            while (chooses(inside)) {
+                if (inside instanceof Expr.Bind bind) {
+                    return new Disjunct(index, name, names, quantified(longer, bind), bind.body(), inner);
+                } else if (inside instanceof Expr.Let let) {
+                    longer = with(longer, new Local(let));
+                    inside = let.body();
+                } else {
+                    List<Expr> parts = inside.parts();
+                    int at = (int) parts.stream().takeWhile(part -> !chooses(part)).count();
+                    longer = with(longer, new Conjunction(parts.subList(0, at), parts.subList(at + 1, parts.size()), List.of()));
+                    inside = parts.get(at);
+                }
+            }
+            return null;
+        }
+
+        private static boolean chooses(Expr expr) {
+            if (isBoundedExists(expr)) {
+                return !expr.level().atMost(Level.STATE);
+            }
+            return expr instanceof Expr.Let let ? chooses(let.body())
+                    : expr.is(Builtin.AND) && expr.parts().stream().anyMatch(Disjunct::chooses);
+        }
     }
 
     private final List<Disjunct> disjuncts = new ArrayList<>();
     private final String rootName;
     private final @Nullable String action;
     private final Set<String> identifiers;
+    /** The actions at which the division ends; null if it goes on through all of them. */
+    private final @Nullable Predicate<Definition> known;
 
-    private NextRelation(String rootName, @Nullable String action, Set<String> identifiers) {
+    private NextRelation(String rootName, @Nullable String action, Set<String> identifiers, @Nullable Predicate<Definition> known) {
+        this.known = known;
         this.rootName = rootName;
         this.action = action;
         this.identifiers = identifiers;
@@ -95,7 +145,17 @@ public final class NextRelation {
      * @param identifiers the names of quantified identifiers to divide down to
      */
     public static List<Disjunct> divide(Expr next, String rootName, @Nullable String action, Set<String> identifiers) {
-        NextRelation relation = new NextRelation(rootName, action, identifiers);
+        NextRelation relation = new NextRelation(rootName, action, identifiers, null);
+        relation.walk(next, List.of());
+        return relation.disjuncts;
+    }
+
+    /**
+     * Divides until each disjunct is the {@linkplain Disjunct#whole whole} definition of a known action, or asserts none. A conjunction of
+     * several known actions counts as the first of them.
+     */
+    public static List<Disjunct> divideTo(Expr next, String rootName, Predicate<Definition> known) {
+        NextRelation relation = new NextRelation(rootName, null, Set.of(), known);
         relation.walk(next, List.of());
         return relation.disjuncts;
     }
@@ -142,20 +202,18 @@ public final class NextRelation {
         if (action != null && !isOnPath(path) && !reaches(expr, this::isWantedAction)) {
             return;
         }
-        if (expr instanceof Expr.Let let) {
+        if (known != null && isUndivided(expr, path, known)) {
+            add(expr, path);
+        } else if (expr instanceof Expr.Let let) {
             walk(let.body(), with(path, new Local(let)));
         } else if (expr.is(Builtin.OR)) {
             expr.parts().forEach(part -> walk(part, path));
         } else if (isBoundedExists(expr)) {
-            List<Node> longer = path;
-            for (Expr.Range range : ((Expr.Bind) expr).ranges()) {
-                longer = with(longer, new Exists(range.symbols(), range.tuple(), Objects.requireNonNull(range.set())));
-            }
-            walk(((Expr.Bind) expr).body(), longer);
-        } else if (expr.is(Builtin.IF) && (!isNamed(path) || isWanted(expr, path))) {
+            walk(((Expr.Bind) expr).body(), quantified(path, (Expr.Bind) expr));
+        } else if (expr.is(Builtin.IF) && (known != null || !isNamed(path) || isWanted(expr, path))) {
             walk(expr.parts().get(1), with(path, new Condition(expr.parts().get(0), true)));
             walk(expr.parts().get(2), with(path, new Condition(expr.parts().get(0), false)));
-        } else if (expr instanceof Expr.Case arms && isWanted(expr, path)) {
+        } else if (expr instanceof Expr.Case arms && (known != null || isWanted(expr, path))) {
             List<Node> missed = path;
             for (int i = 0; i < arms.guards().size(); i++) {
                 walk(arms.values().get(i), with(missed, new Condition(arms.guards().get(i), true)));
@@ -173,10 +231,38 @@ public final class NextRelation {
         }
     }
 
+    private static List<Node> quantified(List<Node> path, Expr.Bind exists) {
+        List<Node> longer = path;
+        for (Expr.Range range : exists.ranges()) {
+            longer = with(longer, new Exists(range.symbols(), range.tuple(), Objects.requireNonNull(range.set())));
+        }
+        return longer;
+    }
+
+    private boolean isUndivided(Expr expr, List<Node> path, Predicate<Definition> ends) {
+        Call call = defined(expr, path);
+        return expr.level().atMost(Level.STATE) || call != null && (ends.test(call.operator()) || !isWanted(expr, path) && !onlyCalls(expr));
+    }
+
+    /** Returns the call at the end of a path if an expression is its whole definition; else null. */
+    @SuppressWarnings("ReferenceEquality")
+    private static @Nullable Call defined(Expr expr, List<Node> path) {
+        return !path.isEmpty() && path.get(path.size() - 1) instanceof Call call && call.operator().body() == expr ? call : null;
+    }
+
+    /** Returns whether an expression is nothing but a choice of actions. */
+    private static boolean onlyCalls(Expr expr) {
+        return operator(expr) != null && expr.level() == Level.ACTION || isBoundedExists(expr) && onlyCalls(((Expr.Bind) expr).body())
+                || expr.is(Builtin.OR) && expr.parts().stream().anyMatch(NextRelation::onlyCalls);
+    }
+
     private void conjunction(Expr expr, List<Node> path) {
         List<Expr> parts = expr.parts();
         int[] taken = IntStream.range(0, parts.size()).filter(i -> isWanted(parts.get(i), path)).toArray();
-        if (taken.length == 0 && !isNamed(path)) {
+        if (known != null) {
+            taken = IntStream.concat(IntStream.of(taken), IntStream.range(0, parts.size()).filter(i -> onlyCalls(parts.get(i)))).limit(1)
+                    .toArray();
+        } else if (taken.length == 0 && !isNamed(path)) {
             taken = IntStream.range(0, parts.size()).filter(i -> branches(parts.get(i))).limit(1).toArray();
         }
         if (taken.length == 0) {
@@ -199,7 +285,13 @@ public final class NextRelation {
     }
 
     private boolean isWanted(Expr expr, List<Node> path) {
-        if (action != null && !isOnPath(path)) {
+        Predicate<Definition> ends = known;
+        if (ends != null) {
+            return reaches(expr, part -> {
+                Definition operator = operator(part);
+                return operator != null && part.level() == Level.ACTION && ends.test(operator);
+            });
+        } else if (action != null && !isOnPath(path)) {
             return reaches(expr, this::isWantedAction);
         }
         return !identifiers.isEmpty() && reaches(expr, part -> isBoundedExists(part) && ((Expr.Bind) part).ranges().stream()

@@ -1,9 +1,9 @@
 package dev.synod.replay.engine.analysis;
 
 import dev.synod.engine.Variable;
-import dev.synod.replay.engine.specification.Dependencies;
+import dev.synod.engine.model.Dependencies;
+import dev.synod.engine.model.Plan;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;

@@ -2,16 +2,15 @@ package dev.synod.replay.engine.analysis;
 
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
-import dev.synod.engine.compile.Context;
-import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.compile.Probes;
+import dev.synod.engine.model.ActionInstance;
+import dev.synod.engine.model.Binding;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Plan;
+import dev.synod.engine.model.SourceText;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.replay.engine.specification.Binding;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
-import dev.synod.replay.engine.specification.SourceText;
-import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.result.Coverage;
 import dev.synod.replay.result.Coverage.Kind;
 import dev.synod.spec.Builtin;
@@ -86,7 +85,7 @@ public final class CoveragePoints {
     }
 
     private int place(String action, Kind kind, String text, Expr at) {
-        places.add(new Coverage.Place(action, kind, text, source.location(at), 0));
+        places.add(new Coverage.Place(action, kind, text, specification.location(at), 0));
         return places.size() - 1;
     }
 
@@ -117,14 +116,15 @@ public final class CoveragePoints {
     /**
      * Returns the places that a step takes.
      *
-     * @param items what is to be evaluated of the disjunct, with its identifiers bound
+     * @param instance the disjunct, with its identifiers bound
      * @param to    the next state, whole
      */
-    public int[] taken(Plan plan, List<Item> items, State from, State to) {
+    public int[] taken(ActionInstance instance, State from, State to) {
+        Plan plan = instance.plan();
         Set<Integer> all = new HashSet<>();
         if (own.containsKey(plan)) {
             all.addAll(own.get(plan));
-            all.addAll(recorded(plan, items, from, to));
+            all.addAll(recorded(instance, from, to));
         } else {
             whole(plan, from, to, all);
         }
@@ -142,10 +142,10 @@ public final class CoveragePoints {
             }
             int[] tried = new int[1];
             try {
-                Binding.of(specification, plan, null, Map.of(), List::of).walk(from, to, new Binding.Visitor() {
+                Binding.of(specification.evaluator(), plan).walk(from, to, new Binding.Visitor() {
                     @Override
-                    public void body(List<Item> items, Context context) {
-                        all.addAll(recorded(plan, items, from, to));
+                    public void body(ActionInstance instance) {
+                        all.addAll(recorded(instance, from, to));
                     }
 
                     @Override
@@ -166,11 +166,11 @@ public final class CoveragePoints {
         }
     }
 
-    private Set<Integer> recorded(Plan plan, List<Item> items, State from, State to) {
+    private Set<Integer> recorded(ActionInstance instance, State from, State to) {
         Set<Integer> taken = new HashSet<>();
         Evaluator evaluator = new Evaluator(specification.engine());
         try {
-            evaluator.nextStates(items, from, to, List.of(), recordings.get(plan), next -> {
+            instance.successors(evaluator, from, to, List.of(), recordings.get(instance.plan()), next -> {
                 Arrays.stream(evaluator.watch().arms()).forEach(taken::add);
                 return false;
             });

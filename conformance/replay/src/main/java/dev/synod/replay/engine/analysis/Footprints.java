@@ -2,13 +2,13 @@ package dev.synod.replay.engine.analysis;
 
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
+import dev.synod.engine.model.Dependencies;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.engine.specification.Dependencies;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;

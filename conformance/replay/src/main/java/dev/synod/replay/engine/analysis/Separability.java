@@ -1,10 +1,10 @@
 package dev.synod.replay.engine.analysis;
 
 import dev.synod.engine.Variable;
-import dev.synod.replay.engine.specification.Dependencies;
+import dev.synod.engine.model.Dependencies;
+import dev.synod.engine.model.Plan;
+import dev.synod.engine.model.SourceText;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
-import dev.synod.replay.engine.specification.SourceText;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation.Exists;
@@ -51,7 +51,7 @@ public final class Separability {
     }
 
     private SpecException inseparable(Expr where, String why) {
-        return inseparable("has " + source.text(where) + " at " + source.location(where) + ", " + why);
+        return inseparable("has " + source.text(where) + " at " + specification.location(where) + ", " + why);
     }
 
     private void check(Plan plan) {
@@ -99,7 +99,7 @@ public final class Separability {
             if (!where.parts().isEmpty()) {
                 throw inseparable(where, "which is not its value at " + argument);
             }
-            throw inseparable("uses " + source.text(where) + " as a whole at " + source.location(where)
+            throw inseparable("uses " + source.text(where) + " as a whole at " + specification.location(where)
                     + ", not only its value at " + argument);
         }
 

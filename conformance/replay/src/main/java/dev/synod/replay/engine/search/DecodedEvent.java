@@ -1,7 +1,7 @@
 package dev.synod.replay.engine.search;
 
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.engine.specification.Plan;
 import dev.synod.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;

@@ -2,12 +2,12 @@ package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.compile.CompiledAction;
+import dev.synod.engine.model.Partial;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
-import dev.synod.replay.engine.values.Partial;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.Fields;
 import dev.synod.trace.TraceFormatException;

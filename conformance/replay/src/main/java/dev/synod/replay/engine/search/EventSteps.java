@@ -1,8 +1,8 @@
 package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
+import dev.synod.engine.model.Plan;
 import dev.synod.replay.engine.analysis.Independence;
-import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.values.InterchangeableValues;
 import dev.synod.replay.engine.values.StateSet;
 import dev.synod.replay.source.SpecException;

@@ -2,7 +2,10 @@ package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.compile.Context;
-import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.ActionInstance;
+import dev.synod.engine.model.Binding;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.IntValue;
@@ -10,10 +13,7 @@ import dev.synod.engine.value.Value;
 import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.search.Successors.Question;
-import dev.synod.replay.engine.specification.Binding;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
-import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation.Exists;
 import dev.synod.spec.resolved.Symbol.Bound;
@@ -198,7 +198,7 @@ public final class HiddenReduction {
         /** Returns whether the owner's entries in a state exclude a hidden step of this owner. */
         private boolean isRefuted(Plan plan, State state) {
             Binding binding = footprints.isWayOwn(plan)
-                    ? Binding.of(specification, plan, null, arguments, List::of) : null;
+                    ? Binding.of(specification.evaluator(), plan, null, arguments, List::of) : null;
             if (binding == null) {
                 return false;
             }
@@ -207,8 +207,8 @@ public final class HiddenReduction {
             try {
                 binding.walk(state, specification.unknown(), new Binding.Visitor() {
                     @Override
-                    public void body(List<Item> items, Context context) {
-                        possible[0] |= conjuncts.stream().noneMatch(c -> isFalse(c, context, state));
+                    public void body(ActionInstance instance) {
+                        possible[0] |= conjuncts.stream().noneMatch(c -> isFalse(c, instance.context(), state));
                     }
 
                     @Override

@@ -1,11 +1,11 @@
 package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
+import dev.synod.engine.model.Dependencies;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.ReplayLimits;
-import dev.synod.replay.engine.specification.Dependencies;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.values.InterchangeableValues;
 import dev.synod.replay.engine.values.StateSet;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
+import dev.synod.engine.model.Partial;
+import dev.synod.engine.model.SourceText;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.SourceText;
-import dev.synod.replay.engine.values.Partial;
 import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Divergence;
@@ -105,7 +105,7 @@ public final class InitialStates {
         SourceText source = specification.source();
         Map<String, String> before = new LinkedHashMap<>();
         specification.variables().forEach((name, v) -> before.put(name, ValueText.brief(closest.find(v))));
-        Attempt attempt = new Attempt("Init", Map.of(), source.text(predicate), source.location(predicate),
+        Attempt attempt = new Attempt("Init", Map.of(), source.text(predicate), specification.location(predicate),
                 "none of the " + states.size() + " initial states has these values", List.of(),
                 differences(given, closest), 0);
         return new Divergence(event, 1, List.of(attempt), states.size(), states.size(), before, List.of(),

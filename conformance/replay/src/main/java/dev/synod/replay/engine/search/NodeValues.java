@@ -1,13 +1,13 @@
 package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
-import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation.Exists;
 import dev.synod.trace.TraceEvent;

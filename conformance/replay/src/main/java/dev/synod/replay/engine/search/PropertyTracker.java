@@ -2,10 +2,10 @@ package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula;
+import dev.synod.engine.model.Evaluation;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Property;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.engine.values.StateSet;
 import dev.synod.trace.TraceEvent;
 import java.util.ArrayDeque;

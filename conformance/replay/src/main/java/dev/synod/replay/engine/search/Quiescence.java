@@ -2,15 +2,14 @@ package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.compile.Context;
-import dev.synod.engine.compile.Context.Item;
-import dev.synod.replay.engine.specification.Binding;
+import dev.synod.engine.model.ActionInstance;
+import dev.synod.engine.model.Binding;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Plan;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
-import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.spec.resolved.NextRelation.Exists;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -64,12 +63,12 @@ public final class Quiescence {
             Context[] where = new Context[1];
             int[] tried = new int[1];
             try {
-                Binding.of(specification, plan, null, Map.of(), List::of).walk(state, specification.unknown(),
+                Binding.of(specification.evaluator(), plan).walk(state, specification.unknown(),
                         new Binding.Visitor() {
                             @Override
-                            public void body(List<Item> items, Context context) {
-                                where[0] = context;
-                                specification.evaluator().nextStates(items, state, specification.unknown(), next -> {
+                            public void body(ActionInstance instance) {
+                                where[0] = instance.context();
+                                instance.successors(specification.evaluator(), state, specification.unknown(), next -> {
                                     if (!next.isComplete()) {
                                         open[0] = plan.disjunct().name() + " leaves open the next value of a variable";
                                     } else if (!state.equals(next)) {

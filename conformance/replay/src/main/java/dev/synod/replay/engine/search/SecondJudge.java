@@ -1,9 +1,9 @@
 package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
+import dev.synod.engine.model.Plan;
 import dev.synod.replay.StepJudge;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.values.Encoding;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Divergence;
@@ -53,7 +53,7 @@ public record SecondJudge(LoadedSpecification specification, StepJudge judge) {
     public boolean allows(Plan plan, Map<String, dev.synod.engine.value.Value> arguments, State from, State given) {
         Encoding encoding = new Encoding(specification.values());
         Map<String, Value> values = new LinkedHashMap<>();
-        if (plan == specification.stuttering() || arguments.values().stream().anyMatch(dev.synod.replay.engine.values.Partial.class::isInstance)) {
+        if (plan == specification.stuttering() || arguments.values().stream().anyMatch(dev.synod.engine.model.Partial.class::isInstance)) {
             return false;
         }
         arguments.forEach((name, value) -> values.put(name, encoding.of(value)));

@@ -3,19 +3,18 @@ package dev.synod.replay.engine.search;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.compile.Context;
-import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.ActionInstance;
+import dev.synod.engine.model.Binding;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Independence;
-import dev.synod.replay.engine.specification.Binding;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
-import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.engine.values.InterchangeableValues;
-import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation.Exists;
 import java.util.Collection;
 import java.util.List;
@@ -105,7 +104,7 @@ public final class Successors {
 
     /** Finds the next states, and notes if some may be missing. */
     public void find(Question question, SearchNotes notes, Listener listener) {
-        Binding binding = Binding.of(specification, question.plan(), question.action(), question.args(), question.hints());
+        Binding binding = Binding.of(evaluator, question.plan(), question.action(), question.args(), question.hints());
         Search search = new Search(question, notes, listener);
         specification.countQuestion();
         try {
@@ -136,26 +135,26 @@ public final class Successors {
         }
 
         @Override
-        public void body(List<Item> items, Context context) {
-            if (question.demands().exclude(plan, context, question.from())) {
+        public void body(ActionInstance instance) {
+            if (question.demands().exclude(plan, instance.context(), question.from())) {
                 return;
             }
             try {
-                evaluate(items, context, question.given());
+                evaluate(instance, question.given());
             } catch (EvalException.UndeterminedChoice e) {
                 failed(e);
             } catch (EvalException e) {
                 // A logged value may be of a kind that the action cannot use, so it is compared only afterwards.
                 try {
-                    evaluate(items, context, specification.unknown());
+                    evaluate(instance, specification.unknown());
                 } catch (EvalException again) {
                     failed(again);
                 }
             }
         }
 
-        private void evaluate(List<Item> items, Context context, State given) {
-            evaluator.nextStates(items, question.from(), given, question.demands().filters(), null, found -> {
+        private void evaluate(ActionInstance instance, State given) {
+            instance.successors(evaluator, question.from(), given, question.demands().filters(), null, found -> {
                 if (!Successors.this.mayTry()) {
                     notes.miss("not all next states of " + plan.disjunct().name() + " were tried: there are too many "
                             + ReplayLimits.limit("choices", most));
@@ -165,7 +164,7 @@ public final class Successors {
                 if (next != null && !next.isComplete()) {
                     notes.miss(plan.disjunct().name() + " leaves open the next value of " + specification.unassigned(next)
                             + ", which the trace does not log");
-                } else if (next != null && accept(items, context, next)) {
+                } else if (next != null && accept(instance, next)) {
                     // There is no other next state, unless it matters how this one is reached.
                     done = places == null && question.given().isComplete() && question.action() != null;
                 }
@@ -187,9 +186,9 @@ public final class Successors {
         }
 
         /** Reports a step to the listener, unless the event, the second judge or the configuration objects. */
-        private boolean accept(List<Item> items, Context context, State next) {
+        private boolean accept(ActionInstance instance, State next) {
             State from = question.from();
-            if (!question.demands().accept(plan, context, from, next)) {
+            if (!question.demands().accept(plan, instance.context(), from, next)) {
                 return false;
             }
             String objection = plan == specification.stuttering() ? null : second.objection(plan, from, next);
@@ -200,7 +199,7 @@ public final class Successors {
                 return false;
             }
             listener.found(next, places == null || plan == specification.stuttering() ? NOTHING
-                    : places.taken(plan, items, from, next), context);
+                    : places.taken(instance, from, next), instance.context());
             return true;
         }
 
@@ -239,7 +238,8 @@ public final class Successors {
 
     /** Returns whether the configuration leaves a state without successors, and notes it. */
     public boolean isOutside(State state, SearchNotes notes) {
-        if (!specification.isConstrained() || allHold(specification.constraints(), state, specification.unknown())) {
+        if (!specification.isConstrained()
+                || specification.steps().allHold(specification.constraints(), state, specification.unknown())) {
             return false;
         }
         notes.miss("states outside of CONSTRAINT " + String.join(", ", specification.configuration().constraints()) + " of "
@@ -250,16 +250,12 @@ public final class Successors {
 
     /** Returns whether the configuration lets a step be taken, and notes it if it does not. */
     private boolean isTaken(State from, State to, SearchNotes notes) {
-        if (!specification.isConstrained() || allHold(specification.actionConstraints(), from, to)) {
+        if (!specification.isConstrained() || specification.steps().allHold(specification.actionConstraints(), from, to)) {
             return true;
         }
         notes.miss("steps that ACTION_CONSTRAINT " + String.join(", ", specification.configuration().actionConstraints())
                 + " of " + specification.configuration().file() + " excludes were not taken, as TLC would not take them. "
                 + "Leave it out to validate the trace against the specification alone");
         return false;
-    }
-
-    private boolean allHold(List<Expr> formulas, State from, State to) {
-        return formulas.stream().allMatch(formula -> evaluator.holds(formula, specification.top(), from, to));
     }
 }

@@ -2,6 +2,8 @@ package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.analysis.CoveragePoints;
@@ -9,8 +11,6 @@ import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.analysis.Independence;
 import dev.synod.replay.engine.analysis.Property;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
-import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.engine.values.StateSet;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;

@@ -2,8 +2,8 @@ package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
+import dev.synod.engine.model.Plan;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;

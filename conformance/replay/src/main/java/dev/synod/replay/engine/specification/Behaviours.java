@@ -7,32 +7,50 @@ import dev.synod.engine.TemporalFormula.Part;
 import dev.synod.engine.TemporalFormula.When;
 import dev.synod.engine.Variable;
 import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.Behaviour;
+import dev.synod.engine.model.Dependencies;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Exprs;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The initial predicate and the next-state relation of a specification.
+ * The behaviour against which traces are validated.
  *
- * @param nextName the name of the next-state relation; "Next" if it has none
- * @param notes    what a reader should know, a sentence each
+ * @param behaviour its next-state relation is unfolded, and has no free identifiers
+ * @param notes     what a reader should know, a sentence each
  */
 @NullMarked
-record Behaviours(List<Item> initial, Expr next, String nextName, List<String> notes) {
+record Behaviours(Behaviour behaviour, List<String> notes) {
     /** Takes two definitions. */
     static Behaviours of(Engine engine, Definition init, Definition next) {
-        return new Behaviours(List.of(new Item(init.body(), engine.top())), next.body(), next.name(), List.of());
+        return new Behaviours(new Behaviour(List.of(new Item(init.body(), engine.top())), List.of(new Item(next.body(), engine.top())),
+                next.name()), List.of());
+    }
+
+    List<Item> initial() {
+        return behaviour.initial();
+    }
+
+    Expr next() {
+        return behaviour.next().get(0).expr();
+    }
+
+    String nextName() {
+        return Objects.requireNonNull(behaviour.nextName());
+    }
+
+    /** Returns other formulas under the same name. */
+    Behaviours with(List<Item> initial, Expr next) {
+        return new Behaviours(new Behaviour(initial, List.of(new Item(next, behaviour.next().get(0).context())), nextName()), notes);
     }
 
     /**
@@ -54,31 +72,13 @@ record Behaviours(List<Item> initial, Expr next, String nextName, List<String> n
             throw new SpecException(module + ": the specification has no next-state relation");
         }
         Part step = steps.get(0);
-        Expr next = closed(step.formula(), step.around());
-        Definition named = engine.definition(next);
-        boolean plain = named != null && named.arity() == 0;
-        BitSet subscript = new Dependencies(engine).of(closed(step.expr().parts().get(1), step.around()));
+        BitSet subscript = new Dependencies(engine).of(Behaviour.closed(step.expr().parts().get(1), step.around()));
         List<String> lacking = engine.variables().stream().filter(v -> !subscript.get(v.index())).map(Variable::name)
                 .filter(generated.negate()).toList();
         List<String> notes = lacking.isEmpty() ? List.of() : List.of("the subscript at " + step.expr().parts().get(1).position() + " lacks "
                 + String.join(", ", lacking) + ": by its text the specification lets that change in any way while the subscript stays the "
                 + "same; the replay, like TLC, takes the next-state relation alone");
-        return new Behaviours(formula.parts(When.INITIAL).stream().map(part -> new Item(part.expr(), part.context())).toList(),
-                named != null && plain ? named.body() : next, named != null && plain ? named.name() : "Next", notes);
-    }
-
-    /** Returns an expression with the LETs and arguments around it built in. */
-    private static Expr closed(Expr expr, List<Expr> around) {
-        Expr closed = expr;
-        for (int i = around.size() - 1; i >= 0; i--) {
-            if (around.get(i) instanceof Expr.Let let) {
-                closed = Exprs.free(closed).isEmpty() ? closed : new Expr.Let(let.definitions(), closed, closed.position());
-            } else if (around.get(i) instanceof Expr.Call call && call.symbol() instanceof Definition callee) {
-                closed = Exprs.substitute(closed, IntStream.range(0, callee.arity()).boxed()
-                        .collect(Collectors.toMap(callee.parameters()::get, call.arguments()::get)));
-            }
-        }
-        return closed;
+        return new Behaviours(Behaviour.of(engine, formula).unfolded(engine), notes);
     }
 
     /** Returns whether a formula demands only that something happens eventually or again and again. */

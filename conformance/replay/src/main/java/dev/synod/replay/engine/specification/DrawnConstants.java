@@ -91,7 +91,7 @@ record DrawnConstants(Map<String, SetValue> possible) {
             next = new Expr.Op(Builtin.AND, List.of(new Expr.Op(Builtin.UNCHANGED, List.of(variable), next.position()), next),
                     next.position());
         }
-        return new Behaviours(initial, next, behaviours.nextName(), behaviours.notes());
+        return behaviours.with(initial, next);
     }
 
     /** Returns whether a variable stands for one of the definitions. */

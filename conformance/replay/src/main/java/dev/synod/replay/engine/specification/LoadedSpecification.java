@@ -7,12 +7,20 @@ import dev.synod.engine.Variable;
 import dev.synod.engine.compile.CompiledAction;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.BoundAction;
+import dev.synod.engine.model.Dependencies;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelEvaluator;
+import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.model.Plan;
+import dev.synod.engine.model.SourceText;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.replay.SpecModel;
-import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.engine.values.StateSet;
 import dev.synod.replay.engine.values.TraceValues;
+import dev.synod.replay.result.SourceLocation;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
@@ -25,8 +33,8 @@ import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,10 +45,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,8 +54,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A specification in the engine, with the constants of a trace: its variables, its divided next-state relation, and its initial states.
- * Whatever follows a trace, explores or analyses the text stands on it.
+ * The engine's {@link Model} with the constants of a trace, and what the searches for one trace after another keep about it. Its errors
+ * are worded for traces.
  */
 @NullMarked
 public final class LoadedSpecification {
@@ -69,11 +75,10 @@ public final class LoadedSpecification {
     private final Behaviours written;
     private final Behaviours behaviours;
     private final Map<String, Variable> variables = new LinkedHashMap<>();
+    private final Model model;
+    private final ModelEvaluator steps;
     private final List<Plan> plans;
     private final Plan stuttering;
-    private final Map<String, List<Plan>> byName = new LinkedHashMap<>();
-    /** The disjuncts that were divided further, by the action and the identifiers that they were divided for. */
-    private final Map<List<Object>, List<Plan>> divided = new ConcurrentHashMap<>();
     private final Map<List<Object>, Optional<CompiledAction>> bound = new HashMap<>();
     private final Map<String, Boolean> producible = new HashMap<>();
     /** The traces of one mapping have the same checks, and parsing them takes longer than validating a short trace. */
@@ -100,19 +105,18 @@ public final class LoadedSpecification {
         evaluator = new Evaluator(engine);
         values = loader.values();
         dependencies = new Dependencies(engine);
-        text = new SourceText(engine.spec(), loader.places());
+        text = new SourceText(engine.spec());
         engine.variables().forEach(variable -> variables.put(variable.name(), variable));
         try {
             written = loader.behaviours(evaluator);
             behaviours = loader.withoutDraws(written);
-            plans = NextRelation.divide(behaviours.next(), behaviours.nextName(), null, Set.of()).stream().map(Plan::new).toList();
+            model = Model.of(engine, behaviours.behaviour());
+            plans = model.actions().plans();
         } catch (EvalException | LimitException | ResolutionException e) {
             throw new SpecException(module() + ": the specification cannot be divided into actions: " + Evaluation.message(e));
         }
-        plans.forEach(plan -> plan.disjunct().names().forEach(name -> byName.computeIfAbsent(name, key -> new ArrayList<>()).add(plan)));
-        Expr all = new Expr.Op(Builtin.TUPLE, engine.spec().variables().stream().map(Exprs::name).toList(), Position.NONE);
-        stuttering = new Plan(new NextRelation.Disjunct(-1, "stuttering", Set.of(), List.of(),
-                new Expr.Op(Builtin.UNCHANGED, List.of(all), behaviours.next().position()), List.of()));
+        steps = new ModelEvaluator(model, evaluator);
+        stuttering = model.actions().stuttering();
         constraints = loader.constraints();
         actionConstraints = loader.actionConstraints();
         ambiguousConstants = values.namesakes().stream().filter(name -> !fields().contains(name))
@@ -200,7 +204,7 @@ public final class LoadedSpecification {
     public List<State> initial(State given) {
         StateSet found = new StateSet();
         try {
-            evaluator.initialStates(behaviours.initial(), given, state -> {
+            steps.initialStates(given, state -> {
                 if (!state.isComplete()) {
                     throw new SpecException(module() + ": the initial predicate leaves open the value of "
                             + String.join(", ", unassigned(state))
@@ -242,7 +246,7 @@ public final class LoadedSpecification {
 
     /** Returns the name of the specification's module. */
     public String moduleName() {
-        return SpecLoader.moduleName(module());
+        return ModuleSource.name(module());
     }
 
     /** Returns the name of the next-state relation, or throws a {@link SpecException} if it has none. */
@@ -297,7 +301,7 @@ public final class LoadedSpecification {
 
     /** Returns the names of the actions, in the order of the next-state relation. */
     public List<String> actions() {
-        return plans.stream().map(plan -> plan.disjunct().name()).distinct().toList();
+        return model.actions().names();
     }
 
     public Path module() {
@@ -338,6 +342,20 @@ public final class LoadedSpecification {
         return dependencies;
     }
 
+    /** Returns the questions about the model for the thread that follows a trace. */
+    public ModelEvaluator steps() {
+        return steps;
+    }
+
+    public SourceLocation location(Expr expr) {
+        return location(expr.position());
+    }
+
+    public SourceLocation location(Position at) {
+        return new SourceLocation(at.module(), loader.places().stream().map(folder -> folder.resolve(at.module() + ".tla"))
+                .filter(Files::isRegularFile).findFirst().orElse(null), at.line(), at.column());
+    }
+
     public SourceText source() {
         return text;
     }
@@ -357,30 +375,14 @@ public final class LoadedSpecification {
         return stuttering;
     }
 
-    /**
-     * Returns the disjuncts that an event of this name may be, or null if there are none. The action may be nested in others. That of an
-     * instance may be named without the instance, {@code Send} for {@code Network!Send}, where the module defines no operator of that name.
-     */
+    /** Returns the disjuncts that an event of this name may be, or null if there are none. */
     public @Nullable List<Plan> named(String action) {
-        List<Plan> found = byName.get(action);
-        if (found == null) {
-            found = binding(action, Set.of());
-        }
-        return found.isEmpty() ? null : found;
+        return model.actions().named(action);
     }
 
     /** Returns the disjuncts of an action, divided so far that the given identifiers are bound on the path. */
     public List<Plan> binding(String action, Set<String> identifiers) {
-        return divided.computeIfAbsent(List.of(action, identifiers), key -> {
-            Predicate<NextRelation.Call> meant = call -> call.name().equals(action) || call.operator().name().equals(action)
-                    || definition(action) == null && NextRelation.isNamed(call.operator(), action);
-            Predicate<Plan> fits = plan -> (plan.disjunct().names().contains(action)
-                    || plan.disjunct().calls().stream().map(Map.Entry::getKey)
-                    .anyMatch(meant)) && identifiers.stream().allMatch(id -> plan.target(action, id) != null);
-            List<Plan> whole = identifiers.isEmpty() ? plans.stream().filter(fits).toList() : List.of();
-            return !whole.isEmpty() ? whole : NextRelation.divide(behaviours.next(), behaviours.nextName(),
-                    action.equals(behaviours.nextName()) ? null : action, identifiers).stream().map(Plan::new).filter(fits).toList();
-        });
+        return model.actions().binding(action, identifiers);
     }
 
     /** Returns a disjunct as an action of an event's arguments; null if they do not give all of its identifiers. */
@@ -394,7 +396,7 @@ public final class LoadedSpecification {
      * and mentions fewer than half of the variables, unless one of its own arguments is given.
      */
     public boolean isMereConjunct(String name, Collection<String> arguments) {
-        Definition operator = byName.containsKey(name) ? null : actionDefinition(name);
+        Definition operator = model.actions().isDisjunct(name) ? null : actionDefinition(name);
         return operator != null && named(name) != null && 2 * dependencies.of(operator.body()).cardinality() < variables.size()
                 && operator.parameters().stream().noneMatch(parameter -> arguments.contains(parameter.name()))
                 && !NextRelation.isAlternative(behaviours.next(), operator);

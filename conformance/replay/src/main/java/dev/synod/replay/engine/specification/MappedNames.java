@@ -1,5 +1,6 @@
 package dev.synod.replay.engine.specification;
 
+import dev.synod.engine.model.Plan;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.MappedName;
 import dev.synod.trace.reader.MappedName.Kind;

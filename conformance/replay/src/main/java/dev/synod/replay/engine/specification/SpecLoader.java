@@ -1,10 +1,14 @@
 package dev.synod.replay.engine.specification;
 
-import dev.synod.bridge.JavaOverrides;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.analysis.LostOverrides;
 import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.model.PlainValues;
+import dev.synod.engine.model.RecordShapes;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
@@ -12,8 +16,6 @@ import dev.synod.engine.value.Release;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.SpecChecker;
 import dev.synod.replay.SpecModel;
-import dev.synod.replay.engine.values.Evaluation;
-import dev.synod.replay.engine.values.RecordShapes;
 import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.SpecBounds;
@@ -31,6 +33,7 @@ import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol.Declared;
+import dev.synod.spec.sany.ModuleCache;
 import dev.synod.trace.TraceHeader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,15 +44,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a module with the constants of a trace into the engine, and checks that the header, the configuration and the bounds fit it. The
- * module stays as it is; bounds and a model's properties are defined in a generated module that extends it.
+ * Turns a trace's header, a configuration and bounds into what the engine's {@link ModelLoader} takes, and checks that they fit the module.
+ * The module stays as it is; bounds and a model's properties are defined in a generated module that extends it.
  */
 @NullMarked
 public final class SpecLoader {
@@ -67,8 +69,7 @@ public final class SpecLoader {
     private final TraceHeader header;
     private final SpecBounds bounds;
     private final SpecConfiguration configuration;
-    private final List<Path> places = new ArrayList<>();
-    private final ModuleCache modules;
+    private final ModuleSource modules;
     /** The module without overrides. */
     private final ResolvedSpec root;
     private final ConfigurationChecks checks;
@@ -91,12 +92,8 @@ public final class SpecLoader {
         header = source.header();
         bounds = source.bounds();
         configuration = source.configuration();
-        places.add(module.getParent());
-        places.addAll(library.folders());
-        if (model != null) {
-            places.add(model.toAbsolutePath().normalize().getParent());
-        }
-        modules = new ModuleCache(List.copyOf(places), library);
+        modules = new ModuleSource(module, library.libraries(),
+                model == null ? List.of() : List.of(model.toAbsolutePath().normalize().getParent()));
         ModuleCache.Read read = parse(module);
         root = read.spec();
         checks = new ConfigurationChecks(module, root, header, configuration);
@@ -108,7 +105,7 @@ public final class SpecLoader {
             names.addAll(properties.sources().keySet());
         }
         library.check(names);
-        passedOver = library.passedOver(names, read.standard(), places);
+        passedOver = library.passedOver(names, read.standard(), modules.places());
         Map<String, String> bounded = new LinkedHashMap<>();
         boundDefinitions = tables(bounded) + ModelText.bounds(bounds, checks, bounded);
         overrides = overrides(bounded);
@@ -116,10 +113,10 @@ public final class SpecLoader {
         checkOverrides(spec);
         List<String> words = new ArrayList<>();
         Set<String> models = new LinkedHashSet<>();
-        configuration.constants().values().forEach(value -> words(value, words::add, words::add));
-        configuration.valuesWithin().values().forEach(value -> words(value, words::add, words::add));
-        header.constants().values().forEach(value -> words(value, string -> { }, models::add));
-        configuration.valuesWithin().values().forEach(value -> words(value, string -> { }, models::add));
+        configuration.constants().values().forEach(value -> PlainValues.words(value, words::add, words::add));
+        configuration.valuesWithin().values().forEach(value -> PlainValues.words(value, words::add, words::add));
+        header.constants().values().forEach(value -> PlainValues.words(value, string -> { }, models::add));
+        configuration.valuesWithin().values().forEach(value -> PlainValues.words(value, string -> { }, models::add));
         String nothing = header.nullConstant();
         if (nothing != null && !header.constants().containsKey(nothing) && !configuration.substitutions().containsKey(nothing)) {
             models.add(ModelText.nullName(nothing));
@@ -127,31 +124,31 @@ public final class SpecLoader {
         words.addAll(models);
         words.addAll(spec.words());
         Set<String> strings = new LinkedHashSet<>();
-        header.constants().values().forEach(value -> words(value, strings::add, name -> { }));
-        configuration.valuesWithin().values().forEach(value -> words(value, strings::add, name -> { }));
+        header.constants().values().forEach(value -> PlainValues.words(value, strings::add, name -> { }));
+        configuration.valuesWithin().values().forEach(value -> PlainValues.words(value, strings::add, name -> { }));
         words.addAll(strings);
         atoms = new Atoms(words, new Release(header.source().containsKey(SpecChecker.LATER_TLC)));
         values = new TraceValues(atoms, models, new RecordShapes(spec, strings));
-        java = library.hasCode() ? new JavaOverrides(library::read, atoms) : definition -> null;
+        java = library.libraries().operators(atoms);
         decodeConstants(spec);
-        Engine written = new Engine(spec, constants, atoms, java);
+        Engine written = engine(spec);
         drawn = DrawnConstants.of(written, Stream.of(behaviour.formula(), behaviour.init(), behaviour.next()).filter(Objects::nonNull)
                 .flatMap(name -> spec.definition(name).stream()).toList());
         boundDefinitions += drawn.declarations();
         overrides = drawn.added(overrides);
         constants.putAll(drawn.constants());
         engine = drawn.possible().isEmpty() ? written
-                : new Engine(resolve(properties == null ? "" : instance(properties)), constants, atoms, java);
+                : engine(resolve(properties == null ? "" : instance(properties)));
         checkAssumptions();
     }
 
-    static String moduleName(Path module) {
-        return module.getFileName().toString().replaceFirst("\\.tla$", "");
+    private Engine engine(ResolvedSpec spec) {
+        return ModelLoader.of(spec, constants, atoms).with(java).engine();
     }
 
     private ModuleCache.Read parse(Path file) {
         try {
-            return modules.read(moduleName(file), "", Overrides.NONE);
+            return modules.read(ModuleSource.name(file));
         } catch (ResolutionException e) {
             throw new SpecException(file + ": the module does not parse:\n" + e.getMessage().indent(2).stripTrailing()
                     + "\nCorrect the module (SANY says where), or name another (--spec FILE)");
@@ -194,7 +191,7 @@ public final class SpecLoader {
                 configuration.constraints().stream(), configuration.actionConstraints().stream(),
                 configuration.properties().invariants().stream(), configuration.properties().properties().stream())
                 .flatMap(names -> names).toList();
-        List<String> lost = new LostOverrides(other -> modules.read(root.name(), "", other).spec(), root, spec, evaluated)
+        List<String> lost = new LostOverrides(modules::resolve, root, spec, evaluated)
                 .find(configuration.substitutions(), configuration.constants().keySet(), configuration.within());
         if (!lost.isEmpty()) {
             throw new SpecException(configuration.place() + ": " + String.join("\n", lost));
@@ -202,12 +199,7 @@ public final class SpecLoader {
     }
 
     private ResolvedSpec read(String definitions) {
-        String all = boundDefinitions + definitions;
-        // Not the name of the model for TLC, which may lie beside the specification and would be found first.
-        String name = PREFIX + "Loaded_" + root.name();
-        return all.isEmpty() ? modules.read(root.name(), "", overrides).spec()
-                : modules.read(name, "---- MODULE " + name + " ----\nEXTENDS "
-                + root.name() + (bounds.equals(SpecBounds.NONE) ? "" : ", Integers") + "\n" + all + "====\n", overrides).spec();
+        return modules.resolve(bounds.equals(SpecBounds.NONE) ? List.of() : List.of("Integers"), boundDefinitions + definitions, overrides);
     }
 
     private ResolvedSpec resolve(String definitions) {
@@ -231,7 +223,7 @@ public final class SpecLoader {
 
     /** Returns an engine with more definitions, or throws a {@link ResolutionException}. */
     Engine extended(String definitions) {
-        return new Engine(read(definitions), constants, atoms, java);
+        return engine(read(definitions));
     }
 
     /**
@@ -253,23 +245,6 @@ public final class SpecLoader {
                 + "\n";
     }
 
-    private static void words(dev.synod.trace.Value value, Consumer<String> strings, Consumer<String> models) {
-        Consumer<dev.synod.trace.Value> inner = part -> words(part, strings, models);
-        if (value instanceof dev.synod.trace.Value.Model model) {
-            models.accept(model.name());
-        } else if (value instanceof dev.synod.trace.Value.Str string) {
-            strings.accept(string.value());
-        } else if (value instanceof dev.synod.trace.Value.SetOf set) {
-            set.elements().forEach(inner);
-        } else if (value instanceof dev.synod.trace.Value.Tup tuple) {
-            tuple.elements().forEach(inner);
-        } else if (value instanceof dev.synod.trace.Value.Rec record) {
-            record.fields().values().forEach(inner);
-        } else if (value instanceof dev.synod.trace.Value.Fun function) {
-            function.entries().forEach(entry -> List.of(entry.key(), entry.value()).forEach(inner));
-        }
-    }
-
     private void decodeConstants(ResolvedSpec spec) {
         configuration.valuesWithin().forEach((w, value) -> constants.put(new Name(w.module(), w.name()).toString(), values.decode(value)));
         String nothing = header.nullConstant();
@@ -285,7 +260,7 @@ public final class SpecLoader {
                 }
             });
             try {
-                values.nullIs(new Evaluator(new Engine(spec, constants, atoms, java)).value(Exprs.name(spec.names().get(nothing))));
+                values.nullIs(new Evaluator(engine(spec)).value(Exprs.name(spec.names().get(nothing))));
             } catch (EvalException | LimitException e) {
                 throw cannotLoad(e);
             }
@@ -330,8 +305,8 @@ public final class SpecLoader {
     /** Returns the same behaviours with nondeterminism in the place of TLC's random operators. */
     Behaviours withoutDraws(Behaviours written) {
         RandomChoices choices = new RandomChoices();
-        return drawn.added(new Behaviours(written.initial().stream().map(item -> new Item(choices.formula(item.expr()), item.context()))
-                .toList(), choices.formula(written.next()), written.nextName(), written.notes()), engine);
+        return drawn.added(written.with(written.initial().stream().map(item -> new Item(choices.formula(item.expr()), item.context()))
+                .toList(), choices.formula(written.next())), engine);
     }
 
     @Nullable String initName() {
@@ -377,7 +352,7 @@ public final class SpecLoader {
     }
 
     List<Path> places() {
-        return places;
+        return modules.places();
     }
 
     List<String> notes() {

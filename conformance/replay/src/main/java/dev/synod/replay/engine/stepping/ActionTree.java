@@ -2,22 +2,21 @@ package dev.synod.replay.engine.stepping;
 
 import dev.synod.engine.State;
 import dev.synod.engine.compile.Context;
-import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.ActionInstance;
+import dev.synod.engine.model.Binding;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.engine.specification.Binding;
-import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.stepping.ActionReads.Slot;
-import dev.synod.replay.engine.values.Evaluation;
 import dev.synod.replay.numbers.StateMemo;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.NextRelation.Condition;
 import dev.synod.spec.resolved.NextRelation.Conjunction;
-import dev.synod.spec.resolved.NextRelation.Exists;
 import dev.synod.spec.resolved.Symbol.Bound;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -329,7 +328,7 @@ final class ActionTree {
             if (!open(leaf, plan.disjunct().path().size(), from)) {
                 return new int[0][];
             }
-            states.evaluator().nextStates(items(leaf), from, states.specification.unknown(), next -> {
+            instance(leaf).successors(states.evaluator(), from, states.specification.unknown(), next -> {
                 if (!next.isComplete()) {
                     throw new SpecException(name() + " leaves open the next value of "
                             + states.specification.unassigned(next)
@@ -349,31 +348,13 @@ final class ActionTree {
         });
     }
 
-    /** Returns the body, with the conjuncts that stand beside it on the way, in their order. */
-    private List<Item> items(Branch leaf) {
-        List<NextRelation.Node> path = plan.disjunct().path();
-        List<Item> items = new ArrayList<>();
-        items.add(new Item(plan.disjunct().body(), context(leaf, path.size())));
-        for (int i = path.size() - 1; i >= 0; i--) {
-            if (path.get(i) instanceof Conjunction conjunction) {
-                Context context = context(leaf, i);
-                items.addAll(0, conjunction.before().stream().map(e -> new Item(e, context)).toList());
-                conjunction.after().forEach(e -> items.add(new Item(e, context)));
-            }
-        }
-        return items;
+    private ActionInstance instance(Branch leaf) {
+        return Binding.instance(plan, level -> states.table.value(leaf.chosen(level)));
     }
 
     /** Returns the context at a depth of the disjunct's way, with the identifiers as the branch has bound them. */
     Context context(Branch branch, int depth) {
-        Context context = states.specification.top();
-        List<NextRelation.Node> path = plan.disjunct().path();
-        int level = 0;
-        for (int i = 0; i < depth; i++) {
-            context = path.get(i) instanceof Exists exists ? Binding.bound(context, exists, states.table.value(branch.chosen(level++)))
-                    : Plan.entered(path.get(i), context);
-        }
-        return context;
+        return Binding.context(plan, depth, level -> states.table.value(branch.chosen(level)));
     }
 
     SpecException notEnumerable(Branch branch) {

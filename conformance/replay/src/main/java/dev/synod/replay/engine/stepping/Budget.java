@@ -1,9 +1,9 @@
 package dev.synod.replay.engine.stepping;
 
+import dev.synod.engine.model.Dependencies;
+import dev.synod.engine.model.Plan;
 import dev.synod.replay.SpecModel;
-import dev.synod.replay.engine.specification.Dependencies;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.NextRelation;

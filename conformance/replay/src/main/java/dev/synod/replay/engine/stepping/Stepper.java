@@ -1,6 +1,7 @@
 package dev.synod.replay.engine.stepping;
 
 import dev.synod.engine.Variable;
+import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Order;
 import dev.synod.engine.value.SetValue;
@@ -11,7 +12,6 @@ import dev.synod.replay.SpecStepper;
 import dev.synod.replay.engine.analysis.DeclaredSymmetry;
 import dev.synod.replay.engine.search.InitialStates;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.engine.specification.Plan;
 import dev.synod.replay.engine.specification.SpecLoader;
 import dev.synod.replay.engine.stepping.ActionReads.Slot;
 import dev.synod.replay.engine.stepping.ActionTree.Branch;

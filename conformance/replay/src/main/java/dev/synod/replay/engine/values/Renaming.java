@@ -1,6 +1,7 @@
 package dev.synod.replay.engine.values;
 
 import dev.synod.engine.State;
+import dev.synod.engine.model.Partial;
 import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;

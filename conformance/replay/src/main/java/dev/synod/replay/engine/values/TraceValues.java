@@ -1,5 +1,8 @@
 package dev.synod.replay.engine.values;
 
+import dev.synod.engine.model.Partial;
+import dev.synod.engine.model.PlainValues;
+import dev.synod.engine.model.RecordShapes;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
@@ -74,6 +77,10 @@ public final class TraceValues {
 
     @Nullable Value nullValue() {
         return nullValue;
+    }
+
+    PlainValues plain() {
+        return new PlainValues(atoms, records::isRecord, nullValue);
     }
 
     /** Returns the model value of a name; null if no constant holds it. */

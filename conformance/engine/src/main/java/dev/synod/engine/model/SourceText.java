@@ -1,35 +1,19 @@
-package dev.synod.replay.engine.specification;
+package dev.synod.engine.model;
 
-import dev.synod.replay.result.SourceLocation;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The text and the file behind an expression. */
+/** The text behind an expression. */
 @NullMarked
 public final class SourceText {
     private static final int MAX_LENGTH = 200;
 
     private final ResolvedSpec spec;
-    private final List<Path> folders;
 
-    /** Takes the folders in which modules are looked for. */
-    public SourceText(ResolvedSpec spec, List<Path> folders) {
+    public SourceText(ResolvedSpec spec) {
         this.spec = spec;
-        this.folders = folders;
-    }
-
-    public SourceLocation location(Expr expr) {
-        return location(expr.position());
-    }
-
-    public SourceLocation location(Position at) {
-        return new SourceLocation(at.module(), folders.stream().map(folder -> folder.resolve(at.module() + ".tla"))
-                .filter(Files::isRegularFile).findFirst().orElse(null), at.line(), at.column());
     }
 
     /** Returns the text on one line, without comments, and shortened where it is long. */

@@ -1,4 +1,4 @@
-package dev.synod.replay.engine.values;
+package dev.synod.engine.model;
 
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atom;

@@ -1,5 +1,6 @@
-package dev.synod.replay.engine.specification;
+package dev.synod.engine.model;
 
+import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
@@ -9,7 +10,6 @@ import dev.synod.engine.value.Hole;
 import dev.synod.engine.value.MapValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.engine.values.Partial;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Determined {
-    private final LoadedSpecification specification;
+    private final Evaluator evaluator;
     private final State from;
     private final State to;
     private final Hole hole = new Hole();
 
-    Determined(LoadedSpecification specification, State from, State to) {
-        this.specification = specification;
+    Determined(Evaluator evaluator, State from, State to) {
+        this.evaluator = evaluator;
         this.from = from;
         this.to = to;
     }
@@ -69,7 +69,7 @@ final class Determined {
     }
 
     private @Nullable Value in(Expr conjunct, Context context) {
-        Definition definition = specification.engine().definition(conjunct);
+        Definition definition = evaluator.engine().definition(conjunct);
         if (conjunct.is(Builtin.AND)) {
             return first(conjunct.parts().stream().map(part -> in(part, context)));
         } else if (conjunct instanceof Expr.Let let) {
@@ -80,8 +80,8 @@ final class Determined {
             return null;
         }
         try {
-            Value left = specification.evaluator().value(conjunct.parts().get(0), context, from, to);
-            Value right = specification.evaluator().value(conjunct.parts().get(1), context, from, to);
+            Value left = evaluator.value(conjunct.parts().get(0), context, from, to);
+            Value right = evaluator.value(conjunct.parts().get(1), context, from, to);
             Value found = at(right, left);
             return found == null ? at(left, right) : found;
         } catch (EvalException e) {

@@ -1,6 +1,8 @@
-package dev.synod.replay.engine.specification;
+package dev.synod.engine.model;
 
 import dev.synod.engine.compile.Context;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.NextRelation.Call;
@@ -16,10 +18,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * The places to which an event's named arguments go in one disjunct: a quantified identifier, or an expression that must have the
- * argument's value.
+ * One disjunct of the next-state relation, with the place to which each named argument goes: a quantified identifier, or an expression
+ * that must have the argument's value.
  */
 public final class Plan {
     /** The place to which an argument goes. */
@@ -32,9 +35,11 @@ public final class Plan {
     public record Comparison(Expr expression, int depth) implements Target {}
 
     private final Disjunct disjunct;
+    private final Context root;
     private final Map<String, Map<String, Target>> targets = new HashMap<>();
 
-    Plan(Disjunct disjunct) {
+    Plan(Disjunct disjunct, Context root) {
+        this.root = root;
         this.disjunct = disjunct;
         List<Map.Entry<Call, Integer>> calls = disjunct.calls();
         targets.put(null, places(calls));
@@ -52,6 +57,42 @@ public final class Plan {
 
     public Disjunct disjunct() {
         return disjunct;
+    }
+
+    /** Returns the context in which the path starts. */
+    Context root() {
+        return root;
+    }
+
+    /** Returns this disjunct with its path extended through the body's next existential quantifier; null if there is none. */
+    public Plan withInnerChoice() {
+        Disjunct longer = disjunct.withInnerChoice();
+        return longer == null ? null : new Plan(longer, root);
+    }
+
+    /** Returns the values of the identifiers that are bound in a context, by the names that arguments have. */
+    public Map<String, Value> bindings(Context context) {
+        Map<String, Value> bindings = new LinkedHashMap<>();
+        targets(null).forEach((argument, target) -> {
+            if (target instanceof Identifier identifier && context.lookup(identifier.id()) != null) {
+                bindings.put(argument, context.lookup(identifier.id()));
+            }
+        });
+        return bindings;
+    }
+
+    /** Returns the same for a message. */
+    public Map<String, String> shownBindings(Context context) {
+        Map<String, String> shown = new LinkedHashMap<>();
+        bindings(context).forEach((name, value) -> shown.put(name, ValueText.brief(value)));
+        return shown;
+    }
+
+    /** Returns the action's name with those values. */
+    public String shown(Context context) {
+        Map<String, String> shown = shownBindings(context);
+        return disjunct.name() + (shown.isEmpty() ? "" : shown.entrySet().stream().map(e -> e.getKey() + " = " + e.getValue())
+                .collect(Collectors.joining(", ", "(", ")")));
     }
 
     /** Returns the context inside of a call or a LET; the same context for any other node. */

@@ -1,4 +1,4 @@
-package dev.synod.engine.search;
+package dev.synod.engine.model;
 
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
@@ -13,6 +13,8 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,53 +25,55 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** What a configuration asks of a specification. */
+/** A loaded specification with what its configuration asks of it. Any thread may use it, through a {@link ModelEvaluator} of its own. */
 @NullMarked
-public record Model(Engine engine, List<Item> initial, List<Item> next, List<Check> checks, List<Expr> constraints,
+public record Model(Engine engine, Behaviour behaviour, Actions actions, List<Check> checks, List<Expr> constraints,
         List<Expr> actionConstraints, @Nullable Expr view, List<Expr> symmetry, boolean deadlock) {
 
     /** A part of a named invariant or property. */
     public record Check(String name, Part part) {
     }
 
-    /**
-     * Looks up what a configuration names.
-     *
-     * @param names    returns the names under a keyword, such as INVARIANT or ACTION_CONSTRAINT
-     * @param deadlock whether a state without successors is an error
-     * @throws EvalException if a name is not defined, or the specification has no form that can be searched
-     */
-    public static Model of(Engine engine, Function<String, List<String>> names, boolean deadlock) {
+    /** Returns a model without properties or constraints. */
+    public static Model of(Engine engine, Behaviour behaviour) {
+        return new Model(engine, behaviour, new Actions(engine, behaviour), List.of(), List.of(), List.of(), null, List.of(), false);
+    }
+
+    /** Looks up what a configuration names. */
+    static Model of(Engine engine, Configuration configuration) {
         Evaluator evaluator = new Evaluator(engine);
-        Function<String, List<Expr>> named = keyword -> names.apply(keyword).stream().map(name -> formula(engine, name)).toList();
-        List<Item> initial = new ArrayList<>(named.apply("INIT").stream().map(expr -> new Item(expr, engine.top())).toList());
-        List<Item> next = new ArrayList<>(named.apply("NEXT").stream().map(expr -> new Item(expr, engine.top())).toList());
-        for (Expr specification : named.apply("SPECIFICATION")) {
-            TemporalFormula formula = TemporalFormula.of(specification, engine, evaluator);
-            formula.parts(When.INITIAL).forEach(part -> initial.add(new Item(part.expr(), part.context())));
-            formula.parts(When.STEP).forEach(part -> next.add(new Item(part.formula(), part.context())));
+        Function<Keyword, List<Expr>> named = keyword -> configuration.names(keyword).stream().map(name -> formula(engine, name)).toList();
+        List<Item> initial = new ArrayList<>(named.apply(Keyword.INIT).stream().map(expr -> new Item(expr, engine.top())).toList());
+        List<Item> next = new ArrayList<>(named.apply(Keyword.NEXT).stream().map(expr -> new Item(expr, engine.top())).toList());
+        for (Expr specification : named.apply(Keyword.SPECIFICATION)) {
+            Behaviour specified = Behaviour.of(engine, TemporalFormula.of(specification, engine, evaluator));
+            initial.addAll(specified.initial());
+            next.addAll(specified.next());
         }
-        if (next.size() > 1 || next.isEmpty() != initial.isEmpty() || next.isEmpty() && !names.apply("SPECIFICATION").isEmpty()) {
+        if (next.size() > 1 || next.isEmpty() != initial.isEmpty() || next.isEmpty() && configuration.name(Keyword.SPECIFICATION) != null) {
             throw new EvalException("the specification is not an initial predicate and one [][Next]_vars");
         }
         List<Check> checks = new ArrayList<>();
-        for (String name : names.apply("INVARIANT")) {
+        for (String name : configuration.names(Keyword.INVARIANT)) {
             checks.add(new Check(name, new Part(When.ALWAYS, formula(engine, name), engine.top(), List.of())));
         }
-        for (String name : names.apply("PROPERTY")) {
+        for (String name : configuration.names(Keyword.PROPERTY)) {
             TemporalFormula.of(formula(engine, name), engine, evaluator).parts().forEach(part -> checks.add(new Check(name, part)));
         }
-        List<Expr> views = named.apply("VIEW");
-        return new Model(engine, initial, next, checks, named.apply("CONSTRAINT"), named.apply("ACTION_CONSTRAINT"),
-                views.isEmpty() ? null : views.get(0), named.apply("SYMMETRY"), deadlock);
+        List<Expr> views = named.apply(Keyword.VIEW);
+        Behaviour behaviour = new Behaviour(initial, next, null);
+        return new Model(engine, behaviour, new Actions(engine, behaviour), checks, named.apply(Keyword.CONSTRAINT),
+                named.apply(Keyword.ACTION_CONSTRAINT), views.isEmpty() ? null : views.get(0), named.apply(Keyword.SYMMETRY),
+                !"FALSE".equals(configuration.name(Keyword.CHECK_DEADLOCK)));
     }
 
     /** Returns whether anything in the model uses {@code TLCGet("level")}. */
     public boolean asksForLevel() {
         Set<Definition> entered = new HashSet<>();
         boolean[] found = {false};
-        Stream.of(initial.stream().map(Item::expr), next.stream().map(Item::expr), checks.stream().map(check -> check.part().expr()),
-                constraints.stream(), actionConstraints.stream(), Stream.ofNullable(view)).flatMap(formulas -> formulas)
+        Stream.of(behaviour.initial().stream().map(Item::expr), behaviour.next().stream().map(Item::expr),
+                checks.stream().map(check -> check.part().expr()), constraints.stream(), actionConstraints.stream(),
+                Stream.ofNullable(view)).flatMap(formulas -> formulas)
                 .forEach(formula -> Exprs.reach(formula, entered, part -> found[0] |= part instanceof Expr.Call c && c.asksForLevel()));
         return found[0];
     }
@@ -81,13 +85,14 @@ public record Model(Engine engine, List<Item> initial, List<Item> next, List<Che
     }
 
     /** Fails if a generated state leaves a variable without a value. */
-    void requireComplete(State state) {
+    public void requireComplete(State state) {
         if (!state.isComplete()) {
             throw new EvalException("no value is given to " + engine.variables().stream().filter(v -> state.find(v) == null).toList());
         }
     }
 
-    private static Expr formula(Engine engine, String name) {
+    /** Returns the use of a name without parameters, or throws an {@link EvalException} if the module has none such. */
+    public static Expr formula(Engine engine, String name) {
         Symbol symbol = engine.spec().names().get(name);
         if (symbol == null || symbol.arity() > 0) {
             throw new EvalException(name + " is not defined in " + engine.spec().name() + " without parameters");

@@ -1,4 +1,4 @@
-package dev.synod.replay.engine.specification;
+package dev.synod.engine.model;
 
 import dev.synod.engine.Engine;
 import dev.synod.engine.compile.CompiledAction;

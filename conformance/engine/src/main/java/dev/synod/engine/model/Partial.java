@@ -1,4 +1,4 @@
-package dev.synod.replay.engine.values;
+package dev.synod.engine.model;
 
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atom;
@@ -46,12 +46,12 @@ public final class Partial extends Value {
     }
 
     /** Returns the pattern of a sequence whose elements match these. */
-    static Partial sequence(List<Value> elements) {
+    public static Partial sequence(List<Value> elements) {
         return new Partial(numbered(elements), Shape.SEQUENCE);
     }
 
     /** Returns the pattern of a set that has one element of its own for each of these, and no others. */
-    static Partial set(List<Value> elements) {
+    public static Partial set(List<Value> elements) {
         return new Partial(numbered(elements), Shape.SET);
     }
 

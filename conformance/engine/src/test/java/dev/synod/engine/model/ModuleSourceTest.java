@@ -1,8 +1,7 @@
-package dev.synod.replay.engine.specification;
+package dev.synod.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.replay.source.Library;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.io.IOException;
@@ -12,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class ModuleCacheTest {
+class ModuleSourceTest {
     @TempDir
     private Path folder;
 
@@ -21,8 +20,7 @@ class ModuleCacheTest {
     }
 
     private ResolvedSpec read() {
-        Library library = new Library(folder.resolve("M.tla"), List.of(), List.of());
-        return new ModuleCache(List.of(folder), library).read("M", "", Overrides.NONE).spec();
+        return ModuleSource.of(folder.resolve("M.tla"), List.of()).resolve(Overrides.NONE);
     }
 
     @Test

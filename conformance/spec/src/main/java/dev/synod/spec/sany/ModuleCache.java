@@ -1,11 +1,8 @@
-package dev.synod.replay.engine.specification;
+package dev.synod.spec.sany;
 
-import dev.synod.replay.source.Library;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.sany.ModuleFiles;
-import dev.synod.spec.sany.ResolvedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,10 +16,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Reads modules, and remembers the last few: one is loaded with many choices of constants, and parsing is most of what that takes. */
 @NullMarked
-final class ModuleCache {
+public final class ModuleCache {
     private static final int MOST = 32;
     private static final Map<List<Object>, Read> KNOWN = new LinkedHashMap<>(MOST, 0.75f, true);
 
@@ -32,17 +30,18 @@ final class ModuleCache {
      * @param contents what the user's folders and library had under each file's name; empty for a module that Synod brings
      * @param standard the names of the standard modules among them
      */
-    record Read(ResolvedSpec spec, Map<String, byte[]> contents, List<String> standard) {
+    public record Read(ResolvedSpec spec, Map<String, byte[]> contents, List<String> standard) {
     }
 
     private final List<Path> places;
-    private final Library library;
+    private final Function<String, byte @Nullable []> packed;
     /** The modules that this object has parsed, by their names and texts. Other overrides need no second parse. */
     private final Map<List<String>, Function<Overrides, Read>> parsed = new HashMap<>();
 
-    ModuleCache(List<Path> places, Library library) {
+    /** Takes the folders to search, and a function that reads a file from a jar or returns null. */
+    public ModuleCache(List<Path> places, Function<String, byte @Nullable []> packed) {
         this.places = places;
-        this.library = library;
+        this.packed = packed;
     }
 
     private byte[] content(String name) {
@@ -56,7 +55,7 @@ final class ModuleCache {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Objects.requireNonNullElse(library.read(file), new byte[0]);
+        return Objects.requireNonNullElse(packed.apply(file), new byte[0]);
     }
 
     private Function<Overrides, Read> parse(String name, ModuleFiles files) {
@@ -74,7 +73,7 @@ final class ModuleCache {
      * @param text the text of a module that has no file; empty for any other
      * @throws ResolutionException if it does not parse, or the overrides do not fit it
      */
-    Read read(String name, String text, Overrides overrides) {
+    public Read read(String name, String text, Overrides overrides) {
         List<Object> key = List.of(places, name, text, overrides);
         Read known;
         synchronized (KNOWN) {
@@ -85,7 +84,7 @@ final class ModuleCache {
         }
         byte[] generated = text.getBytes(StandardCharsets.UTF_8);
         try (ModuleFiles files = ModuleFiles.unpacking(places, file -> !text.isEmpty() && file.equals(name + ".tla") ? generated
-                : library.read(file))) {
+                : packed.apply(file))) {
             Read read = parsed.computeIfAbsent(List.of(name, text), absent -> parse(name, files)).apply(overrides);
             parsed.remove(text.isEmpty() ? List.of() : List.of(name, text));
             synchronized (KNOWN) {

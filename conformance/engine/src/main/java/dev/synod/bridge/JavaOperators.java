@@ -1,5 +1,6 @@
-package dev.synod.replay.source;
+package dev.synod.bridge;
 
+import dev.synod.engine.value.EvalException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -216,7 +217,7 @@ final class JavaOperators {
         try {
             return new ClassReader(code);
         } catch (RuntimeException e) {
-            throw new SpecException("a class of the library cannot be read by this Java version: " + e.getMessage()
+            throw new EvalException("a class of the library cannot be read by this Java version: " + e.getMessage()
                     + ". Compile it for Java " + Runtime.version().feature());
         }
     }

@@ -1,7 +1,8 @@
-package dev.synod.replay.engine.specification;
+package dev.synod.engine.model;
 
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
+import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.EvalException;
@@ -11,11 +12,11 @@ import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
-import dev.synod.replay.engine.values.Partial;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.NextRelation.Condition;
 import dev.synod.spec.resolved.NextRelation.Conjunction;
 import dev.synod.spec.resolved.NextRelation.Exists;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -39,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 public final class Binding {
     /** Receives what the walk meets. */
     public interface Visitor {
-        /** Called when all identifiers are bound, and the conjunction of the items is to be evaluated. */
-        void body(List<Item> items, Context context);
+        /** Called when all identifiers are bound. */
+        void body(ActionInstance instance);
 
         /** Called when a given value is not in the quantifier's set, or no element matches a partial one. */
         default void notMember(Exists exists, Value value, Context context) {}
@@ -55,10 +57,24 @@ public final class Binding {
         default void notEqual(Expr expression, Value given, Value actual, Context context) {}
 
         /** Called when a set could not be enumerated completely, so that the walk may miss some bindings. */
-        void open(Exists exists, String why);
+        default void open(Exists exists, String why) {
+            throw new EvalException("not all values of " + exists.names() + " can be tried: " + why).at(exists.bound().position());
+        }
 
         /** Returns whether a further value may be tried for an identifier that is not given. */
-        boolean mayTry();
+        default boolean mayTry() {
+            return true;
+        }
+
+        /** Returns the only values to try for identifiers that are not given, also if the set is infinite; null to try the whole set. */
+        default @Nullable List<Value> choices(Exists exists, SetValue set) {
+            return null;
+        }
+
+        /** Returns whether to skip the instances for which a guard on the path is false, before their identifiers are bound. */
+        default boolean skipsDisabled() {
+            return false;
+        }
 
         /** Returns the elements of a set in the order in which to try them; null if it does not matter. */
         default @Nullable Iterable<Value> inOrder(SetValue set) {
@@ -79,7 +95,6 @@ public final class Binding {
     /** A set with at most so many elements is simply enumerated. */
     private static final int FEW = 64;
 
-    private final LoadedSpecification specification;
     private final Evaluator evaluator;
     private final Plan plan;
     private final Bound[] ids;
@@ -88,9 +103,8 @@ public final class Binding {
     private List<Map.Entry<Plan.Comparison, Value>> comparisons = List.of();
     private final Supplier<List<Value>> hints;
 
-    private Binding(LoadedSpecification specification, Plan plan, int arguments, Supplier<List<Value>> hints) {
-        this.specification = specification;
-        this.evaluator = specification.evaluator();
+    private Binding(Evaluator evaluator, Plan plan, int arguments, Supplier<List<Value>> hints) {
+        this.evaluator = evaluator;
         this.plan = plan;
         this.ids = new Bound[arguments];
         this.values = new Value[arguments];
@@ -103,9 +117,9 @@ public final class Binding {
      *
      * @param hints likely values for an identifier that ranges over an infinite set
      */
-    public static @Nullable Binding of(LoadedSpecification specification, Plan plan, @Nullable String action, Map<String, Value> args,
+    public static @Nullable Binding of(Evaluator evaluator, Plan plan, @Nullable String action, Map<String, Value> args,
             Supplier<List<Value>> hints) {
-        Binding binding = new Binding(specification, plan, args.size(), hints);
+        Binding binding = new Binding(evaluator, plan, args.size(), hints);
         Map<String, Plan.Target> targets = plan.targets(action);
         for (Map.Entry<String, Value> arg : args.entrySet()) {
             if (!binding.give(targets.get(arg.getKey()), arg.getValue())) {
@@ -113,6 +127,11 @@ public final class Binding {
             }
         }
         return binding;
+    }
+
+    /** Returns the binding of a disjunct of which no argument is given. */
+    public static Binding of(Evaluator evaluator, Plan plan) {
+        return new Binding(evaluator, plan, 0, List::of);
     }
 
     private boolean give(Plan.@Nullable Target target, Value value) {
@@ -152,7 +171,7 @@ public final class Binding {
 
     /** Visits all ways of binding the identifiers. */
     public void walk(State from, State to, Visitor visitor) {
-        new Walk(from, to, visitor).descend(0, specification.top(), List.of(), List.of());
+        new Walk(from, to, visitor).descend(0, plan.root(), List.of(), List.of());
     }
 
     private final class Walk {
@@ -173,12 +192,18 @@ public final class Binding {
             if (!comparisons.isEmpty() && !compare(depth, context, before)) {
                 return;
             } else if (depth == path.size()) {
-                visitor.body(joined(joined(before, List.of(new Item(plan.disjunct().body(), context))), after), context);
+                visitor.body(instance(plan, context, before, after));
                 return;
             }
             Node node = path.get(depth);
             if (node instanceof Exists exists) {
                 bind(exists, depth, context, before, after);
+            } else if (node instanceof Condition condition && visitor.skipsDisabled()) {
+                Expr test = condition.expression();
+                pass(List.of(condition.holds() ? test : new Expr.Op(Builtin.NOT, List.of(test), test.position())), depth, context, before,
+                        after);
+            } else if (node instanceof Conjunction conjunction && visitor.skipsDisabled()) {
+                pass(conjunction.before(), depth, context, before, joined(items(conjunction.after(), context), after));
             } else if (node instanceof Condition condition) {
                 Boolean holds = guarded(before, context, () -> evaluator.holds(condition.expression(), context, from, to));
                 if (holds != null && holds == condition.holds()) {
@@ -194,8 +219,17 @@ public final class Binding {
             }
         }
 
-        private static List<Item> items(List<Expr> conjuncts, Context context) {
-            return conjuncts.stream().map(conjunct -> new Item(conjunct, context)).toList();
+        /** Tests the guards among some conjuncts, and keeps the others for the body. */
+        private void pass(List<Expr> conjuncts, int depth, Context context, List<Item> before, List<Item> after) {
+            List<Item> kept = before;
+            for (Expr conjunct : conjuncts) {
+                if (!TemporalFormula.level(conjunct, context).atMost(Level.STATE)) {
+                    kept = joined(kept, List.of(new Item(conjunct, context)));
+                } else if (!Boolean.TRUE.equals(guarded(kept, context, () -> evaluator.holds(conjunct, context, from, to)))) {
+                    return;
+                }
+            }
+            descend(depth + 1, context, kept, after);
         }
 
         /**
@@ -209,7 +243,7 @@ public final class Binding {
                 if (before.isEmpty() || evaluator.nextStates(before, from, to, next -> true)) {
                     throw e;
                 }
-                visitor.body(before, context);
+                visitor.body(new ActionInstance(plan, before, context));
                 return null;
             }
         }
@@ -270,7 +304,7 @@ public final class Binding {
 
         private boolean isFunctionsOn(Expr set, List<? extends Symbol> names) {
             Predicate<Expr> isDomain = part -> part instanceof Expr.Call name && names.contains(name.symbol());
-            Definition definition = specification.engine().definition(set);
+            Definition definition = evaluator.engine().definition(set);
             if (definition == null || definition.kind() != Definition.Kind.OPERATOR) {
                 return set.is(Builtin.FUNCTIONS) && isDomain.test(set.parts().get(0));
             }
@@ -280,9 +314,13 @@ public final class Binding {
 
         private void enumerate(Exists exists, int depth, SetValue set, @Nullable Value wanted, Context context, Consumer<Value> choose) {
             Predicate<Value> matches = value -> wanted == null || Partial.matches(wanted, value);
-            if (!set.isEnumerable()) {
+            List<Value> choices = visitor.choices(exists, set);
+            if (choices != null) {
+                choices.stream().filter(matches).forEach(choose);
+                return;
+            } else if (!set.isEnumerable()) {
                 Value determined = exists.tuple() ? null
-                        : new Determined(specification, from, to).of(plan, depth, context, Binding.this::given);
+                        : new Determined(evaluator, from, to).of(plan, depth, context, Binding.this::given);
                 if (determined == null) {
                     hints.get().stream().distinct().filter(hint -> isMember(set, hint) && matches.test(hint)
                             && visitor.mayTry()).forEach(choose);
@@ -338,6 +376,41 @@ public final class Binding {
                     || known.values().stream().anyMatch(Partial.class::isInstance)
                     ? new Partial(known) : FunctionValue.of(known);
         }
+    }
+
+    /** Returns the instance of a disjunct for an element of each quantifier, by its number on the path. Nothing is tested. */
+    public static ActionInstance instance(Plan plan, IntFunction<Value> elements) {
+        List<Item> before = List.of();
+        List<Item> after = List.of();
+        Context context = plan.root();
+        int quantifiers = 0;
+        for (Node node : plan.disjunct().path()) {
+            if (node instanceof Conjunction conjunction) {
+                before = joined(before, items(conjunction.before(), context));
+                after = joined(items(conjunction.after(), context), after);
+            }
+            context = node instanceof Exists exists ? bound(context, exists, elements.apply(quantifiers++)) : Plan.entered(node, context);
+        }
+        return instance(plan, context, before, after);
+    }
+
+    private static ActionInstance instance(Plan plan, Context context, List<Item> before, List<Item> after) {
+        return new ActionInstance(plan, joined(joined(before, List.of(new Item(plan.disjunct().body(), context))), after), context);
+    }
+
+    private static List<Item> items(List<Expr> conjuncts, Context context) {
+        return conjuncts.stream().map(conjunct -> new Item(conjunct, context)).toList();
+    }
+
+    /** Returns the context at a depth of a disjunct's path, given an element of each quantifier before it. */
+    public static Context context(Plan plan, int depth, IntFunction<Value> elements) {
+        Context context = plan.root();
+        int quantifiers = 0;
+        for (int i = 0; i < depth; i++) {
+            Node node = plan.disjunct().path().get(i);
+            context = node instanceof Exists exists ? bound(context, exists, elements.apply(quantifiers++)) : Plan.entered(node, context);
+        }
+        return context;
     }
 
     /** Returns a context in which a quantifier has taken an element. */

@@ -1,0 +1,294 @@
+package dev.synod.engine.model;
+
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.MapValue;
+import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.Symbol.Bound;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Says in words why a conjunct is false in a state or a step, with the values of its parts. For one thread and one diagnostic. */
+@NullMarked
+public final class Diagnosis {
+    private static final String NO_VALUE = "(no value)";
+
+    private final Evaluator evaluator;
+    private final SourceText source;
+    private final Wording wording;
+    /** The arms of IF and CASE in which conjuncts stand. */
+    private final IdentityHashMap<Item, Arm> arms = new IdentityHashMap<>();
+
+    /** The sentences that depend on where the demanded next state comes from. */
+    public interface Wording {
+        /** For a next state that is simply given. */
+        Wording PLAIN = new Wording() { };
+
+        /** Says why {@code variable' = expected} is false; the expected value is a text if it could not be computed. */
+        default String effect(Variable variable, Object expected, State from, Step to) {
+            return variable.name() + "' is " + shown(to.reached().find(variable)) + ", and not " + shown(expected);
+        }
+
+        /** Says why an UNCHANGED is false. */
+        default String changed() {
+            return "the step changes it";
+        }
+
+        /** Returns what to add where a value is not in a set. */
+        default String notMember(Value value, Value set) {
+            return "";
+        }
+    }
+
+    /** Creates a diagnosis that evaluates within the evaluator's time limit. */
+    public Diagnosis(Evaluator evaluator, Wording wording) {
+        this.evaluator = evaluator;
+        this.source = new SourceText(evaluator.engine().spec());
+        this.wording = wording;
+    }
+
+    /** Collects the conjuncts of a formula, through operators, LET, INSTANCE, and the arm of an IF that is taken. */
+    public void flatten(Expr node, Context context, State from, State given, List<Item> conjuncts) {
+        Definition operator = evaluator.engine().definition(node);
+        Boolean condition = node.is(Builtin.IF) ? truth(node.parts().get(0), context, from, given) : null;
+        @Nullable Expr[] arm = node instanceof Expr.Case cases ? arm(cases, context, from, given) : null;
+        int first = conjuncts.size();
+        if (node instanceof Expr.Let let) {
+            flatten(let.body(), context.enter(let), from, given, conjuncts);
+        } else if (node.is(Builtin.AND)) {
+            node.parts().forEach(part -> flatten(part, context, from, given, conjuncts));
+        } else if (condition != null) {
+            flatten(node.parts().get(condition ? 1 : 2), context, from, given, conjuncts);
+            because(conjuncts.subList(first, conjuncts.size()), new Arm(() -> source.text(node.parts().get(0)) + " is " + condition,
+                    List.of(new Item(node.parts().get(0), context))));
+        } else if (arm != null) {
+            Expr guard = arm[0];
+            flatten(Objects.requireNonNull(arm[1]), context, from, given, conjuncts);
+            because(conjuncts.subList(first, conjuncts.size()), guard == null
+                    ? new Arm(() -> "no other condition of the CASE is true", List.of())
+                    : new Arm(() -> source.text(guard) + " is true", List.of(new Item(guard, context))));
+        } else if (operator != null && operator.kind() == Definition.Kind.OPERATOR && !operator.source().builtIn()) {
+            flatten(operator.body(), context.enter((Expr.Call) node), from, given, conjuncts);
+        } else {
+            conjuncts.add(new Item(node, context));
+        }
+    }
+
+    /**
+     * The reason why a conjunct counts that stands in an arm of IF or CASE.
+     *
+     * @param why        the reason in words
+     * @param conditions the conditions on which it depends, whose operands tell why they are true or false
+     */
+    private record Arm(Supplier<String> why, List<Item> conditions) {
+
+        /** Returns this arm inside of another. */
+        Arm in(Arm outer) {
+            return new Arm(() -> outer.why.get() + " and " + why.get(),
+                    Stream.concat(outer.conditions.stream(), conditions.stream()).toList());
+        }
+    }
+
+    /** Notes for conjuncts in an arm why that arm is taken; those of an inner arm have their reason already. */
+    private void because(List<Item> conjuncts, Arm arm) {
+        conjuncts.forEach(item -> arms.merge(item, arm, Arm::in));
+    }
+
+    /** Returns the arm of a CASE that is taken, its condition first, or null if that is not known. */
+    private @Nullable Expr @Nullable [] arm(Expr.Case cases, Context context, State from, State given) {
+        for (int i = 0; i < cases.guards().size(); i++) {
+            Boolean condition = truth(cases.guards().get(i), context, from, given);
+            if (condition == null || condition) {
+                return condition == null ? null : new @Nullable Expr[] {cases.guards().get(i), cases.values().get(i)};
+            }
+        }
+        return cases.other() == null ? null : new @Nullable Expr[] {null, cases.other()};
+    }
+
+    /** Returns the truth of a formula; null if it has none. */
+    public @Nullable Boolean truth(Expr node, Context context, State from, State given) {
+        try {
+            return evaluator.value(node, context, from, given) instanceof BoolValue b ? Boolean.valueOf(b.value()) : null;
+        } catch (RuntimeException e) {
+            if (Evaluation.isEvaluationError(e)) {
+                return null;
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * A false conjunct.
+     *
+     * @param operands the values of its parts, each with its text
+     */
+    public record Described(String text, Position position, String reason, List<Map.Entry<String, String>> operands) {}
+
+    /**
+     * The next state as far as it is known.
+     *
+     * @param given   what the caller demands
+     * @param reached that, and what the conjuncts before say
+     */
+    public record Step(State given, State reached) {}
+
+    /** Says why a conjunct from {@link #flatten} is false. */
+    public Described describe(Item item, State from, Step to) {
+        String text = source.text(item.expr());
+        Position location = item.expr().position();
+        List<Map.Entry<String, String>> operands = operands(item, from, to.reached());
+        String reason = reason(item, from, to);
+        Arm arm = arms.get(item);
+        if (arm == null) {
+            return new Described(text, location, reason, operands);
+        }
+        List<Map.Entry<String, String>> all = Stream.concat(
+                arm.conditions().stream().flatMap(condition -> operands(condition, from, to.reached()).stream()),
+                operands.stream()).distinct().toList();
+        return new Described(text, location, reason + "; it counts since " + arm.why().get(), all);
+    }
+
+    private String reason(Item item, State from, Step to) {
+        Expr node = item.expr();
+        Context context = item.context();
+        List<Expr> args = node.parts();
+        Variable primed = node.is(Builtin.EQUAL) ? primed(args.get(0), context, false) : null;
+        if (primed != null) {
+            return wording.effect(primed, value(args.get(1), context, from, to.reached()), from, to);
+        } else if (node.is(Builtin.UNCHANGED)) {
+            return wording.changed();
+        } else if (node instanceof Expr.Bind bind && bind.ranges().get(0).set() != null && bind.binder() == Binder.FOR_ALL) {
+            return Objects.requireNonNullElse(forAll(bind, 0, context, from, to), "is false");
+        } else if (node instanceof Expr.Bind bind && bind.binder() == Binder.EXISTS) {
+            return "no value of " + String.join(", ", quantified(bind).stream().map(Bound::name).toList()) + " makes it true";
+        } else if (node.is(Builtin.OR)) {
+            return "no alternative holds: " + String.join("; ",
+                    args.stream().map(arg -> reason(new Item(arg, context), from, to)).toList());
+        } else if (node.is(Builtin.AND)) {
+            return args.stream().filter(arg -> Boolean.FALSE.equals(truth(arg, context, from, to.reached()))).findFirst()
+                    .map(arg -> reason(new Item(arg, context), from, to)).orElse("is false");
+        } else if (node.is(Builtin.IMPLIES)) {
+            return source.text(args.get(0)) + " is true, but " + reason(new Item(args.get(1), context), from, to);
+        }
+        return node.is(Builtin.NOT) ? source.text(args.get(0)) + " is true" : relation(node, context, from, to.reached());
+    }
+
+    /** Returns the variable whose next value an expression is, also through parameters; null if it is none. */
+    private @Nullable Variable primed(Expr node, Context context, boolean inPrime) {
+        Item argument = node instanceof Expr.Call call ? context.argument(call.symbol()) : null;
+        return node.is(Builtin.PRIME) ? primed(node.parts().get(0), context, true)
+                : argument != null ? primed(argument.expr(), argument.context(), inPrime) : inPrime ? evaluator.engine().variable(node)
+                        : null;
+    }
+
+    /** Describes the values between which a relation does not hold. */
+    private String relation(Expr appl, Context context, State from, State to) {
+        Expr[] args = appl.parts().toArray(Expr[]::new);
+        if (args.length == 2 && (appl instanceof Expr.Op || appl instanceof Expr.Call)
+                && value(args[0], context, from, to) instanceof Value left) {
+            Object right = value(args[1], context, from, to);
+            if (appl.is(Builtin.IN)) {
+                return shown(left) + " \\notin "
+                        + (right instanceof SetValue set && ValueText.isShownWhole(set) ? shown(set) : source.text(args[1]))
+                        + (right instanceof Value set ? wording.notMember(left, set) : "");
+            } else if (right instanceof Value) {
+                return shown(left) + " " + source.operator(appl) + " " + shown(right) + " is false";
+            }
+        }
+        return source.text(appl) + " is false";
+    }
+
+    /** Returns why a universal quantifier is false, with values for its ranges from one on; null if no values show it. */
+    private @Nullable String forAll(Expr.Bind bind, int index, Context context, State from, Step to) {
+        if (index == bind.ranges().size()) {
+            return !Boolean.FALSE.equals(truth(bind.body(), context, from, to.reached())) ? null
+                    : "for " + String.join(", ", quantified(bind).stream()
+                    .map(id -> id.name() + " = " + shown(context.lookup(id))).toList()) + ": "
+                            + reason(new Item(bind.body(), context), from, to);
+        }
+        Expr.Range range = bind.ranges().get(index);
+        Exists each = new Exists(range.symbols(), range.tuple(), Objects.requireNonNull(range.set()));
+        return Order.sorted(SetValue.cast(evaluator.value(each.bound(), context, from, to.reached()))).stream()
+                .map(v -> forAll(bind, index + 1, Binding.bound(context, each, v), from, to))
+                .filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    private static List<Bound> quantified(Expr.Bind bind) {
+        return bind.ranges().stream().flatMap(range -> range.symbols().stream()).toList();
+    }
+
+    List<Map.Entry<String, String>> operands(Item item, State from, State given) {
+        Map<String, String> operands = new LinkedHashMap<>();
+        collectOperands(item.expr(), item.context(), from, given, operands, 0);
+        return operands.entrySet().stream()
+                .filter(e -> !e.getKey().equals(e.getValue()) && !(evaluator.watch().isLate() && e.getValue().equals(NO_VALUE)))
+                .map(e -> Map.entry(e.getKey(), e.getValue()))
+                .toList();
+    }
+
+    /** Collects the direct operands of a comparison, down to the arguments of function applications and fields. */
+    private void collectOperands(Expr node, Context context, State from, State given, Map<String, String> operands, int depth) {
+        if (depth > 3 || node.is(Builtin.UNCHANGED) || node instanceof Expr.Except || node instanceof Expr.Let || node instanceof Expr.Case
+                || node instanceof Expr.Instantiated) {
+            return;
+        }
+        List<Expr> parts = node.parts();
+        boolean connective = node.is(Builtin.IMPLIES) || node.is(Builtin.NOT) || node.is(Builtin.OR) || node.is(Builtin.AND);
+        for (Expr arg : node instanceof Expr.Bind ? parts.subList(0, parts.size() - 1) : parts) {
+            if (connective) {
+                collectOperands(arg, context, from, given, operands, depth);
+            } else if (!(arg instanceof Expr.Literal || arg instanceof Expr.Lambda)) {
+                if (node instanceof Expr.Index ? arg instanceof Expr.Call name && name.arguments().isEmpty()
+                        && name.symbol() instanceof Bound
+                        : !isMissingField(arg, context, from, given)) {
+                    operands.putIfAbsent(source.text(arg), shown(value(arg, context, from, given)));
+                }
+                collectOperands(arg, context, from, given, operands, node instanceof Expr.Bind ? Integer.MAX_VALUE : depth + 1);
+            }
+        }
+    }
+
+    /** Returns whether an expression is a field that its record does not have, which the record shown beside it makes clear. */
+    private boolean isMissingField(Expr node, Context context, State from, State given) {
+        return node instanceof Expr.Index field && field.argument() instanceof Expr.Literal
+                && value(field.function(), context, from, given) instanceof MapValue
+                && NO_VALUE.equals(value(node, context, from, given));
+    }
+
+    /** Returns the value of an expression, or a text that says why there is none. */
+    private Object value(Expr node, Context context, State from, State given) {
+        try {
+            return evaluator.value(node, context, from, given);
+        } catch (RuntimeException e) {
+            if (Evaluation.isEvaluationError(e)) {
+                return NO_VALUE;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns a value, or the text in its place, for a message. */
+    public static String shown(@Nullable Object value) {
+        return value instanceof Value v ? Partial.show(v) : String.valueOf(value);
+    }
+}

@@ -1,0 +1,151 @@
+package dev.synod.engine.model;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers the questions about a {@link Model} for one thread. Its methods throw {@link EvalException} and {@link LimitException}. States
+ * that it passes to a sink may be partial, and may come more than once.
+ */
+@NullMarked
+public final class ModelEvaluator {
+    private final Model model;
+    private final Engine engine;
+    private final Evaluator evaluator;
+
+    /** Creates an evaluator without a time limit. */
+    public ModelEvaluator(Model model) {
+        this(model, new Evaluator(model.engine()));
+    }
+
+    /** Creates an evaluator that shares the time limit and the observations of another one. */
+    public ModelEvaluator(Model model, Evaluator evaluator) {
+        this.model = model;
+        this.engine = model.engine();
+        this.evaluator = evaluator;
+    }
+
+    /** Returns the evaluator of expressions in any context. */
+    public Evaluator evaluator() {
+        return evaluator;
+    }
+
+    /** Returns where the first ASSUME stands that the constants do not satisfy. */
+    public Optional<Position> falseAssumption() {
+        return engine.spec().statements().stream()
+                .filter(statement -> statement.claim() instanceof Step.Assume assumed && !evaluator.grants(assumed.statement()))
+                .map(Step::position).findFirst();
+    }
+
+    /** Enumerates the initial states that agree with a partial state, and returns whether the sink stopped it. */
+    public boolean initialStates(State given, Evaluator.Sink sink) {
+        return !model.behaviour().initial().isEmpty() && evaluator.initialStates(model.behaviour().initial(), given, sink);
+    }
+
+    /** Enumerates all successors of a state, and returns whether the sink stopped it. This is faster than asking for the transitions. */
+    public boolean successors(State from, Evaluator.Sink sink) {
+        return evaluator.nextStates(model.behaviour().next(), from, engine.unknown(), sink);
+    }
+
+    /** Returns all steps from a state, in the order of the text. */
+    public List<Transition> transitions(State from) {
+        return transitions(model.actions().plans(), null, Map.of(), from);
+    }
+
+    /** Returns the steps of an action, which may be nested in others, with some of its arguments given. */
+    public List<Transition> transitions(State from, String action, Map<String, Value> arguments) {
+        return transitions(plans(action, arguments), action, arguments, from);
+    }
+
+    private List<Transition> transitions(List<Plan> plans, @Nullable String action, Map<String, Value> arguments, State from) {
+        List<Transition> found = new ArrayList<>();
+        Binding.Visitor visitor = new Binding.Visitor() {
+            @Override
+            public void body(ActionInstance instance) {
+                instance.successors(evaluator, from, engine.unknown(), to -> {
+                    model.requireComplete(to);
+                    found.add(new Transition(instance, to));
+                    return false;
+                });
+            }
+
+            @Override
+            public boolean skipsDisabled() {
+                return true;
+            }
+
+            @Override
+            public @Nullable Iterable<Value> inOrder(SetValue set) {
+                return Obstacles.inOrder(set);
+            }
+        };
+        plans.stream().map(plan -> Binding.of(evaluator, plan, action, arguments, List::of)).filter(Objects::nonNull)
+                .forEach(binding -> binding.walk(from, engine.unknown(), visitor));
+        return found;
+    }
+
+    /** Says why an action has no step from a state to one that agrees with a partial state; empty if it has one. */
+    public Optional<Obstacle> whyDisabled(State from, String action, Map<String, Value> arguments, State given) {
+        Obstacles obstacles = new Obstacles(evaluator, Diagnosis.Wording.PLAIN);
+        List<Obstacle> found = new ArrayList<>();
+        for (Plan plan : plans(action, arguments)) {
+            Obstacle obstacle = obstacles.of(plan, action, arguments, from, given, instance -> null);
+            if (obstacle == null) {
+                return Optional.empty();
+            }
+            found.add(obstacle);
+        }
+        return found.stream().max(Comparator.comparingInt(Obstacle::passed));
+    }
+
+    private List<Plan> plans(String action, Map<String, Value> arguments) {
+        List<Plan> named = model.actions().named(action);
+        if (named == null) {
+            throw new EvalException("there is no action " + action + ". The actions are " + String.join(", ", model.actions().names()));
+        }
+        boolean bound = named.stream().allMatch(plan -> plan.arguments(action).containsAll(arguments.keySet()));
+        List<Plan> plans = bound ? named : model.actions().binding(action, Set.copyOf(arguments.keySet()));
+        if (plans.isEmpty()) {
+            throw new EvalException(action + " does not have the arguments " + String.join(", ", arguments.keySet()) + ". It has "
+                    + named.get(0).arguments(action));
+        }
+        return plans;
+    }
+
+    /** Returns the value of an expression in a state. */
+    public Value value(Expr expr, State state) {
+        return value(expr, state, engine.unknown());
+    }
+
+    /** Returns the value of an expression over a step. */
+    public Value value(Expr expr, State from, State to) {
+        return evaluator.value(expr, engine.top(), from, to);
+    }
+
+    /** Returns whether all of some formulas, such as the model's constraints, hold in a state or over a step. */
+    public boolean allHold(List<Expr> formulas, State from, State to) {
+        for (Expr formula : formulas) {
+            if (!evaluator.holds(formula, engine.top(), from, to)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,124 @@
+package dev.synod.engine.model;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.library.Library;
+import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.TupleValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.result.TlaValue;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Loads a specification into the engine. Its methods throw a {@link ResolutionException} if the module does not parse or an override does
+ * not fit it, and an {@link EvalException} if the specification has no form that the engine can search.
+ */
+@NullMarked
+public final class ModelLoader {
+    private final ResolvedSpec spec;
+    private final Atoms atoms;
+    private final Map<String, Value> constants;
+    private final Library operators;
+
+    private ModelLoader(ResolvedSpec spec, Atoms atoms, Map<String, Value> constants, Library operators) {
+        this.spec = spec;
+        this.atoms = atoms;
+        this.constants = constants;
+        this.operators = operators;
+    }
+
+    /** Loads a module with a TLC configuration, and with the modules and Java operators of some folders and jars. */
+    public static Model load(Path module, Configuration configuration, List<Path> library) {
+        return load(ModuleSource.of(module, library), configuration);
+    }
+
+    /** Loads a module with a TLC configuration. */
+    public static Model load(ModuleSource source, Configuration configuration) {
+        ResolvedSpec spec = source.resolve(overrides(configuration));
+        Map<Overrides.Name, TlaValue> assigned = assigned(configuration);
+        List<String> words = new ArrayList<>();
+        assigned.values().forEach(value -> PlainValues.words(value, words::add));
+        words.addAll(spec.words());
+        Atoms atoms = new Atoms(words);
+        Map<String, Value> constants = new HashMap<>();
+        assigned.forEach((name, value) -> constants.put(name.toString(), new PlainValues(atoms).of(value)));
+        spec.constants().stream().filter(constant -> constant.arity() == 1)
+                .forEach(constant -> constants.computeIfPresent(constant.name(), (name, table) -> onTuples(table)));
+        return Model.of(of(spec, constants, atoms).with(source).engine(), configuration);
+    }
+
+    /** Starts from a resolved module and the values of its constants, which were made with the given atoms. */
+    public static ModelLoader of(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms) {
+        return new ModelLoader(spec, atoms, constants, definition -> null);
+    }
+
+    /**
+     * Starts from a resolved module and plain values of its constants. Strings are ordered as in trace validation, which decides a CHOOSE.
+     *
+     * @param nullName the name of the model value that a null stands for
+     */
+    public static ModelLoader ofPlain(ResolvedSpec spec, Map<String, dev.synod.trace.Value> constants, String nullName) {
+        List<String> words = new ArrayList<>();
+        List<String> strings = new ArrayList<>();
+        constants.values().forEach(value -> PlainValues.words(value, strings::add, words::add));
+        words.addAll(spec.words());
+        words.addAll(strings);
+        Atoms atoms = new Atoms(words);
+        PlainValues values = new PlainValues(atoms, ValueText::isRecord, atoms.model(nullName));
+        Map<String, Value> converted = new HashMap<>();
+        constants.forEach((name, value) -> converted.put(name, values.of(value)));
+        return of(spec, converted, atoms);
+    }
+
+    /** Returns a loader with the Java operators of a module's libraries. */
+    public ModelLoader with(ModuleSource source) {
+        return with(source.libraries().operators(atoms));
+    }
+
+    /** Returns a loader with further operators in Java, which take precedence. */
+    public ModelLoader with(Library more) {
+        return new ModelLoader(spec, atoms, constants, more.or(operators));
+    }
+
+    /** Returns the specification with its constants, for a caller that chooses the {@link Behaviour} itself. */
+    public Engine engine() {
+        return new Engine(spec, constants, atoms, operators);
+    }
+
+    /** Returns what a configuration changes in the meaning of names. */
+    public static Overrides overrides(Configuration configuration) {
+        Map<Overrides.Name, String> replaced = new LinkedHashMap<>();
+        configuration.substitutions().forEach((name, definition) -> replaced.put(Overrides.Name.of(name), definition));
+        configuration.within().stream().filter(within -> within.value() == null)
+                .forEach(within -> replaced.put(new Overrides.Name(within.module(), within.name()), within.definition()));
+        return new Overrides(replaced, assigned(configuration).keySet());
+    }
+
+    private static Map<Overrides.Name, TlaValue> assigned(Configuration configuration) {
+        Map<Overrides.Name, TlaValue> assigned = new LinkedHashMap<>();
+        configuration.values().forEach((name, value) -> assigned.put(Overrides.Name.of(name), value));
+        configuration.within().stream().filter(within -> within.value() != null)
+                .forEach(within -> assigned.put(new Overrides.Name(within.module(), within.name()), within.value()));
+        return assigned;
+    }
+
+    /** A configuration's table for {@code F(1) = 2} has the one argument as its key, and the engine's has the tuple of all. */
+    private static Value onTuples(Value table) {
+        FunctionValue given = FunctionValue.cast(table);
+        Map<Value, Value> entries = new HashMap<>();
+        given.keys().forEach(key -> entries.put(TupleValue.of(key), given.apply(key)));
+        return FunctionValue.of(entries);
+    }
+}

@@ -1,0 +1,268 @@
+package dev.synod.engine.model;
+
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.model.Diagnosis.Described;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.MapValue;
+import dev.synod.engine.value.Order;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.NextRelation;
+import dev.synod.spec.resolved.NextRelation.Exists;
+import dev.synod.spec.resolved.Position;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Finds out why a disjunct allows no step: the conjunct that fails last, over all values of the identifiers that are not given. */
+@NullMarked
+public final class Obstacles {
+    private static final int MAX_BODIES = 2_000;
+    private static final int MAX_SEARCHED = 200_000;
+
+    private final Evaluator evaluator;
+    private final SourceText source;
+    private final Diagnosis.Wording wording;
+    private final Diagnosis diagnosis;
+    private int tried;
+
+    /** Creates a search that evaluates within the evaluator's time limit. */
+    public Obstacles(Evaluator evaluator, Diagnosis.Wording wording) {
+        this.evaluator = evaluator;
+        this.source = new SourceText(evaluator.engine().spec());
+        this.wording = wording;
+        this.diagnosis = new Diagnosis(evaluator, wording);
+    }
+
+    /** Returns how many instances have been examined. */
+    public int tried() {
+        return tried;
+    }
+
+    /**
+     * Returns the obstacle of a disjunct; null if it allows a step. What cannot be evaluated is reported as an obstacle.
+     *
+     * @param action  the name by which the arguments are looked up; null for the innermost action
+     * @param given   the next state as far as it is demanded
+     * @param further returns the caller's objection to an instance whose conjuncts all hold, or null
+     */
+    public @Nullable Obstacle of(Plan plan, @Nullable String action, Map<String, Value> args, State from, State given,
+            Function<ActionInstance, @Nullable Obstacle> further) {
+        Binding binding = Binding.of(evaluator, plan, action, args, List::of);
+        if (binding == null) {
+            return ofArguments(plan, args, "the event's arguments", "two arguments name the same identifier and have different values");
+        }
+        Furthest furthest = new Furthest(plan, from, given, further);
+        evaluator.watch().watchChoices(true);
+        try {
+            binding.walk(from, given, furthest);
+        } catch (EvalException | LimitException e) {
+            furthest.offer(ofArguments(plan, args, "a quantifier's set", unevaluated(e)));
+        }
+        Position choice = evaluator.watch().ambiguousChoice();
+        evaluator.watch().watchChoices(false);
+        if (furthest.enabled) {
+            return null;
+        }
+        return furthest.found != null ? withChoice(furthest.found, choice) : ofArguments(plan, args,
+                "the arguments that the event does not give", "there is no value for them: a quantifier's set is empty");
+    }
+
+    /** Returns the obstacle of a disjunct for which no identifier was bound. */
+    public static Obstacle ofArguments(Plan plan, Map<String, Value> args, String what, String reason) {
+        Map<String, String> shown = new LinkedHashMap<>();
+        args.forEach((name, value) -> shown.put(name, Partial.show(value)));
+        return new Obstacle(plan.disjunct().name(), shown, new Described(what, plan.disjunct().body().position(), reason, List.of()), 0);
+    }
+
+    /** Says why something has no value. */
+    public String unevaluated(Throwable e) {
+        return evaluator.watch().isLate() ? "a fuller diagnostic would take too long" : "Synod cannot evaluate it: " + Evaluation.message(e);
+    }
+
+    /** Returns the elements of a small set in the order in which TLC prints them; null for a large one. */
+    public static @Nullable List<Value> inOrder(SetValue set) {
+        return set.bound() > MAX_BODIES ? null : Order.sorted(set);
+    }
+
+    /** Says that a CHOOSE or CASE was met for which TLA+ allows another choice than TLC's. */
+    private static Obstacle withChoice(Obstacle found, @Nullable Position choice) {
+        Described cause = found.cause();
+        return choice == null ? found : new Obstacle(found.action(), found.bindings(), new Described(cause.text(), cause.position(),
+                cause.reason() + "; the choice at " + choice + " has several candidates, and TLC's is assumed", cause.operands()),
+                found.passed(), found.besides(), found.effect());
+    }
+
+    private final class Furthest implements Binding.Visitor {
+        private final Plan plan;
+        private final State from;
+        private final State given;
+        private final Function<ActionInstance, @Nullable Obstacle> further;
+        private @Nullable Obstacle found;
+        private boolean enabled;
+        private int bodies;
+
+        Furthest(Plan plan, State from, State given, Function<ActionInstance, @Nullable Obstacle> further) {
+            this.plan = plan;
+            this.from = from;
+            this.given = given;
+            this.further = further;
+        }
+
+        void offer(Obstacle other) {
+            if (found == null || other.passed() > found.passed()) {
+                found = other;
+            }
+        }
+
+        private void offer(Context context, String text, Expr where, String reason, List<Map.Entry<String, String>> operands) {
+            offer(new Obstacle(plan.disjunct().name(), plan.shownBindings(context),
+                    new Described(text, where.position(), reason, operands), 0));
+        }
+
+        @Override
+        public void body(ActionInstance instance) {
+            tried++;
+            List<Item> conjuncts = new ArrayList<>();
+            instance.conjuncts().forEach(item -> diagnosis.flatten(item.expr(), item.context(), from, given, conjuncts));
+            Obstacle own = firstFalse(instance.with(conjuncts), from, given);
+            Obstacle obstacle = own != null ? own : further.apply(instance.with(conjuncts));
+            if (obstacle == null) {
+                enabled = true;
+            } else {
+                offer(obstacle);
+            }
+        }
+
+        @Override
+        public boolean isSatisfied() {
+            return enabled;
+        }
+
+        @Override
+        public void condition(NextRelation.Condition condition, Context context) {
+            Expr test = condition.expression();
+            offer(context, source.text(test), test, source.text(test) + " is " + (condition.holds() ? "false" : "true"),
+                    diagnosis.operands(new Item(test, context), from, given));
+        }
+
+        @Override
+        public void notMember(Exists exists, Value value, Context context) {
+            Value set = evaluator.value(exists.bound(), context, from, given);
+            String bound = source.text(exists.bound());
+            List<Map.Entry<String, String>> operands = new ArrayList<>(List.of(Map.entry(exists.names(), Partial.show(value)),
+                    Map.entry(bound, ValueText.brief(set))));
+            operands.removeIf(operand -> operand.getKey().equals(operand.getValue()));
+            Value nearest = nearest(set, value);
+            if (nearest != null) {
+                operands.add(Map.entry("the most similar element of " + bound, ValueText.brief(nearest)));
+            }
+            offer(context, exists.names() + " \\in " + bound, exists.bound(),
+                    Partial.show(value) + " \\notin " + bound + wording.notMember(value, set), operands);
+        }
+
+        @Override
+        public void notEqual(Expr expression, Value value, Value actual, Context context) {
+            String text = source.text(expression);
+            offer(context, text, expression, "the event's argument is " + Partial.show(value) + ", but " + text + " = "
+                    + ValueText.brief(actual), List.of());
+        }
+
+        @Override
+        public void open(Exists exists, String why) {
+            offer(new Obstacle(plan.disjunct().name(), Map.of(), new Described(source.text(exists.bound()), exists.bound().position(),
+                    exists.names() + " was not tried: " + why, List.of()), -1));
+        }
+
+        @Override
+        public @Nullable Iterable<Value> inOrder(SetValue set) {
+            return Obstacles.inOrder(set);
+        }
+
+        @Override
+        public boolean mayTry() {
+            return ++bodies <= MAX_BODIES;
+        }
+    }
+
+    /** Returns the first conjunct that is false together with those before it; null if there is none. */
+    private @Nullable Obstacle firstFalse(ActionInstance instance, State from, State given) {
+        List<Item> conjuncts = instance.conjuncts();
+        String name = instance.plan().disjunct().name();
+        Map<String, String> bindings = instance.plan().shownBindings(instance.context());
+        State reached = given;
+        for (int i = 0; i < conjuncts.size(); i++) {
+            Item item = conjuncts.get(i);
+            try {
+                State next = first(conjuncts.subList(0, i + 1), from, given);
+                if (next == null) {
+                    return new Obstacle(name, bindings, diagnosis.describe(item, from, new Diagnosis.Step(given, reached)), i + 1,
+                            refuted(conjuncts.subList(i + 1, conjuncts.size()), from, given),
+                            item.expr().level() == Level.ACTION ? instance : null);
+                }
+                reached = next;
+            } catch (EvalException | LimitException e) {
+                String reason = evaluator.watch().isLate() ? unevaluated(e)
+                        : "it cannot be evaluated with these values: " + Evaluation.message(e);
+                return new Obstacle(name, bindings, new Described(source.text(item.expr()), item.expr().position(), reason,
+                        diagnosis.operands(item, from, reached)), i + 1, List.of(), instance);
+            }
+        }
+        return null;
+    }
+
+    /** Returns those of some conjuncts that are false by themselves. */
+    private List<String> refuted(List<Item> conjuncts, State from, State given) {
+        List<String> refuted = new ArrayList<>();
+        for (Item item : conjuncts) {
+            try {
+                if (first(List.of(item), from, given) == null) {
+                    refuted.add(source.text(item.expr()));
+                }
+            } catch (EvalException | LimitException e) {
+                // It may be defined only where those before it hold.
+            }
+        }
+        return refuted;
+    }
+
+    /** Returns the first next state that some conjuncts lead to, as far as they determine it; null if there is none. */
+    private @Nullable State first(List<Item> conjuncts, State from, State given) {
+        List<State> found = new ArrayList<>();
+        evaluator.nextStates(conjuncts, from, given, found::add);
+        return found.isEmpty() ? null : found.get(0);
+    }
+
+    /** Returns the element of a set of records that has the most fields in common with a record. */
+    private static @Nullable Value nearest(Value set, Value value) {
+        if (!(value instanceof MapValue || value instanceof Partial) || !(set instanceof SetValue all) || all.bound() > MAX_SEARCHED) {
+            return null;
+        }
+        Map<Value, Value> fields = new HashMap<>(value instanceof Partial partial ? partial.entries() : Map.of());
+        if (value instanceof MapValue record) {
+            record.domain().forEach(name -> fields.put(name, record.apply(name)));
+        }
+        Value nearest = null;
+        long most = 0;
+        for (Value element : Order.sorted(all)) {
+            if (element instanceof MapValue other && (value instanceof Partial || other.domain().size() == fields.size())) {
+                long common = fields.entrySet().stream().filter(own -> Partial.matches(own.getValue(), other.get(own.getKey()))).count();
+                nearest = common > most ? element : nearest;
+                most = Math.max(most, common);
+            }
+        }
+        return nearest;
+    }
+}
