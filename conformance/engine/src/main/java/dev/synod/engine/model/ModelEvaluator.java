@@ -3,6 +3,7 @@ package dev.synod.engine.model;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
+import dev.synod.engine.compile.CompiledAction;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,15 @@ public final class ModelEvaluator {
         plans.stream().map(plan -> Binding.of(evaluator, plan, action, arguments, List::of)).filter(Objects::nonNull)
                 .forEach(binding -> binding.walk(from, engine.unknown(), visitor));
         return found;
+    }
+
+    /**
+     * Enumerates the successors by a {@link BoundAction} without allocating states, as {@link CompiledAction#enumerate} does.
+     *
+     * @param next the next state as far as it is known, which holds each successor while the callback runs
+     */
+    public boolean successors(CompiledAction action, Value[] arguments, State from, Value[] next, BooleanSupplier found) {
+        return evaluator.enumerate(action, arguments, from, next, found);
     }
 
     /** Says why an action has no step from a state to one that agrees with a partial state; empty if it has one. */

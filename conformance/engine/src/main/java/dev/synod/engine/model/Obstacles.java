@@ -89,7 +89,8 @@ public final class Obstacles {
 
     /** Says why something has no value. */
     public String unevaluated(Throwable e) {
-        return evaluator.watch().isLate() ? "a fuller diagnostic would take too long" : "Synod cannot evaluate it: " + Evaluation.message(e);
+        return evaluator.watch().isLate() ? "a fuller diagnostic would take too long"
+                : "Synod cannot evaluate it: " + Evaluation.message(e);
     }
 
     /** Returns the elements of a small set in the order in which TLC prints them; null for a large one. */

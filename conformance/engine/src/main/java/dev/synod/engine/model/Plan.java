@@ -17,13 +17,17 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One disjunct of the next-state relation, with the place to which each named argument goes: a quantified identifier, or an expression
  * that must have the argument's value.
  */
+@NullMarked
 public final class Plan {
     /** The place to which an argument goes. */
     public sealed interface Target {}
@@ -36,7 +40,7 @@ public final class Plan {
 
     private final Disjunct disjunct;
     private final Context root;
-    private final Map<String, Map<String, Target>> targets = new HashMap<>();
+    private final Map<@Nullable String, Map<String, Target>> targets = new HashMap<>();
 
     Plan(Disjunct disjunct, Context root) {
         this.root = root;
@@ -65,7 +69,7 @@ public final class Plan {
     }
 
     /** Returns this disjunct with its path extended through the body's next existential quantifier; null if there is none. */
-    public Plan withInnerChoice() {
+    public @Nullable Plan withInnerChoice() {
         Disjunct longer = disjunct.withInnerChoice();
         return longer == null ? null : new Plan(longer, root);
     }
@@ -74,8 +78,9 @@ public final class Plan {
     public Map<String, Value> bindings(Context context) {
         Map<String, Value> bindings = new LinkedHashMap<>();
         targets(null).forEach((argument, target) -> {
-            if (target instanceof Identifier identifier && context.lookup(identifier.id()) != null) {
-                bindings.put(argument, context.lookup(identifier.id()));
+            Value value = target instanceof Identifier identifier ? context.lookup(identifier.id()) : null;
+            if (value != null) {
+                bindings.put(argument, value);
             }
         });
         return bindings;
@@ -121,7 +126,7 @@ public final class Plan {
     }
 
     /** Returns the names that an event may use for the disjunct; one of them is null, for an event without a name. */
-    public Set<String> names() {
+    public Set<@Nullable String> names() {
         return targets.keySet();
     }
 
@@ -132,7 +137,7 @@ public final class Plan {
     }
 
     /** Returns the place of an argument of an action, or null if the disjunct has no argument of this name. */
-    public Target target(String action, String argument) {
+    public @Nullable Target target(@Nullable String action, String argument) {
         return targets(action).get(argument);
     }
 
@@ -145,7 +150,7 @@ public final class Plan {
     }
 
     /** Returns the names that an event's arguments may have. */
-    public List<String> arguments(String action) {
+    public List<String> arguments(@Nullable String action) {
         return new ArrayList<>(targets(action).keySet());
     }
 
@@ -154,7 +159,7 @@ public final class Plan {
      *
      * @param logged the names of those that are known
      */
-    public List<String> open(String action, Collection<String> logged) {
+    public List<String> open(@Nullable String action, Collection<String> logged) {
         Map<String, Target> all = targets(action);
         Set<Bound> known = new HashSet<>();
         logged.forEach(name -> {
@@ -172,9 +177,9 @@ public final class Plan {
     }
 
     /** Returns the places of the arguments that an event of this name may give. */
-    Map<String, Target> targets(String action) {
+    Map<String, Target> targets(@Nullable String action) {
         Map<String, Target> own = targets.get(action);
-        return own != null ? own : targets.get(null);
+        return own != null ? own : Objects.requireNonNull(targets.get(null));
     }
 
     private Map<String, Target> places(List<Map.Entry<Call, Integer>> calls) {
@@ -209,7 +214,7 @@ public final class Plan {
                 if (node instanceof Call outer) {
                     List<Bound> formals = outer.operator().parameters();
                     for (int j = 0; j < formals.size(); j++) {
-                        if (formals.get(j) == symbol) {
+                        if (formals.get(j).equals(symbol)) {
                             return target(outer.site().arguments().get(j), i);
                         }
                     }

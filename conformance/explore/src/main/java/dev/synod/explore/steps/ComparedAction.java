@@ -76,7 +76,8 @@ final class ComparedAction {
             @Override
             public void body(ActionInstance instance) {
                 // The guards before the call have been tested.
-                if (instance.conjuncts().stream().skip(1).allMatch(guard -> evaluator.holds(guard.expr(), guard.context(), state, unknown))) {
+                if (instance.conjuncts().stream().skip(1)
+                        .allMatch(guard -> evaluator.holds(guard.expr(), guard.context(), state, unknown))) {
                     found.accept(parameters.stream().map(each -> evaluator.value(each, instance.context(), state, unknown).settled())
                             .toList(), instance.with(List.of(new Item(body, instance.context()))));
                 }

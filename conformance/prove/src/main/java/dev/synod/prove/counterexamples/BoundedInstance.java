@@ -80,8 +80,8 @@ final class BoundedInstance {
         }
         Overrides overrides = new Overrides(overridden, constants.keySet().stream().map(Overrides.Name::of)
                 .filter(name -> !overridden.containsKey(name)).collect(Collectors.toSet()));
-        Engine engine = attempt("the specification with these constants",
-                () -> ModelLoader.ofPlain(source.resolve(List.of("Integers"), definitions.toString(), overrides), constants, "null").engine());
+        Engine engine = attempt("the specification with these constants", () -> ModelLoader.ofPlain(
+                source.resolve(List.of("Integers"), definitions.toString(), overrides), constants, "null").engine());
         model = attempt("the specification", () -> Model.of(engine, behaviour.apply(engine)));
         evaluator = new ModelEvaluator(model);
         Set<String> strings = new HashSet<>();

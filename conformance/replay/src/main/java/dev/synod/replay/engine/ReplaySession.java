@@ -9,11 +9,13 @@ import dev.synod.replay.SpecChecker;
 import dev.synod.replay.StateChanges;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.explanation.Explainer;
+import dev.synod.replay.engine.search.Assignment;
 import dev.synod.replay.engine.search.EventReader;
 import dev.synod.replay.engine.search.InitialStates;
 import dev.synod.replay.engine.search.Miss;
 import dev.synod.replay.engine.search.PropertyTracker;
 import dev.synod.replay.engine.search.ReducedStates;
+import dev.synod.replay.engine.search.TraceEnd;
 import dev.synod.replay.engine.search.TraceSearch;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.Encoding;
@@ -38,7 +40,7 @@ import java.util.Set;
  * are none.
  */
 public final class ReplaySession implements SpecChecker.Session {
-    private final TraceSearch.Assignment assignment;
+    private final Assignment assignment;
     private final LoadedSpecification specification;
     private final String trace;
     private final TraceHeader header;
@@ -50,11 +52,11 @@ public final class ReplaySession implements SpecChecker.Session {
     private StateDifference difference;
 
     /** @param trace what errors call it */
-    ReplaySession(TraceSearch.Assignment assignment, String trace, TraceHeader header) {
+    ReplaySession(Assignment assignment, String trace, TraceHeader header) {
         this(assignment, trace, header, new TraceSearch(assignment, trace, header));
     }
 
-    private ReplaySession(TraceSearch.Assignment assignment, String trace, TraceHeader header, TraceSearch search) {
+    private ReplaySession(Assignment assignment, String trace, TraceHeader header, TraceSearch search) {
         this.assignment = assignment;
         this.specification = assignment.specification();
         this.trace = trace;
@@ -201,7 +203,7 @@ public final class ReplaySession implements SpecChecker.Session {
 
     @Override
     public Verdict quiet(long events, long line) {
-        TraceSearch.Rest rest = search.rest();
+        TraceEnd.Rest rest = search.rest();
         if (rest.undecided() != null) {
             return new Verdict.Unknown("the run is said to have ended because nothing more could happen, and whether anything can "
                     + "is not known: " + rest.undecided(), search.reader().unobserved());

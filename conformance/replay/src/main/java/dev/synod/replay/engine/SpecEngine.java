@@ -11,8 +11,8 @@ import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.analysis.Independence;
 import dev.synod.replay.engine.analysis.Property;
 import dev.synod.replay.engine.analysis.Separability;
+import dev.synod.replay.engine.search.Assignment;
 import dev.synod.replay.engine.search.SecondJudge;
-import dev.synod.replay.engine.search.TraceSearch;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.MappedNames;
 import dev.synod.replay.engine.specification.SpecLoader;
@@ -182,7 +182,7 @@ public final class SpecEngine implements SpecChecker {
     private Session session(String trace, TraceHeader header, Independence independence, Footprints footprints) {
         questionsBefore = specification.questions();
         specification.values().forgetNamesakes();
-        return new ReplaySession(new TraceSearch.Assignment(specification, limits, properties, places,
+        return new ReplaySession(new Assignment(specification, limits, properties, places,
                 new SecondJudge(specification, second), independence, footprints), trace, header);
     }
 

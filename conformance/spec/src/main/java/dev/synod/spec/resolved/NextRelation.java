@@ -241,7 +241,8 @@ public final class NextRelation {
 
     private boolean isUndivided(Expr expr, List<Node> path, Predicate<Definition> ends) {
         Call call = defined(expr, path);
-        return expr.level().atMost(Level.STATE) || call != null && (ends.test(call.operator()) || !isWanted(expr, path) && !onlyCalls(expr));
+        return expr.level().atMost(Level.STATE)
+                || call != null && (ends.test(call.operator()) || !isWanted(expr, path) && !onlyCalls(expr));
     }
 
     /** Returns the call at the end of a path if an expression is its whole definition; else null. */

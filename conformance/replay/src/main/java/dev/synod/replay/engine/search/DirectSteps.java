@@ -83,7 +83,7 @@ final class DirectSteps {
             }
         }
         specification.countQuestion();
-        specification.evaluator().enumerate(action, arguments, from, next, collect);
+        specification.steps().successors(action, arguments, from, next, collect);
         return found == null ? null : new State(found);
     }
 

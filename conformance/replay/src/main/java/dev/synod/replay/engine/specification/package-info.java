@@ -1,6 +1,6 @@
 /**
- * One specification in the engine. {@code SpecLoader} loads it with the constants of a trace, {@code NextRelation} takes its
- * next-state relation apart, and {@code LoadedSpecification} is what all others stand on. Begin there.
+ * The engine's model as trace validation needs it. {@code SpecLoader} loads it with the constants of a trace, and
+ * {@code LoadedSpecification} keeps it from one trace to the next.
  */
 @API(status = API.Status.INTERNAL)
 package dev.synod.replay.engine.specification;

@@ -1,0 +1,67 @@
+package dev.synod.cli;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.model.Actions;
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.value.Atoms;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.NextRelation;
+import dev.synod.spec.resolved.ResolvedSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Loading a specification, dividing its next-state relation and generating its states each exist once. */
+@AnalyzeClasses(packages = "dev.synod", importOptions = {ImportOption.DoNotIncludeTests.class, FloorsTest.OwnClasses.class})
+@ArchTag("sweep")
+class OneModelTest {
+    @ArchTest
+    static final ArchRule ONE_LOADER = noClasses().that().doNotBelongToAnyOf(ModelLoader.class)
+            .should().accessTargetWhere(member(Engine.class, "<init>"));
+
+    @ArchTest
+    static final ArchRule ONE_DIVISION = noClasses().that().doNotBelongToAnyOf(Actions.class)
+            .should().accessTargetWhere(member(NextRelation.class, "divide", "divideTo"));
+
+    @ArchTest
+    static final ArchRule ONE_SOURCE_OF_STATES = noClasses().that().resideOutsideOfPackage("dev.synod.engine.model")
+            .and().doNotBelongToAnyOf(Evaluator.class)
+            .should().accessTargetWhere(member(Evaluator.class, "initialStates", "nextStates", "enumerate"));
+
+    @ArchTest
+    static final ArchRule THE_PROVER_NEEDS_NO_TRACES = noClasses().that().resideInAPackage("dev.synod.prove..")
+            .should().dependOnClassesThat().resideInAPackage("dev.synod.replay..");
+
+    private static DescribedPredicate<JavaAccess<?>> member(Class<?> owner, String... names) {
+        return DescribedPredicate.describe(owner.getSimpleName() + "." + String.join(" or ", names),
+                access -> access.getTargetOwner().isEquivalentTo(owner) && List.of(names).contains(access.getTarget().getName()));
+    }
+
+    /** A tool with its own copies. */
+    static final class Seeded {
+        boolean steps(ResolvedSpec spec, Expr next) {
+            Engine engine = new Engine(spec, Map.of(), new Atoms(List.of()), definition -> null);
+            return NextRelation.divide(next, "Next", null, Set.of()).isEmpty()
+                    || new Evaluator(engine).nextStates(List.of(), engine.unknown(), engine.unknown(), state -> true);
+        }
+    }
+
+    @ArchTest
+    static void eachRuleFindsASecondCopy(JavaClasses ignored) {
+        JavaClasses seeded = new ClassFileImporter().importClasses(Seeded.class);
+        assertThat(List.of(ONE_LOADER, ONE_DIVISION, ONE_SOURCE_OF_STATES)).allMatch(rule -> rule.evaluate(seeded).hasViolation());
+    }
+}
