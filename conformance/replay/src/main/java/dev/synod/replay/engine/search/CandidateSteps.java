@@ -89,6 +89,7 @@ final class CandidateSteps {
         return known.symmetric ? symmetry.coarser(states, event) : states;
     }
 
+    @SuppressWarnings("ReferenceEquality") // The same object means that no symmetry was found.
     ReducedStates step(DecodedEvent decoded, ReducedStates before, long line) {
         if (isWorthALook(before)) {
             ReducedStates from = coarser(before, decoded.event());
@@ -118,6 +119,7 @@ final class CandidateSteps {
     }
 
     /** Returns the candidates and what hidden actions make of them while the variables of the header stay as they are. */
+    @SuppressWarnings("ReferenceEquality")
     HiddenSteps.Reached behindHiddenSteps(DecodedEvent decoded, long line) {
         TraceEvent event = decoded.event();
         successors.beginCounting();

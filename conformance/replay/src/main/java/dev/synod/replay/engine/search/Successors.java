@@ -78,12 +78,12 @@ public final class Successors {
     private final Evaluator evaluator;
     private final long most;
     private final SecondJudge second;
-    private final CoveragePoints places;
-    private final Independence independence;
+    private final @Nullable CoveragePoints places;
+    private final @Nullable Independence independence;
     private long choices;
 
-    public Successors(LoadedSpecification specification, ReplayLimits limits, SecondJudge second, CoveragePoints places,
-            Independence independence) {
+    public Successors(LoadedSpecification specification, ReplayLimits limits, SecondJudge second, @Nullable CoveragePoints places,
+            @Nullable Independence independence) {
         this.specification = specification;
         this.evaluator = specification.evaluator();
         this.most = limits.choices();
