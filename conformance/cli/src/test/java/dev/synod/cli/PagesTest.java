@@ -1,8 +1,12 @@
 package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
+import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.runtime.Algorithms;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,13 +21,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The links between the project's pages. */
+/** The links between the project's pages, and what the pages must and must not name. */
 class PagesTest {
 
     private static final Path ROOT = Path.of("../..");
     private static final Pattern LISTING = Pattern.compile("^```.*?^```", Pattern.MULTILINE | Pattern.DOTALL);
     private static final Pattern LINK = Pattern.compile("\\[[^\\[\\]]*]\\((?!\\w+:)(([^)\\s#]*)(?:#([^)\\s]*))?)\\)");
     private static final Pattern HEADING = Pattern.compile("^#+ (.*)$", Pattern.MULTILINE);
+    private static final Pattern COMMIT = Pattern.compile("\\b(?=\\d*[a-f])(?=[a-f]*\\d)[0-9a-f]{7,40}\\b");
     /** Folders without pages of ours. */
     private static final Set<String> PASSED_OVER = Set.of("target", ".git", "node_modules");
 
@@ -54,7 +59,33 @@ class PagesTest {
                 .allSatisfy(page -> assertThat(index).contains("](" + page.getFileName() + ")"));
     }
 
+    /** The commits in tlc-faults.md are TLC's own. */
+    @Test
+    void onlyUpgradingNamesCommits() throws IOException {
+        List<Path> pages = new ArrayList<>(pages(ROOT.resolve("conformance/docs")));
+        pages.addAll(List.of(ROOT.resolve("README.md"), ROOT.resolve("CONTRIBUTING.md"), ROOT.resolve("CHANGELOG.md")));
+
+        assertThat(pages).filteredOn(PagesTest::namesACommit).extracting(page -> page.getFileName().toString())
+                .containsExactlyInAnyOrder("upgrading.md", "tlc-faults.md");
+    }
+
+    private static boolean namesACommit(Path page) {
+        return COMMIT.matcher(LINK.matcher(contentOf(page.toFile(), StandardCharsets.UTF_8)).replaceAll("")).find();
+    }
+
+    @Test
+    void theManualNamesEveryPolicyThatCanBeChosen() throws IOException {
+        String page = Files.readString(ROOT.resolve("conformance/docs/simulation.md"));
+
+        assertThat(Algorithms.all().stream().map(AlgorithmProvider::policies).filter(policies -> policies.size() > 1).flatMap(List::stream))
+                .contains("backoff").allSatisfy(policy -> assertThat(page).contains("`" + policy + "`"));
+    }
+
     static List<Path> pages(Path folder) throws IOException {
+        return files(folder, ".md");
+    }
+
+    static List<Path> files(Path folder, String ending) throws IOException {
         List<Path> pages = new ArrayList<>();
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
             @Override
@@ -65,7 +96,7 @@ class PagesTest {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (file.toString().endsWith(".md")) {
+                if (file.toString().endsWith(ending)) {
                     pages.add(file);
                 }
                 return FileVisitResult.CONTINUE;
@@ -89,7 +120,7 @@ class PagesTest {
         return broken;
     }
 
-    private static String prose(Path page) throws IOException {
+    static String prose(Path page) throws IOException {
         return LISTING.matcher(Files.readString(page)).replaceAll("");
     }
 

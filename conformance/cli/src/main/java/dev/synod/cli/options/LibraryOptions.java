@@ -17,8 +17,8 @@ public final class LibraryOptions {
     private List<Path> library = new ArrayList<>();
 
     @Option(names = "--allow-java", paramLabel = "MODULE",
-            description = "Allow this module's Java operators to have side effects, such as starting programs or writing files "
-                    + "(IOUtils). Repeatable.")
+            description = "Allow the Java operators of this module from --library to have side effects, such as starting programs or "
+                    + "writing files. Repeatable.")
     private Set<String> java = new LinkedHashSet<>();
 
     /** Returns the folders and jars with modules and classes, in the order given. */

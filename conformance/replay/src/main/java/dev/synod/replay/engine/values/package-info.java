@@ -1,6 +1,6 @@
 /**
- * TLC's values: how they are compared, shown, changed, written for a trace and kept. Begin with {@code TraceValues} and
- * {@code Membership}. Nothing here knows of specifications.
+ * The engine's values in trace validation: conversion from and to the values of a trace, partial values, updates, and sets of states.
+ * Begin with {@code TraceValues}.
  */
 @API(status = API.Status.INTERNAL)
 package dev.synod.replay.engine.values;
