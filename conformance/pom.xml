@@ -15,8 +15,8 @@
   <modules>
     <module>bom</module>
     <module>trace</module>
-    <module>tlc</module>
     <module>spec</module>
+    <module>tlc</module>
     <module>engine</module>
     <module>evaluate</module>
     <module>replay</module>

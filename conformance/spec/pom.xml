@@ -12,7 +12,7 @@
   <name>Synod :: Conformance :: Specifications</name>
   <description>Reads TLA+ modules into records, and prints these as TLA+.</description>
   <dependencies>
-    <dependency><groupId>dev.synod</groupId><artifactId>synod-tlc</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-files</artifactId></dependency>
     <dependency><groupId>${tla2tools.groupId}</groupId><artifactId>${tla2tools.artifactId}</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

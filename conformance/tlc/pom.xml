@@ -16,6 +16,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-files</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId></dependency>
     <dependency><groupId>${tla2tools.groupId}</groupId><artifactId>${tla2tools.artifactId}</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- Puts the repairs of TLC's faults into its classes. -->

@@ -2,9 +2,9 @@ package dev.synod.bridge;
 
 import dev.synod.engine.library.Library;
 import dev.synod.engine.value.Atoms;
+import dev.synod.spec.library.BundledModules;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.library.BundledModules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

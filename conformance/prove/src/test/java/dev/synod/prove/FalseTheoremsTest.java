@@ -3,7 +3,7 @@ package dev.synod.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.language.ProofChecker;
-import dev.synod.tlc.library.BundledModules;
+import dev.synod.spec.library.BundledModules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

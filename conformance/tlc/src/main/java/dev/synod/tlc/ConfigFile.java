@@ -1,8 +1,8 @@
 package dev.synod.tlc;
 
-import dev.synod.tlc.config.ConfigParser;
-import dev.synod.tlc.config.SourceText;
-import dev.synod.tlc.config.Statements;
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.SourceText;
+import dev.synod.spec.config.Statements;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

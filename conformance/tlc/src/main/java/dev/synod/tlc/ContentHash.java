@@ -10,6 +10,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -83,31 +86,44 @@ public final class ContentHash {
      */
     public static String ofClasses(Path source, Predicate<String> wanted) {
         ContentHash hash = new ContentHash();
+        read(source, wanted, hash::add);
+        return hash.hex();
+    }
+
+    /** Hashes some of the files in several jars or folders, with the same result as if they were in one. */
+    static String ofAll(List<Path> sources, Predicate<String> wanted) {
+        Map<String, byte[]> files = new TreeMap<>();
+        sources.stream().distinct().forEach(source -> read(source, wanted, files::put));
+        ContentHash hash = new ContentHash();
+        files.forEach(hash::add);
+        return hash.hex();
+    }
+
+    private static void read(Path source, Predicate<String> wanted, BiConsumer<String, byte[]> each) {
         try {
             if (Files.isDirectory(source)) {
-                addFolder(hash, source, wanted);
+                readFolder(source, wanted, each);
             } else {
-                addJar(hash, source, wanted);
+                readJar(source, wanted, each);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return hash.hex();
     }
 
-    private static void addFolder(ContentHash hash, Path folder, Predicate<String> wanted) throws IOException {
+    private static void readFolder(Path folder, Predicate<String> wanted, BiConsumer<String, byte[]> each) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             List<Path> sorted = files.filter(Files::isRegularFile).sorted().toList();
             for (Path file : sorted) {
                 String name = folder.relativize(file).toString().replace(file.getFileSystem().getSeparator(), "/");
                 if (wanted.test(name)) {
-                    hash.add(name, Files.readAllBytes(file));
+                    each.accept(name, Files.readAllBytes(file));
                 }
             }
         }
     }
 
-    private static void addJar(ContentHash hash, Path jar, Predicate<String> wanted) throws IOException {
+    private static void readJar(Path jar, Predicate<String> wanted, BiConsumer<String, byte[]> each) throws IOException {
         try (JarFile file = new JarFile(jar.toFile())) {
             List<JarEntry> entries = file.stream()
                     .filter(entry -> !entry.isDirectory())
@@ -116,7 +132,7 @@ public final class ContentHash {
                     .toList();
             for (JarEntry entry : entries) {
                 try (InputStream in = file.getInputStream(entry)) {
-                    hash.add(entry.getName(), in.readAllBytes());
+                    each.accept(entry.getName(), in.readAllBytes());
                 }
             }
         }

@@ -12,9 +12,11 @@ import java.util.Set;
 public final class KitFingerprint {
 
     private static final class Holder {
-        private static final Path SOURCE = TlaTools.codeSource(KitFingerprint.class);
-        private static final String VALUE = ContentHash.ofClasses(SOURCE,
-                name -> name.startsWith("dev/synod/tlc/") || name.startsWith("tlc2/value/impl/RepairedValues")
+        private static final List<Path> SOURCES = List.of(TlaTools.codeSource(KitFingerprint.class),
+                TlaTools.codeSource(Configuration.class));
+        private static final String VALUE = ContentHash.ofAll(SOURCES,
+                name -> name.startsWith("dev/synod/tlc/") || name.startsWith("dev/synod/spec/")
+                        || name.startsWith("tlc2/value/impl/RepairedValues")
                         || name.startsWith("tlc2/value/impl/Internals") || name.startsWith("tlc2/tool/repair/")
                         || name.startsWith("tlc2/tool/extension/")
                         || name.startsWith("tlc2/tool/liveness/RepairedLiveness") || name.startsWith("tlc2/tool/liveness/FairBehaviors"));

@@ -1,7 +1,7 @@
 package dev.synod.tlc;
 
-import dev.synod.tlc.config.SourceText;
-import dev.synod.tlc.library.BundledModules;
+import dev.synod.spec.config.SourceText;
+import dev.synod.spec.library.BundledModules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

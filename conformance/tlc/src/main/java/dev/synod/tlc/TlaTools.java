@@ -2,7 +2,7 @@ package dev.synod.tlc;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import dev.synod.files.OutputFile;
-import dev.synod.tlc.library.BundledModules;
+import dev.synod.spec.library.BundledModules;
 import dev.synod.tlc.repair.Repairs;
 import dev.synod.tlc.repair.StableJar;
 import dev.synod.tlc.repair.TlcFault;

@@ -1,6 +1,6 @@
 package tlc2.tool.extension;
 
-import dev.synod.tlc.config.SourceText;
+import dev.synod.spec.config.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

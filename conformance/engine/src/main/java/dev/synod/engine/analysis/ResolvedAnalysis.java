@@ -1,10 +1,10 @@
 package dev.synod.engine.analysis;
 
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.spec.analysis.ModelAnalysis;
+import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
-import dev.synod.tlc.analysis.ModelAnalysis;
-import dev.synod.tlc.analysis.ModelFacts;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;

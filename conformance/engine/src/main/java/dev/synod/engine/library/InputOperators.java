@@ -14,7 +14,7 @@ import dev.synod.engine.value.LazyFunction;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
-import dev.synod.tlc.config.SourceText;
+import dev.synod.spec.config.SourceText;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.InvalidPathException;

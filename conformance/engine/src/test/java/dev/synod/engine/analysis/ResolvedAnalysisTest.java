@@ -2,11 +2,11 @@ package dev.synod.engine.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.spec.analysis.ModelAnalysis;
+import dev.synod.spec.analysis.ModelFacts;
+import dev.synod.spec.analysis.ReductionTest;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
-import dev.synod.tlc.analysis.ModelAnalysis;
-import dev.synod.tlc.analysis.ModelFacts;
-import dev.synod.tlc.analysis.ReductionTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

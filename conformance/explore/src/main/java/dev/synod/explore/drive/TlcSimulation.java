@@ -1,15 +1,15 @@
 package dev.synod.explore.drive;
 
 import dev.synod.files.OutputFile;
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.Problem;
+import dev.synod.spec.config.SourceText;
+import dev.synod.spec.config.Statements;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.config.ConfigParser;
-import dev.synod.tlc.config.Problem;
-import dev.synod.tlc.config.SourceText;
-import dev.synod.tlc.config.Statements;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

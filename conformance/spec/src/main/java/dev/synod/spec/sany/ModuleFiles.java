@@ -1,9 +1,9 @@
 package dev.synod.spec.sany;
 
 import dev.synod.files.OutputFile;
+import dev.synod.spec.library.BundledModules;
+import dev.synod.spec.source.ModuleText;
 import dev.synod.tlc.Folders;
-import dev.synod.tlc.library.BundledModules;
-import dev.synod.tlc.source.ModuleText;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;

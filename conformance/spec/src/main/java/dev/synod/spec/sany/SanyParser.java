@@ -1,6 +1,6 @@
 package dev.synod.spec.sany;
 
-import dev.synod.tlc.library.BundledModules;
+import dev.synod.spec.library.BundledModules;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;

@@ -2,6 +2,7 @@ package dev.synod.tlc.check;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.synod.files.OutputFile;
+import dev.synod.spec.analysis.ModelAnalysis;
 import dev.synod.tlc.Checkpoints;
 import dev.synod.tlc.Distribution;
 import dev.synod.tlc.ModelRun;
@@ -9,7 +10,6 @@ import dev.synod.tlc.Search;
 import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.analysis.ModelAnalysis;
 import dev.synod.tlc.graph.StateGraph;
 import dev.synod.tlc.graph.SvgDrawing;
 import dev.synod.tlc.manifest.ExpectedResult;

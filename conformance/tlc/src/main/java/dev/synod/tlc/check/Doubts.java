@@ -1,7 +1,7 @@
 package dev.synod.tlc.check;
 
-import dev.synod.tlc.config.ConfigParser;
-import dev.synod.tlc.config.Statements;
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.Statements;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.analysis.ModelAnalysis;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaTools;
-import dev.synod.tlc.analysis.ModelAnalysis;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.config.SourceText;
+import dev.synod.spec.source.ModuleText;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.config.SourceText;
 import dev.synod.tlc.manifest.Model;
-import dev.synod.tlc.source.ModuleText;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;

@@ -1,8 +1,8 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
-import dev.synod.tlc.config.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.analysis.ModelFacts;
+import dev.synod.spec.analysis.ReductionTest;
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.Statements;
 import dev.synod.tlc.Configuration.Keyword;
-import dev.synod.tlc.analysis.ModelFacts;
-import dev.synod.tlc.analysis.ReductionTest;
-import dev.synod.tlc.config.ConfigParser;
-import dev.synod.tlc.config.Statements;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import java.time.Duration;

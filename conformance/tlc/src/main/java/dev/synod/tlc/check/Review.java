@@ -1,10 +1,10 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.analysis.ModelAnalysis;
+import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.analysis.ModelAnalysis;
-import dev.synod.tlc.analysis.ModelFacts;
 import dev.synod.tlc.manifest.Model;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.config.SourceText;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.synod.tlc.check;
 
 import dev.synod.tlc.ContentHash;
-import dev.synod.tlc.config.UserCache;
+import dev.synod.tlc.cache.UserCache;
 import dev.synod.tlc.manifest.Model;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.synod.tlc.manifest;
 
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.Statements;
+import dev.synod.spec.config.Token;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.config.ConfigParser;
-import dev.synod.tlc.config.Statements;
-import dev.synod.tlc.config.Token;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;

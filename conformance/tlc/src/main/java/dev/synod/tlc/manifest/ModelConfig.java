@@ -1,9 +1,9 @@
 package dev.synod.tlc.manifest;
 
 import dev.synod.files.OutputFile;
+import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.config.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package dev.synod.tlc.manifest;
 
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.config.ConfigParser;
-import dev.synod.tlc.config.SourceText;
-import dev.synod.tlc.config.UserCache;
+import dev.synod.tlc.cache.UserCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemLoopException;

@@ -1,9 +1,9 @@
 package dev.synod.tlc.manifest;
 
+import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.config.SourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.SourceText;
+import dev.synod.spec.config.Statements;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.TlaTools;
-import dev.synod.tlc.config.ConfigParser;
-import dev.synod.tlc.config.SourceText;
-import dev.synod.tlc.config.Statements;
 import dev.synod.tlc.output.ToolFeatures;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.RunDetails;

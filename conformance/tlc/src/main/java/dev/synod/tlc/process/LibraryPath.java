@@ -1,7 +1,7 @@
 package dev.synod.tlc.process;
 
+import dev.synod.spec.library.BundledModules;
 import dev.synod.tlc.TlaTools;
-import dev.synod.tlc.library.BundledModules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

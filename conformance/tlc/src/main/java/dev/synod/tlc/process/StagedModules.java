@@ -1,15 +1,15 @@
 package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
+import dev.synod.spec.config.SourceText;
+import dev.synod.spec.library.BundledModules;
+import dev.synod.spec.source.ModuleText;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaTools;
-import dev.synod.tlc.config.SourceText;
-import dev.synod.tlc.library.BundledModules;
 import dev.synod.tlc.output.ToolFeatures;
 import dev.synod.tlc.result.CheckResult;
-import dev.synod.tlc.source.ModuleText;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

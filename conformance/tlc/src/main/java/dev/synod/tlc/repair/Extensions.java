@@ -31,7 +31,7 @@ final class Extensions {
 
     /** Returns the top-level classes of ours that the edited classes call, as named in a class file. */
     static List<String> classes() {
-        return Stream.concat(CLASSES.stream().map(OURS::concat), Stream.of("dev/synod/tlc/config/SourceText")).toList();
+        return Stream.concat(CLASSES.stream().map(OURS::concat), Stream.of("dev/synod/spec/config/SourceText")).toList();
     }
 
     static List<Change> changes() {

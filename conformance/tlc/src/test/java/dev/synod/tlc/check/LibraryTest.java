@@ -2,8 +2,8 @@ package dev.synod.tlc.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.spec.library.BundledModules;
 import dev.synod.tlc.TlaTools;
-import dev.synod.tlc.library.BundledModules;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

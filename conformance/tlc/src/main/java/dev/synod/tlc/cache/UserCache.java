@@ -1,4 +1,4 @@
-package dev.synod.tlc.config;
+package dev.synod.tlc.cache;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;

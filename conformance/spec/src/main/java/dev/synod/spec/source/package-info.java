@@ -1,5 +1,5 @@
 /** Rewrites the text of modules so that the bundled parser can read it. */
 @API(status = API.Status.INTERNAL)
-package dev.synod.tlc.source;
+package dev.synod.spec.source;
 
 import org.apiguardian.api.API;

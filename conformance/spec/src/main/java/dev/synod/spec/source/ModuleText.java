@@ -1,7 +1,7 @@
-package dev.synod.tlc.source;
+package dev.synod.spec.source;
 
+import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.TlaSource;
-import dev.synod.tlc.config.SourceText;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;

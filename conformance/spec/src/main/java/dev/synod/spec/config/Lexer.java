@@ -1,4 +1,4 @@
-package dev.synod.tlc.config;
+package dev.synod.spec.config;
 
 import java.util.ArrayList;
 import java.util.List;

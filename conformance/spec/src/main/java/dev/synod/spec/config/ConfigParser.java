@@ -1,7 +1,7 @@
-package dev.synod.tlc.config;
+package dev.synod.spec.config;
 
-import dev.synod.tlc.config.Statements.Assignment;
-import dev.synod.tlc.config.Statements.Section;
+import dev.synod.spec.config.Statements.Assignment;
+import dev.synod.spec.config.Statements.Section;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

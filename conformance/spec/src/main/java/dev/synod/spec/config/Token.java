@@ -1,4 +1,4 @@
-package dev.synod.tlc.config;
+package dev.synod.spec.config;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -14,7 +14,6 @@ class SharedModulesTest {
     @Test
     void areInTheFolderBesideTheSpecificationsOwnAndComeLast(@TempDir Path specs) throws IOException {
         Path module = Files.createDirectory(specs.resolve("lock")).resolve("Lock.tla");
-        Path config = Files.writeString(module.resolveSibling("Lock.cfg"), "");
         Files.writeString(module, "");
         assertThat(SharedModules.library(module, List.of(specs))).containsExactly(specs);
 
@@ -25,7 +24,6 @@ class SharedModulesTest {
         assertThat(SharedModules.library(module, List.of())).containsExactly(shared);
         assertThat(SharedModules.library(module, List.of(specs))).containsExactly(specs, shared);
         assertThat(SharedModules.library(module, List.of(shared, specs))).containsExactly(shared, specs);
-        assertThat(ModelRun.of(module, config).build().library()).containsExactly(shared);
     }
 
     @Test

@@ -1,9 +1,9 @@
 package dev.synod.tlc;
 
-import dev.synod.tlc.config.ConfigParser;
-import dev.synod.tlc.config.SourceText;
-import dev.synod.tlc.config.Statements;
-import dev.synod.tlc.config.Token;
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.SourceText;
+import dev.synod.spec.config.Statements;
+import dev.synod.spec.config.Token;
 import dev.synod.tlc.result.TlaValue;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.synod.tlc.library;
+package dev.synod.spec.library;
 
 import java.io.IOException;
 import java.io.InputStream;

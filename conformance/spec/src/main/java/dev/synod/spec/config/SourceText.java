@@ -1,4 +1,4 @@
-package dev.synod.tlc.config;
+package dev.synod.spec.config;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package dev.synod.tlc.analysis;
+package dev.synod.spec.analysis;
 
 import dev.synod.tlc.Configuration;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.synod.tlc.analysis;
+package dev.synod.spec.analysis;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -1,4 +1,4 @@
-package dev.synod.tlc.source;
+package dev.synod.spec.source;
 
 import java.util.ArrayList;
 import java.util.Arrays;

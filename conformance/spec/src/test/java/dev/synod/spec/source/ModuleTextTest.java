@@ -1,4 +1,4 @@
-package dev.synod.tlc.source;
+package dev.synod.spec.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
