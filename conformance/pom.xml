@@ -22,6 +22,9 @@
     <module>replay</module>
     <module>prove</module>
     <module>explore</module>
+    <module>audit</module>
+    <module>bench</module>
+    <module>explore-all</module>
     <module>junit</module>
     <module>case-studies</module>
     <module>report</module>

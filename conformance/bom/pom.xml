@@ -47,6 +47,9 @@
       <dependency><groupId>dev.synod</groupId><artifactId>synod-kv</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-replay</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-prove</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.synod</groupId><artifactId>synod-explorer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.synod</groupId><artifactId>synod-audit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.synod</groupId><artifactId>synod-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-explore</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-report</artifactId><version>${project.version}</version></dependency>

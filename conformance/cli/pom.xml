@@ -15,7 +15,8 @@
     <tests.forks>2</tests.forks>
   </properties>
   <dependencies>
-    <dependency><groupId>dev.synod</groupId><artifactId>synod-explore</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-audit</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-bench</artifactId></dependency>
     <!-- With it comes Z3 for all systems, 65 MB: whoever has the jar can prove, and need install nothing. -->
     <dependency><groupId>dev.synod</groupId><artifactId>synod-prove</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-report</artifactId></dependency>

@@ -15,7 +15,7 @@
     <tests.forks>2</tests.forks>
   </properties>
   <dependencies>
-    <dependency><groupId>dev.synod</groupId><artifactId>synod-explore</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-audit</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-report</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-prove</artifactId></dependency>
     <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId></dependency>

@@ -8,20 +8,16 @@
     <artifactId>synod-conformance</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>synod-explore</artifactId>
-  <name>Synod :: Conformance :: Explore</name>
+  <artifactId>synod-explorer</artifactId>
+  <name>Synod :: Conformance :: Explorer</name>
   <description>Compares machines in Java with their TLA+ specifications, state by state.</description>
   <properties>
     <tests.forks>2</tests.forks>
-    <!-- Runs EveryAlgorithmTest last. It uses both cores, so none is idle at the end. -->
-    <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-replay</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-runtime</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-recordings</artifactId></dependency>
-    <!-- Mutates the classes of machines and of labs. Users of the Maven plugin and of JUnit need not download it. -->
-    <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><optional>true</optional></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-algorithms</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-algorithms</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -30,17 +26,19 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <properties>
-            <!-- EveryAlgorithmTest alone asks to run side by side, as many algorithms at a time as there are cores. -->
-            <configurationParameters>
-              junit.jupiter.execution.parallel.enabled = true
-              junit.jupiter.execution.parallel.mode.default = same_thread
-              junit.jupiter.execution.parallel.config.strategy = dynamic
-            </configurationParameters>
-          </properties>
-        </configuration>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Two small algorithms, which the audit's tests use too. -->
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <includes>
+                <include>**/Spread*</include>
+                <include>**/Tally*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

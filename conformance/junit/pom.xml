@@ -12,7 +12,7 @@
   <name>Synod :: Conformance :: JUnit and jqwik</name>
   <description>Checks specifications, programs and planted mistakes in JUnit tests.</description>
   <dependencies>
-    <dependency><groupId>dev.synod</groupId><artifactId>synod-explore</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-explorer</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-engine</artifactId></dependency>
     <!-- Whoever tests brings an engine: Jupiter, jqwik, or both. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>

@@ -13,7 +13,7 @@
   <name>Synod :: Conformance :: Maven plugin</name>
   <description>Checks TLA+ specifications, and traces against them, in a Maven build.</description>
   <dependencies>
-    <dependency><groupId>dev.synod</groupId><artifactId>synod-explore</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-audit</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-prove</artifactId>
       <exclusions><exclusion><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId></exclusion></exclusions>
     </dependency>

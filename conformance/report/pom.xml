@@ -12,7 +12,7 @@
   <name>Synod :: Conformance :: Report</name>
   <description>Makes a page of models, traces, and what they covered.</description>
   <dependencies>
-    <dependency><groupId>dev.synod</groupId><artifactId>synod-explore</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-audit</artifactId></dependency>
     <!-- Becomes part of the page; see PageWriter. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-algorithms</artifactId><scope>test</scope></dependency>

@@ -78,8 +78,14 @@
     <file><source>../../conformance/replay/target/synod-replay-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-replay/${project.version}</outputDirectory></file>
     <file><source>../../conformance/prove/pom.xml</source><outputDirectory>repository/dev/synod/synod-prove/${project.version}</outputDirectory><destName>synod-prove-${project.version}.pom</destName></file>
     <file><source>../../conformance/prove/target/synod-prove-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-prove/${project.version}</outputDirectory></file>
-    <file><source>../../conformance/explore/pom.xml</source><outputDirectory>repository/dev/synod/synod-explore/${project.version}</outputDirectory><destName>synod-explore-${project.version}.pom</destName></file>
-    <file><source>../../conformance/explore/target/synod-explore-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-explore/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/explore/pom.xml</source><outputDirectory>repository/dev/synod/synod-explorer/${project.version}</outputDirectory><destName>synod-explorer-${project.version}.pom</destName></file>
+    <file><source>../../conformance/explore/target/synod-explorer-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-explorer/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/audit/pom.xml</source><outputDirectory>repository/dev/synod/synod-audit/${project.version}</outputDirectory><destName>synod-audit-${project.version}.pom</destName></file>
+    <file><source>../../conformance/audit/target/synod-audit-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-audit/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/bench/pom.xml</source><outputDirectory>repository/dev/synod/synod-bench/${project.version}</outputDirectory><destName>synod-bench-${project.version}.pom</destName></file>
+    <file><source>../../conformance/bench/target/synod-bench-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-bench/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/explore-all/pom.xml</source><outputDirectory>repository/dev/synod/synod-explore/${project.version}</outputDirectory><destName>synod-explore-${project.version}.pom</destName></file>
+    <file><source>../../conformance/explore-all/target/synod-explore-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-explore/${project.version}</outputDirectory></file>
     <file><source>../../conformance/junit/pom.xml</source><outputDirectory>repository/dev/synod/synod-junit/${project.version}</outputDirectory><destName>synod-junit-${project.version}.pom</destName></file>
     <file><source>../../conformance/junit/target/synod-junit-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-junit/${project.version}</outputDirectory></file>
     <file><source>../../conformance/report/pom.xml</source><outputDirectory>repository/dev/synod/synod-report/${project.version}</outputDirectory><destName>synod-report-${project.version}.pom</destName></file>

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.explore.Schedule;
-import dev.synod.explore.audit.Audit;
 import dev.synod.explore.explorer.Exploration.Outcome;
 import dev.synod.explore.explorer.Explorer.RandomWalks;
 import dev.synod.replay.result.Verdict;
@@ -18,8 +17,6 @@ import dev.synod.runtime.values.NodeId;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.check.CheckListener;
-import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.process.Tlc;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
@@ -30,8 +27,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -205,34 +200,6 @@ class SweepTest {
         schedules.stream().filter(s -> s.options().containsKey("graph")).forEach(s -> graphs.add(s.options().get("graph")));
         assertThat(graphs.size()).isGreaterThan(10);
         assertThat(schedules.stream().filter(s -> s.nodes() == 5)).hasSize(25);
-    }
-
-    /** The audit's row, the model that TLC checks and the explorer have the same one number. */
-    @Test
-    @Tag("sweep")
-    void theAuditExaminesTheSweepAsOneModel() throws Exception {
-        Path specs = Spread.specs(folder, "Graph");
-        long states = explorer(new Spread.Provider(), "Graph").tlc(false).run().specStates();
-        Files.writeString(specs.resolve("spread/MCSpread.cfg"), "SPECIFICATION Spec\nCONSTANTS Node = {\"n1\"} Graph = {{}}\n");
-        Files.writeString(specs.resolve("spread/manifest.json"), """
-                {"sources": [], "authors": [], "tags": [], "modules": [{"path": "specs/spread/Spread.tla", "features": [],
-                  "models": [{"path": "specs/spread/MCSpread.cfg", "runtime": "00:10:00", "mode": "exhaustive search",
-                    "result": "success", "distinctStates": 2}]}]}
-                """);
-        Files.writeString(specs.resolve("spread/siblings.json"),
-                "{\"explorer\": {\"distinctStates\": " + states + "}, \"siblings\": []}");
-        CheckSettings settings = new CheckSettings(TlaTools.bundled(), List.of(), false, true, Optional.empty(),
-                OptionalInt.empty(), OptionalInt.empty(), 1, folder.resolve("work"));
-        Audit audit = new Audit(specs, folder.resolve("traces"), settings, folder.resolve("failures")).explored(true);
-
-        Audit.Report report = audit.run(new Spread.Provider(), 200, 1, 100, new CheckListener() {}, line -> { });
-        assertThat(report.rows()).extracting(row -> row.what() + ": " + row.verdict()).contains(
-                "model explorer: ok: success", "200 simulated schedules: ok", "explorer: ok: equal, as pinned");
-        assertThat(report.rows().stream().filter(row -> row.what().equals("model explorer")).findFirst().orElseThrow()
-                .states()).isEqualTo(states);
-        // The default graph is another one: without the instances nobody would notice.
-        Audit.Report wrong = audit.run(Spread.wrongOn(Graphs.connected(4).get(3)), 200, 1, 100, new CheckListener() {}, line -> { });
-        assertThat(wrong.rows()).extracting(Audit.Row::verdict).anyMatch(v -> v.equals("FAILED: different"));
     }
 
     /** Graph by graph, in TLC's evaluator. */
