@@ -289,6 +289,22 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.0</version>
+        <executions>
+          <execution>
+            <!-- Released classes that only forward to their successors, or no longer do anything. -->
+            <id>deprecated-sources</id>
+            <goals><goal>add-source</goal></goals>
+            <configuration>
+              <sources><source>src/main/deprecated</source></sources>
+              <skipAddSourceIfMissing>true</skipAddSourceIfMissing>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.7.0</version>
         <executions>
