@@ -44,7 +44,7 @@ public final class BoundedSpec implements Closeable {
      */
     public BoundedSpec(Path module, List<Path> library, TraceHeader header, SpecBounds bounds, SpecConfiguration configuration,
             ReusedClasses classes) {
-        stepper = SpecCheckers.engine().load(new SpecSource(module, new Library(module, library, Set.of()), header, bounds, configuration),
+        stepper = new SpecEngine(new SpecSource(module, new Library(module, library, Set.of()), header, bounds, configuration),
                 ReplayLimits.DEFAULT, PropertyChoice.NONE, false).stepper(header);
     }
 

@@ -95,7 +95,7 @@ public record ModuleTour(Path module, Path configuration, Specification spec, Tr
         for (SpecBounds bounds : finite.isEmpty() ? List.of(SpecBounds.NONE)
                 : List.of(SpecBounds.NONE, new SpecBounds(finite, List.of()))) {
             try {
-                SpecChecker checker = SpecCheckers.engine().load(new SpecSource(module, new Library(module, List.of(), Set.of()), header,
+                SpecChecker checker = new SpecEngine(new SpecSource(module, new Library(module, List.of(), Set.of()), header,
                         bounds,
                         constants.behaviour), ReplayLimits.DEFAULT, PropertyChoice.NONE, false);
                 return new Search(checker.stepper(header))

@@ -1,5 +1,7 @@
 package dev.synod.replay;
 
+import dev.synod.replay.engine.search.SearchLimits;
+
 /**
  * The limits of the search; when one is reached, the verdict is unknown. Every unknown that a limit caused names its option.
  *
@@ -95,11 +97,11 @@ public record ReplayLimits(int candidates, int choices, int hiddenSteps, int hid
      * @param option its option on the command line, which Maven and JUnit write without hyphens
      */
     public static String limit(String option, long value) {
-        StringBuilder camel = new StringBuilder();
-        for (String word : option.split("-")) {
-            camel.append(camel.isEmpty() ? word : Character.toUpperCase(word.charAt(0)) + word.substring(1));
-        }
-        return "(the limit --" + option + " " + value + "; synod." + camel + " in Maven, " + camel + " in JUnit)";
+        return SearchLimits.limit(option, value);
+    }
+
+    SearchLimits ofSearch() {
+        return new SearchLimits(candidates, choices, hiddenSteps, hiddenReach, symmetryFrom, reduceFrom);
     }
 
     /** @deprecated use the constructor with all components */

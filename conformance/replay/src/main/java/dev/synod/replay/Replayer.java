@@ -685,7 +685,7 @@ public final class Replayer implements Closeable {
         SpecChecker engine = loaded.get(key);
         if (engine == null) {
             watchdog.start();
-            engine = SpecCheckers.engine().load(new SpecSource(file, new Library(file, library, java),
+            engine = new SpecEngine(new SpecSource(file, new Library(file, library, java),
                     header.withSource(laterTlc ? Map.of(SpecChecker.LATER_TLC, Value.of(true)) : Map.of()), SpecBounds.NONE, configuration),
                     limits, examination.properties(), examination.coverage());
             engine.judgedBesides(examination.second());

@@ -1,5 +1,6 @@
 package dev.synod.replay;
 
+import dev.synod.replay.engine.specification.SpecLoader;
 import dev.synod.replay.result.Coverage;
 import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.result.Unlogged;
@@ -19,7 +20,7 @@ import java.util.Map;
  */
 public interface SpecChecker {
     /** The key of a header's source with which choices follow the releases of TLC after the bundled one. */
-    String LATER_TLC = "laterTlc";
+    String LATER_TLC = SpecLoader.LATER_TLC;
 
     /** Returns whether a choice was made since loading that depends on the release of TLC. */
     default boolean dependsOnRelease() {

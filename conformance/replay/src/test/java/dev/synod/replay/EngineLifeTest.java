@@ -3,7 +3,6 @@ package dev.synod.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.synod.replay.engine.SpecEngine;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.PropertyChoice;

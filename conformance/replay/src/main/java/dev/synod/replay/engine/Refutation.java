@@ -21,7 +21,7 @@ import java.util.List;
  * @param second        who else judges each step
  * @param search        the search that refused the event
  */
-record Refutation(LoadedSpecification specification, SecondJudge second, TraceSearch search) {
+public record Refutation(LoadedSpecification specification, SecondJudge second, TraceSearch search) {
     /** The greatest number of states from which the second judge is asked about a refused event. */
     private static final int MOST_ASKED = 100;
 
@@ -31,7 +31,7 @@ record Refutation(LoadedSpecification specification, SecondJudge second, TraceSe
      * @param explain whether to say why. If not, a divergence has no reason
      * @return a divergence; unknown where the evaluators disagree on the event, or one cannot judge it
      */
-    Verdict of(Refused refused, long line, boolean explain) {
+    public Verdict of(Refused refused, long line, boolean explain) {
         if (isDisputed(refused, line)) {
             return new Verdict.Unknown(second.disagreement(divergence(refused, line)), List.of());
         }

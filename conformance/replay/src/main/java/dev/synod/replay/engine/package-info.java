@@ -39,8 +39,8 @@
  * </ul>
  *
  * <p>The floors, each of which knows only those before it: {@code values}, {@code specification}, {@code analysis},
- * {@code search}, {@code explanation}, {@code stepping}, and here the face. {@code SpecEngine} loads a
- * specification and opens traces; a {@code ReplaySession} gives the verdict on one of them.
+ * {@code search}, {@code explanation}, {@code stepping}. None knows {@code dev.synod.replay}, where {@code SpecEngine},
+ * {@code ReplaySession} and {@code EngineStepper} adapt them to the public interfaces.
  */
 @API(status = API.Status.INTERNAL)
 package dev.synod.replay.engine;

@@ -65,7 +65,7 @@ class SeededFaultsTest {
             new Bug("a pattern skips the faulty line", READER + "SkipWatch", "for (JsonNode record : records) {",
                     "for (JsonNode record : List.<JsonNode>of()) {"),
             new Bug("a pattern reads 2.5 as 2", READER + "LogSyntax", "word.cutFrom() != null", "false"),
-            new Bug("CHOOSE follows only the bundled TLC", REPLAY + "engine/SpecEngine",
+            new Bug("CHOOSE follows only the bundled TLC", REPLAY + "SpecEngine",
                     "specification.engine().atoms().release().hasMattered()", "false"),
             new Bug("times pass midnight unnoticed", READER + "TimeSpan", "part - previous > WIDEST_GAP", "false"),
             new Bug("times reorder the lines of one node", READER + "Lanes", "!shuffled && hasOwnOrder(entries)", "false"),

@@ -1,6 +1,5 @@
 package dev.synod.replay.engine.search;
 
-import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.analysis.Independence;
@@ -20,5 +19,5 @@ import org.jspecify.annotations.Nullable;
  * @param footprints   says which hidden actions need not be tried; null where nothing may be left out
  */
 @NullMarked
-public record Assignment(LoadedSpecification specification, ReplayLimits limits, List<Property> properties,
+public record Assignment(LoadedSpecification specification, SearchLimits limits, List<Property> properties,
         @Nullable CoveragePoints places, SecondJudge second, @Nullable Independence independence, @Nullable Footprints footprints) {}

@@ -3,7 +3,6 @@ package dev.synod.replay.engine.search;
 import dev.synod.engine.State;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.StateSet;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Takes an event, and the hidden steps before it, from many states at once. It uses symmetry and partial-order reduction. */
 @NullMarked
 final class CandidateSteps {
-    /** Symmetry is looked for as soon as there are so many times {@link ReplayLimits#symmetryFrom()} next states. */
+    /** Symmetry is looked for as soon as there are so many times {@link SearchLimits#symmetryFrom()} next states. */
     private static final int MANY = 4;
     /** The greatest number of events for which symmetry is not looked for again after none was found. */
     private static final int MAX_WAIT = 64;
@@ -35,7 +34,7 @@ final class CandidateSteps {
     final Map<String, Value> hiddenArguments;
     final boolean allLogged;
     private final Candidates known;
-    private final ReplayLimits limits;
+    private final SearchLimits limits;
     private final TraceHeader header;
     private final EventSteps eventSteps;
     private final HiddenSteps hiddenSteps;

@@ -1,6 +1,5 @@
 package dev.synod.replay.engine.search;
 
-import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.values.StateSet;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +58,7 @@ final class Candidates {
     }
 
     /** Adds the states of a copy that has seen the same events, perhaps in another order. */
-    void join(Candidates other, ReplayLimits limits) {
+    void join(Candidates other, SearchLimits limits) {
         ReducedStates own = states.dissolved(limits.candidates());
         ReducedStates others = other.states.dissolved(limits.candidates());
         lose(other.lost);

@@ -10,7 +10,6 @@ import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.search.Successors.Question;
 import dev.synod.replay.engine.specification.LoadedSpecification;
@@ -34,13 +33,13 @@ public final class HiddenReduction {
     private final Footprints footprints;
     private final EventReader reader;
     private final Successors successors;
-    private final ReplayLimits limits;
+    private final SearchLimits limits;
     private final List<Plan> hidden;
     private final Frontier.Numbers numbers = new Frontier.Numbers();
 
     /** @param hidden the disjuncts whose steps nobody logs */
     public HiddenReduction(LoadedSpecification specification, Footprints footprints, EventReader reader, Successors successors,
-            ReplayLimits limits, List<Plan> hidden) {
+            SearchLimits limits, List<Plan> hidden) {
         this.specification = specification;
         this.footprints = footprints;
         this.reader = reader;

@@ -4,7 +4,6 @@ import dev.synod.engine.State;
 import dev.synod.engine.model.Dependencies;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.InterchangeableValues;
 import dev.synod.replay.engine.values.StateSet;
@@ -23,7 +22,7 @@ import java.util.Map;
  * @param successors    finds the next states
  * @param symmetry      watches over states that count as one
  */
-record HiddenSteps(LoadedSpecification specification, List<Plan> plans, ReplayLimits limits, EventReader reader,
+record HiddenSteps(LoadedSpecification specification, List<Plan> plans, SearchLimits limits, EventReader reader,
         Successors successors, SymmetryWatch symmetry) {
 
     /**

@@ -1,6 +1,5 @@
 package dev.synod.replay.engine.search;
 
-import dev.synod.replay.ReplayLimits;
 import org.jspecify.annotations.NullMarked;
 
 /** Why a search may have missed states. */
@@ -17,18 +16,18 @@ public record Miss(Cause cause, String text) {
     }
 
     /** Returns the reason that there were more states than are kept. */
-    static Miss candidates(String what, ReplayLimits limits) {
-        return new Miss(Cause.CANDIDATES, what + " " + ReplayLimits.limit("candidates", limits.candidates()));
+    static Miss candidates(String what, SearchLimits limits) {
+        return new Miss(Cause.CANDIDATES, what + " " + SearchLimits.limit("candidates", limits.candidates()));
     }
 
     /** Returns the reason that hidden actions lead to more states than are kept. */
-    static Miss hiddenStates(ReplayLimits limits) {
+    static Miss hiddenStates(SearchLimits limits) {
         return candidates("hidden actions lead to more than " + limits.candidates() + " states", limits);
     }
 
     /** Returns the reason that more hidden steps were possible than an option allows. */
     static Miss hiddenSteps(String what, String option, int limit) {
-        return new Miss(Cause.HIDDEN_STEPS, what + " " + ReplayLimits.limit(option, limit));
+        return new Miss(Cause.HIDDEN_STEPS, what + " " + SearchLimits.limit(option, limit));
     }
 
     static Miss other(String text) {

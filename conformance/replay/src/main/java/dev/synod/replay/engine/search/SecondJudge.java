@@ -2,7 +2,6 @@ package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.model.Plan;
-import dev.synod.replay.StepJudge;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.Encoding;
 import dev.synod.replay.result.Attempt;
@@ -18,7 +17,22 @@ import java.util.Map;
  * @param specification the specification to which the steps belong
  * @param judge         the other judge; null for nobody
  */
-public record SecondJudge(LoadedSpecification specification, StepJudge judge) {
+public record SecondJudge(LoadedSpecification specification, Judge judge) {
+
+    /** The questions to the other judge. */
+    public interface Judge {
+        /** Returns whether it is certain that this is no step. */
+        boolean forbids(String action, Map<String, Value> before, Map<String, Value> after);
+
+        /** Returns whether it is certain that there is a step with these arguments to a state with the known values. */
+        boolean allows(String action, Map<String, Value> arguments, Map<String, Value> before, Map<String, Value> known);
+
+        /** Returns what is false in the step that it forbade last, or an empty string. */
+        String reason();
+
+        /** Returns the value of the expression at a position in the step that it allowed last, or an empty string. */
+        String valueAt(String place);
+    }
 
     /** Returns whether there is another judge. */
     public boolean isThere() {
@@ -36,7 +50,7 @@ public record SecondJudge(LoadedSpecification specification, StepJudge judge) {
         }
         Map<String, Value> before = values(from);
         Map<String, Value> after = values(to);
-        if (judge.judge(plan.disjunct().name(), before, after) != StepJudge.Answer.FORBIDDEN) {
+        if (!judge.forbids(plan.disjunct().name(), before, after)) {
             return null;
         }
         String reason = judge.reason();
@@ -57,8 +71,7 @@ public record SecondJudge(LoadedSpecification specification, StepJudge judge) {
             return false;
         }
         arguments.forEach((name, value) -> values.put(name, encoding.of(value)));
-        return judge != null
-                && judge.judgeRefused(plan.disjunct().name(), values, values(from), values(given)) == StepJudge.Answer.ALLOWED;
+        return judge != null && judge.allows(plan.disjunct().name(), values, values(from), values(given));
     }
 
     /** Describes the disagreement on an event that only the second judge accepts. */

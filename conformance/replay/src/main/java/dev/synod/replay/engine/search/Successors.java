@@ -10,7 +10,6 @@ import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Independence;
 import dev.synod.replay.engine.specification.LoadedSpecification;
@@ -82,7 +81,7 @@ public final class Successors {
     private final @Nullable Independence independence;
     private long choices;
 
-    public Successors(LoadedSpecification specification, ReplayLimits limits, SecondJudge second, @Nullable CoveragePoints places,
+    public Successors(LoadedSpecification specification, SearchLimits limits, SecondJudge second, @Nullable CoveragePoints places,
             @Nullable Independence independence) {
         this.specification = specification;
         this.evaluator = specification.evaluator();
@@ -157,7 +156,7 @@ public final class Successors {
             instance.successors(evaluator, question.from(), given, question.demands().filters(), null, found -> {
                 if (!Successors.this.mayTry()) {
                     notes.miss("not all next states of " + plan.disjunct().name() + " were tried: there are too many "
-                            + ReplayLimits.limit("choices", most));
+                            + SearchLimits.limit("choices", most));
                     return true;
                 }
                 State next = given == question.given() ? found : merged(found);

@@ -1,7 +1,6 @@
 package dev.synod.replay.engine.search;
 
 import dev.synod.engine.State;
-import dev.synod.replay.ReplayLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,7 +13,7 @@ public final class TraceEnd {
     private final Candidates known;
     private final CandidateSteps steps;
     private final Quiescence quiescence;
-    private final ReplayLimits limits;
+    private final SearchLimits limits;
 
     /**
      * The answer to whether nothing more can happen.
@@ -24,7 +23,7 @@ public final class TraceEnd {
      */
     public record Rest(Quiescence.@Nullable Outcome onward, @Nullable String undecided) {}
 
-    TraceEnd(Candidates known, CandidateSteps steps, Quiescence quiescence, ReplayLimits limits) {
+    TraceEnd(Candidates known, CandidateSteps steps, Quiescence quiescence, SearchLimits limits) {
         this.known = known;
         this.steps = steps;
         this.quiescence = quiescence;

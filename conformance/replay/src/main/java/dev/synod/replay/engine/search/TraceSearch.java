@@ -4,7 +4,6 @@ import dev.synod.engine.State;
 import dev.synod.engine.Variable;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.StateSet;
@@ -55,7 +54,7 @@ public final class TraceSearch {
 
     private final Assignment assignment;
     private final LoadedSpecification specification;
-    private final ReplayLimits limits;
+    private final SearchLimits limits;
     private final TraceHeader header;
     private final EventReader reader;
     private final Candidates known;

@@ -6,7 +6,6 @@ import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.MapValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.ReplayLimits;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -84,7 +83,7 @@ final class WitnessSearch {
 
     private final Steps steps;
     private final int length;
-    private final ReplayLimits limits;
+    private final SearchLimits limits;
     private final boolean hasHidden;
     private final SearchNotes notes;
     private final Map<Integer, Position> positions = new HashMap<>();
@@ -98,7 +97,7 @@ final class WitnessSearch {
     private boolean impossible;
 
     /** Prepares a search that gives up after it has stored {@code effort} states without progress. */
-    WitnessSearch(Steps steps, int length, ReplayLimits limits, long effort, boolean hasHidden, SearchNotes notes) {
+    WitnessSearch(Steps steps, int length, SearchLimits limits, long effort, boolean hasHidden, SearchNotes notes) {
         this.effort = effort;
         this.steps = steps;
         this.length = length;

@@ -17,7 +17,6 @@ import dev.synod.engine.model.Plan;
 import dev.synod.engine.model.SourceText;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.replay.SpecModel;
 import dev.synod.replay.engine.values.StateSet;
 import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.result.SourceLocation;
@@ -240,7 +239,7 @@ public final class LoadedSpecification {
     }
 
     /** Returns the specification with its constants and bounds as a model for TLC. */
-    public SpecModel model() {
+    public ModelFiles model() {
         return loader.model();
     }
 

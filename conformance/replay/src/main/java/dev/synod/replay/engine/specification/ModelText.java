@@ -1,6 +1,5 @@
 package dev.synod.replay.engine.specification;
 
-import dev.synod.replay.SpecModel;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
@@ -97,7 +96,7 @@ public final class ModelText {
         return text.toString();
     }
 
-    SpecModel of(ConfigurationChecks.Behaviour behaviour) {
+    ModelFiles of(ConfigurationChecks.Behaviour behaviour) {
         StringBuilder config = new StringBuilder(behaviour.formula() == null
                 ? "INIT " + behaviour.init() + "\nNEXT " + behaviour.next() + "\n"
                 : "SPECIFICATION " + behaviour.formula() + "\n");
@@ -135,7 +134,7 @@ public final class ModelText {
             permuted.values().forEach(value -> constant.accept(value + " = " + value));
             config.append("SYMMETRY " + PREFIX + "Symmetry\n");
         }
-        return new SpecModel(name, text.append(definitions).append("====\n").toString(), config.toString());
+        return new ModelFiles(name, text.append(definitions).append("====\n").toString(), config.toString());
     }
 
     private String text(Value value) {

@@ -14,8 +14,6 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Release;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.SpecChecker;
-import dev.synod.replay.SpecModel;
 import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.SpecBounds;
@@ -55,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class SpecLoader {
+    /** The key of a header's source with which choices follow the releases of TLC after the bundled one. */
+    public static final String LATER_TLC = "laterTlc";
     static final String PREFIX = "SynodReplay_";
     static final String CONSTRAINT = PREFIX + "Constraint";
     static final String NO_VALUE = PREFIX + "no_value_";
@@ -127,7 +127,7 @@ public final class SpecLoader {
         header.constants().values().forEach(value -> PlainValues.words(value, strings::add, name -> { }));
         configuration.valuesWithin().values().forEach(value -> PlainValues.words(value, strings::add, name -> { }));
         words.addAll(strings);
-        atoms = new Atoms(words, new Release(header.source().containsKey(SpecChecker.LATER_TLC)));
+        atoms = new Atoms(words, new Release(header.source().containsKey(LATER_TLC)));
         values = new TraceValues(atoms, models, new RecordShapes(spec, strings));
         java = library.libraries().operators(atoms);
         decodeConstants(spec);
@@ -339,7 +339,7 @@ public final class SpecLoader {
         return configuration.actionConstraints().stream().map(name -> definition(name).body()).toList();
     }
 
-    SpecModel model() {
+    ModelFiles model() {
         return new ModelText(source, root, checks).of(behaviour);
     }
 

@@ -2,8 +2,8 @@ package dev.synod.replay.engine.stepping;
 
 import dev.synod.engine.model.Dependencies;
 import dev.synod.engine.model.Plan;
-import dev.synod.replay.SpecModel;
 import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.engine.specification.ModelFiles;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.NextRelation;
@@ -103,7 +103,7 @@ final class Budget {
      *
      * @throws SpecException if there is no way to write it
      */
-    SpecModel model(SpecModel model) {
+    ModelFiles model(ModelFiles model) {
         if (size() == 0) {
             return model;
         }
@@ -156,7 +156,7 @@ final class Budget {
         String rest = model.config().lines()
                 .filter(l -> !l.startsWith("SPECIFICATION ") && !l.startsWith("INIT ") && !l.startsWith("NEXT "))
                 .map(l -> l + "\n").collect(Collectors.joining());
-        return new SpecModel(model.name(),
+        return new ModelFiles(model.name(),
                 module.substring(0, module.lastIndexOf("====")) + text + "====\n",
                 "INIT " + PREFIX + "Init\nNEXT " + PREFIX + "Next\n" + rest + config);
     }

@@ -7,8 +7,6 @@ import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
-import dev.synod.replay.SpecStepper.AllSteps;
-import dev.synod.replay.SpecStepper.Event;
 import dev.synod.replay.engine.stepping.ActionReads.Slot;
 import dev.synod.replay.engine.stepping.ActionTree.Branch;
 import dev.synod.replay.engine.stepping.ActionTree.Elements;
@@ -52,7 +50,7 @@ final class EventMatcher {
         }
     }
 
-    synchronized Event event(TraceEvent event) {
+    synchronized EventSteps event(TraceEvent event) {
         List<Plan> named = event.action() == null ? states.specification.plans() : states.specification.named(event.action());
         if (named == null) {
             if (states.specification.actionDefinition(event.action()) == null) {
@@ -190,7 +188,7 @@ final class EventMatcher {
         }
     }
 
-    private final class Prepared implements Event {
+    private final class Prepared implements EventSteps {
         private final List<Matching> matchings;
         private final @Nullable Change[] changes;
 
@@ -223,8 +221,7 @@ final class EventMatcher {
         }
 
         @Override
-        public void among(AllSteps all, IntConsumer found) {
-            StepsFrom own = (StepsFrom) all;
+        public void among(StepsFrom own, IntConsumer found) {
             for (Matching matching : matchings) {
                 int disjunct = matching.disjunct().plan.disjunct().index();
                 Steps steps = own.steps[disjunct];

@@ -7,11 +7,10 @@ import dev.synod.engine.value.Order;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
-import dev.synod.replay.SpecModel;
-import dev.synod.replay.SpecStepper;
 import dev.synod.replay.engine.analysis.DeclaredSymmetry;
 import dev.synod.replay.engine.search.InitialStates;
 import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.engine.specification.ModelFiles;
 import dev.synod.replay.engine.specification.SpecLoader;
 import dev.synod.replay.engine.stepping.ActionReads.Slot;
 import dev.synod.replay.engine.stepping.ActionTree.Branch;
@@ -30,11 +29,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Computes a specification's steps between states that are arrays of value numbers. Each disjunct is an {@link ActionTree}. */
-public final class Stepper implements SpecStepper {
+/**
+ * Computes a specification's steps between states that are arrays of value numbers. Each disjunct is an {@link ActionTree}.
+ * The public {@code SpecStepper} describes the methods.
+ */
+public class Stepper {
     private final LoadedSpecification specification;
     private final NumberedStates states;
     private final List<Variable> variables;
@@ -59,12 +62,10 @@ public final class Stepper implements SpecStepper {
         asked = IntStream.range(0, specification.bounds().asked().size()).mapToObj(Predicate::new).toList();
     }
 
-    @Override
     public List<String> variables() {
         return variables.stream().map(v -> v.name()).toList();
     }
 
-    @Override
     public int number(dev.synod.trace.Value value) {
         // The decoder is for one thread, and the events use it too.
         synchronized (events) {
@@ -72,43 +73,35 @@ public final class Stepper implements SpecStepper {
         }
     }
 
-    @Override
     public dev.synod.trace.Value value(int number) {
         return new Encoding(specification.values()).of(states.table.value(number));
     }
 
-    @Override
     public String shown(int number) {
         return ValueText.brief(states.table.value(number));
     }
 
-    @Override
     public int width() {
         return states.width();
     }
 
-    @Override
-    public SpecModel model() {
+    public ModelFiles modelFiles() {
         return states.budget.model(specification.model());
     }
 
-    @Override
     public List<int[]> initial() {
         return specification.initial().stream().map(states::numbers).toList();
     }
 
-    @Override
     public List<int[]> initial(TraceHeader header) {
         return new InitialStates(specification, header).states().stream().map(states::numbers).toList();
     }
 
-    @Override
     public boolean inModel(int[] numbers) {
         return inModel == null || inModel.get(numbers, state ->
                 NumberedStates.guarded("the constraint", () -> states.holds(constraint, specification.top(), states.state(state))));
     }
 
-    @Override
     public boolean holds(int predicate, int[] state) {
         return asked.get(predicate).holds(state);
     }
@@ -136,7 +129,6 @@ public final class Stepper implements SpecStepper {
         }
     }
 
-    @Override
     public Map<String, String> show(int[] state) {
         Map<String, String> shown = new LinkedHashMap<>();
         for (int i = 0; i < variables.size(); i++) {
@@ -148,20 +140,17 @@ public final class Stepper implements SpecStepper {
         return shown;
     }
 
-    @Override
     public void successors(int[] state, Consumer<int[]> found) {
-        AllSteps all = allSteps(state);
+        StepsFrom all = stepsFrom(state);
         for (int i = 0; i < all.size(); i++) {
             found.accept(all.after(i));
         }
     }
 
-    @Override
-    public AllSteps allSteps(int[] state) {
+    public StepsFrom stepsFrom(int[] state) {
         return new StepsFrom(disjuncts, state);
     }
 
-    @Override
     public Optional<int[]> beside(Set<String> actions, int[] state) {
         for (ActionTree disjunct : disjuncts) {
             if (!actions.contains(disjunct.name()) && !disjunct.spent(state)) {
@@ -175,7 +164,6 @@ public final class Stepper implements SpecStepper {
         return Optional.empty();
     }
 
-    @Override
     public Optional<String> step(int[] from, int[] to) {
         return leaf(from, to).map(leaf -> {
             List<String> args = new ArrayList<>();
@@ -184,8 +172,8 @@ public final class Stepper implements SpecStepper {
         });
     }
 
-    @Override
-    public Optional<Taken> taken(int[] from, int[] to) {
+    /** Describes a step from one state to the other, given its action and its finite arguments. */
+    public <T> Optional<T> taken(int[] from, int[] to, BiFunction<String, Map<String, dev.synod.trace.Value>, T> described) {
         return leaf(from, to).map(leaf -> {
             Encoding encoding = new Encoding(specification.values());
             Map<String, dev.synod.trace.Value> args = new LinkedHashMap<>();
@@ -196,7 +184,7 @@ public final class Stepper implements SpecStepper {
                     // It is infinite.
                 }
             });
-            return new Taken(leaf.tree().name(), args);
+            return described.apply(leaf.tree().name(), args);
         });
     }
 
@@ -206,17 +194,14 @@ public final class Stepper implements SpecStepper {
         return IntStream.range(0, all.size()).filter(i -> Arrays.equals(all.after(i), to)).mapToObj(all::leaf).findFirst();
     }
 
-    @Override
-    public Event event(TraceEvent event) {
+    public EventSteps stepsOf(TraceEvent event) {
         return events.event(event);
     }
 
-    @Override
     public int permutations() {
         return symmetry.size();
     }
 
-    @Override
     public int[] image(int[] state, int permutation) {
         int[] image = state.clone();
         for (int i = 0; i < variables.size(); i++) {
@@ -225,7 +210,6 @@ public final class Stepper implements SpecStepper {
         return image;
     }
 
-    @Override
     public Optional<List<dev.synod.trace.Value>> bounded(String action, String parameter) {
         List<Plan> named = specification.named(action);
         for (Plan plan : named == null ? List.<Plan>of() : named) {

@@ -1,6 +1,5 @@
 package dev.synod.replay.engine.stepping;
 
-import dev.synod.replay.SpecStepper.AllSteps;
 import dev.synod.replay.engine.stepping.ActionTree.Branch;
 import dev.synod.replay.engine.stepping.ActionTree.Steps;
 import java.util.List;
@@ -8,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** All steps from one state, disjunct by disjunct. */
 @NullMarked
-final class StepsFrom implements AllSteps {
+public final class StepsFrom {
     final int[] from;
     final Steps[] steps;
     /** The index of the first step of each disjunct, and behind them the number of all steps. */
@@ -33,12 +32,12 @@ final class StepsFrom implements AllSteps {
         }
     }
 
-    @Override
+    /** Returns the number of steps. */
     public int size() {
         return after.length;
     }
 
-    @Override
+    /** Returns the state after a step. */
     public int[] after(int index) {
         return after[index];
     }

@@ -1,11 +1,6 @@
-package dev.synod.replay.engine;
+package dev.synod.replay;
 
 import dev.synod.engine.model.SourceText;
-import dev.synod.replay.ReplayLimits;
-import dev.synod.replay.SpecChecker;
-import dev.synod.replay.SpecOutline;
-import dev.synod.replay.SpecStepper;
-import dev.synod.replay.StepJudge;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.analysis.Independence;
@@ -17,7 +12,6 @@ import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.MappedNames;
 import dev.synod.replay.engine.specification.SpecLoader;
 import dev.synod.replay.engine.specification.VariantShapes;
-import dev.synod.replay.engine.stepping.Stepper;
 import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecException;
@@ -38,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One specification in the engine. */
-public final class SpecEngine implements SpecChecker {
+final class SpecEngine implements SpecChecker {
     private final LoadedSpecification specification;
     private final ReplayLimits limits;
     private final List<Property> properties;
@@ -62,7 +56,7 @@ public final class SpecEngine implements SpecChecker {
      * @throws SpecException if it does not parse or does not fit the constants, or if a bound or property names what the
      *                       module does not define
      */
-    public SpecEngine(SpecSource source, ReplayLimits limits,  PropertyChoice choice, boolean coverage) {
+    SpecEngine(SpecSource source, ReplayLimits limits,  PropertyChoice choice, boolean coverage) {
         this.specification = new LoadedSpecification(source, choice.module());
         this.limits = limits;
         this.properties = properties(choice);
@@ -182,8 +176,8 @@ public final class SpecEngine implements SpecChecker {
     private Session session(String trace, TraceHeader header, Independence independence, Footprints footprints) {
         questionsBefore = specification.questions();
         specification.values().forgetNamesakes();
-        return new ReplaySession(new Assignment(specification, limits, properties, places,
-                new SecondJudge(specification, second), independence, footprints), trace, header);
+        return new ReplaySession(new Assignment(specification, limits.ofSearch(), properties, places,
+                new SecondJudge(specification, second == null ? null : new AskedJudge(second)), independence, footprints), trace, header);
     }
 
     /**
@@ -243,7 +237,7 @@ public final class SpecEngine implements SpecChecker {
     @Override
     public SpecStepper stepper(TraceHeader header) {
         checkHeader(header);
-        return new Stepper(specification, header);
+        return new EngineStepper(specification, header);
     }
 
     @Override

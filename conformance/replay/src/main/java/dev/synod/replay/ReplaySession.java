@@ -1,12 +1,10 @@
-package dev.synod.replay.engine;
+package dev.synod.replay;
 
 import dev.synod.engine.State;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.replay.ReplayLimits;
-import dev.synod.replay.SpecChecker;
-import dev.synod.replay.StateChanges;
+import dev.synod.replay.engine.Refutation;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.explanation.Explainer;
 import dev.synod.replay.engine.search.Assignment;
@@ -19,7 +17,6 @@ import dev.synod.replay.engine.search.TraceEnd;
 import dev.synod.replay.engine.search.TraceSearch;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.Encoding;
-import dev.synod.replay.engine.values.StateDifference;
 import dev.synod.replay.result.Coverage;
 import dev.synod.replay.result.Unlogged;
 import dev.synod.replay.result.Verdict;
@@ -39,7 +36,7 @@ import java.util.Set;
  * Gives the verdict on one trace: {@link TraceSearch} finds the states that explain its events, and {@link Explainer} says why there
  * are none.
  */
-public final class ReplaySession implements SpecChecker.Session {
+final class ReplaySession implements SpecChecker.Session {
     private final Assignment assignment;
     private final LoadedSpecification specification;
     private final String trace;

@@ -1,4 +1,4 @@
-package dev.synod.replay.engine.values;
+package dev.synod.replay;
 
 import dev.synod.engine.value.LargeSet;
 import dev.synod.engine.value.MapValue;
@@ -7,7 +7,7 @@ import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
-import dev.synod.replay.StateChanges;
+import dev.synod.replay.engine.values.TraceValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * Reports how the values of variables differ from those reported before. What two states share is not looked at, so that the cost
  * goes with what has changed, and with the size of the functions in which it has.
  */
-public final class StateDifference {
+final class StateDifference {
     /** The depth up to which functions of functions are reported by their values; deeper ones are reported as a whole. */
     private static final int MAX_DEPTH = 4;
     private static final Object OPEN = new Object();
@@ -31,7 +31,7 @@ public final class StateDifference {
     private final Predicate<MapValue> isRecord;
     private final Map<String, Object> reported = new LinkedHashMap<>();
 
-    public StateDifference(StateChanges to, TraceValues values) {
+    StateDifference(StateChanges to, TraceValues values) {
         this.isRecord = values::isRecord;
         this.to = to;
     }

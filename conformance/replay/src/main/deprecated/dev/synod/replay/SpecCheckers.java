@@ -1,11 +1,15 @@
 package dev.synod.replay;
 
 import dev.synod.replay.source.SpecSource;
-import java.util.ServiceLoader;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
-/** Loads specifications. The implementation is a service, so that this package does not depend on those that implement its interfaces. */
+/**
+ * Loads specifications.
+ *
+ * @deprecated use {@link Replayer} or {@link BoundedSpec}
+ */
+@Deprecated
 @API(status = API.Status.INTERNAL)
 @NullMarked
 public interface SpecCheckers {
@@ -14,6 +18,6 @@ public interface SpecCheckers {
 
     /** Returns the implementation. */
     static SpecCheckers engine() {
-        return ServiceLoader.load(SpecCheckers.class, SpecCheckers.class.getClassLoader()).findFirst().orElseThrow();
+        return SpecEngine::new;
     }
 }
