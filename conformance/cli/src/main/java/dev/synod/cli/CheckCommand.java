@@ -5,9 +5,8 @@ import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cli.terminal.ProgressBarListener;
 import dev.synod.cli.terminal.Terminal;
+import dev.synod.explore.check.CheckRunner;
 import dev.synod.explore.explorer.ExplorerModel;
-import dev.synod.explore.opinion.CheckOpinion;
-import dev.synod.replay.StepNames;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.Distribution;
@@ -20,13 +19,12 @@ import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
-import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.JsonReport;
 import dev.synod.tlc.check.ModelExport;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.Pinning;
 import dev.synod.tlc.check.RunOptions;
-import dev.synod.tlc.check.StopOnShutdown;
+import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.check.WorkFiles;
 import dev.synod.tlc.download.ToolsSetting;
 import dev.synod.tlc.manifest.Model;
@@ -61,9 +59,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "check", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
         description = "Model-check specifications with TLC and compare the results with their manifests.",
         footer = {"", "A model that passed is not run again until an input changes. Results and TLC's logs are kept in target/synod of "
-            + "the nearest folder above PATH that has a pom.xml, or else in ~/.cache/synod.",
-            "What was found, and what TLC printed, is kept in target/synod of the nearest folder around PATH that has a pom.xml, or, where "
-                    + "there is none, in the user's cache (~/.cache/synod)."})
+            + "the nearest folder above PATH that has a pom.xml, or else in ~/.cache/synod."})
 final class CheckCommand implements Callable<Integer> {
 
     private static final Path DEFAULT_PATH = Path.of("specs");
@@ -73,7 +69,7 @@ final class CheckCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "PATH", arity = "0..*",
             description = "A manifest; a folder, with the models that its manifests list, and where there is none every "
-                    + "configuration (.cfg); a configuration; a module (.tla) with a configuration of the same name beside it; or a "
+                    + "configuration (.cfg); a configuration; a module (.tla) with a configuration of the same name, or followed by one; or a "
                     + "model of the Toolbox (.launch). "
                     + "Default: specs")
     private List<Path> paths = new ArrayList<>();
@@ -81,6 +77,30 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--model", paramLabel = "NAME",
             description = "Only models of this name: MCSynod or synod/MCSynod; * stands for any text. Repeatable.")
     private List<String> models = new ArrayList<>();
+
+    @Option(names = "--config", paramLabel = "FILE", description = "The configuration of the one module that PATH names.")
+    private Path config;
+
+    @Option(names = "--no-deadlock", description = "Do not check for deadlock, like TLC's -deadlock.")
+    private boolean noDeadlock;
+
+    @Option(names = "--invariant", paramLabel = "FORMULA", description = "Also check this name or expression. Repeatable.")
+    private List<String> invariants = new ArrayList<>();
+
+    @Option(names = "--continue", description = "Continue after a violation, and count the others.")
+    private boolean continuing;
+
+    @Option(names = "--stack", paramLabel = "SIZE", description = "The stack size of TLC's threads. Default: 64m")
+    private String stack;
+
+    @Option(names = "--max-set-size", paramLabel = "N", description = "The size of the largest set that TLC enumerates. Default: 1000000")
+    private Integer maxSetSize;
+
+    @Option(names = "--tlc-options", paramLabel = "TEXT", description = "Options as on TLC's command line, such as \"-fp 3 -lncheck final\".")
+    private String tlcOptions = "";
+
+    @Option(names = "--counterexamples", paramLabel = "DIR", description = "Write counterexamples to this folder, as traces.")
+    private Path counterexamples;
 
     @Option(names = "--deep", description = "Also run the slow models (over 30 seconds).")
     private boolean deep;
@@ -159,7 +179,7 @@ final class CheckCommand implements Callable<Integer> {
     private boolean distributed;
 
     @Option(names = "--host", paramLabel = "NAME",
-            description = "With --distributed, the host name under which remote workers reach this machine. Start them by hand; "
+            description = "With --distributed, the host name under which remote workers reach this machine. Start them with synod worker; "
                     + "--workers 0 starts none locally. Default: localhost, which keeps everything on this machine")
     private String host = Distribution.LOOPBACK;
 
@@ -176,9 +196,17 @@ final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         List<Path> from = from();
-        List<Model> all = new ArrayList<>(
-                from.stream().flatMap(path -> ModelFinder.modelsAndStrays(path).stream()).distinct().toList());
-        all.addAll(statedByMachines(all, WorkFiles.defaultFolder(from.get(0))));
+        if (config != null && from.size() != 1) {
+            throw new UnusableInputException("--config", from.size() + " paths", "one module", "name only the module");
+        }
+        if (!options().words().isEmpty() && export != null || options().changeResults() && pin) {
+            throw new UnusableInputException(pin ? "--pin" : "--export", "the TLC options " + options().text(),
+                    "the models as they are written", "leave the options out, or change the configurations");
+        }
+        List<Model> all = new ArrayList<>(config == null ? ModelFinder.modelsAndStrays(from) : List.of(ModelFinder.model(from.get(0), config)));
+        if (config == null) {
+            all.addAll(statedByMachines(all, WorkFiles.defaultFolder(from.get(0))));
+        }
         List<Model> found = ModelFinder.filter(all, models);
         if (export != null) {
             found.stream().filter(model -> model.refusal().isPresent()).findFirst().ifPresent(model -> {
@@ -188,21 +216,17 @@ final class CheckCommand implements Callable<Integer> {
             return export(found);
         }
         CheckListener listener = listener();
-        CheckSettings settings = settings(from.get(0));
-        Checker checker = new Checker(settings, listener);
-        StopOnShutdown watch = StopOnShutdown.of(checker);
-        try {
-            CheckReport report = checker.check(found);
+        return new CheckRunner(settings(from.get(0)), options(), secondOpinion, counterexamples).run(found, listener, report -> {
             if (listener instanceof ProgressBarListener bar) {
                 bar.close();
             }
-            if (secondOpinion) {
-                report = new CheckOpinion(settings).of(report);
-            }
-            return pin ? pin(report) : report(StepNames.named(report, library)).status();
-        } finally {
-            watch.close();
-        }
+            return pin ? pin(report) : report(report).status();
+        });
+    }
+
+    private TlcOptions options() {
+        return TlcOptions.parse("TLC options", tlcOptions).deadlock(!noDeadlock).invariants(invariants).continuing(continuing).stack(stack)
+                .maxSetSize(maxSetSize);
     }
 
     /** Returns the small models that the machines on the class path have for these specifications. To make one takes a moment. */
@@ -300,10 +324,10 @@ final class CheckCommand implements Callable<Integer> {
                 deep, rerun, Optional.ofNullable(timeout).map(text -> TimeLimits.parse("--timeout", text)),
                 workers == null || distributed ? OptionalInt.empty() : OptionalInt.of(workers), OptionalInt.empty(),
                 cores == null ? Runtime.getRuntime().availableProcessors() : cores, WorkFiles.defaultFolder(from));
-        return settings.with(options());
+        return settings.with(runOptions());
     }
 
-    private RunOptions options() {
+    private RunOptions runOptions() {
         RunOptions options = RunOptions.DEFAULTS.withDiskReserve(diskReserve << 20);
         if (memory != null) {
             options = options.withMemory(memory);
@@ -342,15 +366,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private String again(ModelReport report) {
-        StringBuilder command = new StringBuilder("synod check ");
-        boolean byModule = report.model().manifest().isEmpty()
-                && report.model().shortName().equals(report.model().moduleName());
-        boolean byToolbox = report.model().config().source().toString().endsWith(".launch");
-        command.append(shell(byToolbox ? report.model().config().source() : byModule ? report.model().module()
-                : report.model().manifest().orElse(report.model().config().source().getParent())));
-        if (!byModule && !byToolbox) {
-            command.append(" --model ").append(report.model().name());
-        }
+        StringBuilder command = new StringBuilder("synod check ").append(selection(report.model()));
         command.append(report.model().deep() ? " --deep --rerun" : " --rerun");
         if (workers != null) {
             command.append(" --workers ").append(workers);
@@ -372,9 +388,25 @@ final class CheckCommand implements Callable<Integer> {
         if (tools != null) {
             command.append(" --tla2tools ").append(Words.shell(tools));
         }
+        command.append(noDeadlock ? " --no-deadlock" : "").append(continuing ? " --continue" : "");
+        invariants.forEach(formula -> command.append(" --invariant ").append(Words.shell(formula)));
+        command.append(stack == null ? "" : " --stack " + stack).append(maxSetSize == null ? "" : " --max-set-size " + maxSetSize);
+        command.append(tlcOptions.isEmpty() ? "" : " --tlc-options=" + Words.shell(tlcOptions));
         allow.forEach(effect -> command.append(" --allow ").append(effect));
         library.forEach(entry -> command.append(" --library ").append(shell(entry)));
         return command.toString();
+    }
+
+    /** Returns the arguments that select one model. */
+    private static String selection(Model model) {
+        Path source = model.config().source();
+        if (source.toString().endsWith(".launch")) {
+            return shell(source);
+        } else if (model.manifest().isPresent() || model.refusal().isPresent()) {
+            return shell(model.manifest().orElse(source.getParent())) + " --model " + model.name();
+        }
+        boolean beside = source.equals(model.module().resolveSibling(model.moduleName() + ".cfg"));
+        return shell(model.module()) + (beside ? "" : " --config " + shell(source));
     }
 
     private static String shell(Path path) {

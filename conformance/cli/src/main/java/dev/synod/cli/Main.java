@@ -122,6 +122,7 @@ public final class Main {
     }
 
     private static CommandLine settled(CommandLine line) {
+        TlcCommands.passOptionsOn(line);
         return line.setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
                 .setExecutionStrategy(Main::run)
                 .setExecutionExceptionHandler(new ExceptionStory())

@@ -51,4 +51,28 @@ public @interface ModelCheck {
 
     /** Returns whether to search each model again with Synod's own engine. If it disagrees with TLC, the test fails. */
     boolean secondOpinion() default false;
+
+    /** Returns a configuration of any name for the one module that {@link #value} names. */
+    String config() default "";
+
+    /** Returns whether to check for deadlock, where the configuration does. False is like TLC's {@code -deadlock}. */
+    boolean deadlock() default true;
+
+    /** Returns more invariants to check, each a name or an expression. */
+    String[] invariants() default {};
+
+    /** Returns whether to continue after a violation, and count the others. */
+    boolean continueAfterViolation() default false;
+
+    /** Returns the stack size of TLC's threads, such as {@code 256m}. */
+    String stack() default "";
+
+    /** Returns the size of the largest set that TLC enumerates; 0 keeps its limit of a million. */
+    int maxSetSize() default 0;
+
+    /** Returns options as on TLC's command line, such as {@code -fp 3 -lncheck final}. */
+    String tlcOptions() default "";
+
+    /** Returns the folder to write counterexamples to, as traces. By default they are not written. */
+    String counterexamples() default "";
 }

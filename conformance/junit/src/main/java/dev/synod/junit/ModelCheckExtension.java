@@ -1,19 +1,19 @@
 package dev.synod.junit;
 
-import dev.synod.explore.opinion.CheckOpinion;
-import dev.synod.replay.StepNames;
+import dev.synod.explore.check.CheckRunner;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckListener;
-import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
-import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.check.WorkFiles;
 import dev.synod.tlc.download.ToolsSetting;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.report.ModelStory;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,7 +35,7 @@ import org.opentest4j.TestAbortedException;
 final class ModelCheckExtension implements TestTemplateInvocationContextProvider, BeforeAllCallback {
 
     @Override
-    public void beforeAll(ExtensionContext context) throws InterruptedException {
+    public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
         Optional<ModelCheck> check = AnnotationSupport.findAnnotation(context.getTestClass(), ModelCheck.class);
         if (check.isEmpty()) {
             return;
@@ -73,16 +73,18 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
 
     private static List<OneModel> models(ModelCheck check, ExtensionContext context) {
         boolean deep = check.deep() || context.getConfigurationParameter("synod.deep", Boolean::valueOf).orElse(false);
-        List<Model> models = Arrays.stream(check.value())
-                .flatMap(path -> ModelFinder.modelsAndStrays(Paths.nearest(path)).stream())
-                .distinct()
-                .toList();
+        List<Path> paths = Arrays.stream(check.value()).map(Paths::nearest).toList();
+        if (!check.config().isEmpty() && paths.size() != 1) {
+            throw new UnusableInputException("@ModelCheck", "a config and " + paths.size() + " paths", "one module", "name only the module");
+        }
+        List<Model> models = check.config().isEmpty() ? ModelFinder.modelsAndStrays(paths)
+                : List.of(ModelFinder.model(paths.get(0), Paths.nearest(check.config())));
         return ModelFinder.filter(models, List.of(check.models())).stream()
-                .map(model -> new OneModel(model, deep, check.secondOpinion()))
+                .map(model -> new OneModel(model, deep, check))
                 .toList();
     }
 
-    private static ModelReport check(OneModel one) throws InterruptedException {
+    private static ModelReport check(OneModel one) throws IOException, InterruptedException {
         Model model = one.model();
         CheckSettings defaults = CheckSettings.defaults(WorkFiles.defaultFolder(model.module()));
         String allowed = System.getProperty("synod.allow", "");
@@ -91,8 +93,12 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         CheckSettings settings = new CheckSettings(tools, defaults.library(), one.deep(), defaults.rerun(),
                 defaults.timeLimit(), defaults.workers(), defaults.heapMegabytes(), defaults.cores(),
                 defaults.work());
-        CheckReport report = new Checker(settings, CheckListener.NONE).check(List.of(model));
-        return StepNames.named(one.secondOpinion() ? new CheckOpinion(settings).of(report) : report, settings.library()).models().get(0);
+        ModelCheck check = one.check();
+        TlcOptions options = TlcOptions.parse("@ModelCheck", check.tlcOptions()).deadlock(check.deadlock())
+                .invariants(List.of(check.invariants())).continuing(check.continueAfterViolation())
+                .stack(check.stack().isEmpty() ? null : check.stack()).maxSetSize(check.maxSetSize() == 0 ? null : check.maxSetSize());
+        return new CheckRunner(settings, options, check.secondOpinion(), check.counterexamples().isEmpty() ? null : Path.of(check.counterexamples()))
+                .run(List.of(model), CheckListener.NONE, report -> report.models().get(0));
     }
 
     private static String skipped(ModelReport report) {
@@ -101,7 +107,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
     }
 
     /** The test of one model. */
-    private record OneModel(Model model, boolean deep, boolean secondOpinion) implements TestTemplateInvocationContext {
+    private record OneModel(Model model, boolean deep, ModelCheck check) implements TestTemplateInvocationContext {
 
         @Override
         public String getDisplayName(int invocation) {
@@ -124,7 +130,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         }
 
         @Override
-        public void beforeTestExecution(ExtensionContext context) throws InterruptedException {
+        public void beforeTestExecution(ExtensionContext context) throws IOException, InterruptedException {
             report = ModelCheckExtension.check(model);
             if (report.verdict() == ModelVerdict.SKIPPED) {
                 throw new TestAbortedException(ModelCheckExtension.skipped(report));

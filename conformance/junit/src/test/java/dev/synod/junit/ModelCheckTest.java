@@ -41,6 +41,18 @@ class ModelCheckTest {
         Kit.run("junit-jupiter", CheckedTwice.class).testEvents().assertStatistics(s -> s.started(1).succeeded(1));
     }
 
+    static final class WithOptions {
+        @ModelCheck(value = "src/test/specs/clock", models = "clock/MCClock", invariants = "NeverDone", stack = "8m", tlcOptions = "-fp 3")
+        void holds() {
+        }
+    }
+
+    @Test
+    void tlcsOptionsApply() {
+        assertThat(Kit.failures(Kit.run("junit-jupiter", WithOptions.class))).singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("NeverDone is false in state"));
+    }
+
     static final class OneSibling {
         @ModelCheck(value = "../../specs/election/chang-roberts", models = "winsWithASmallerIdentity")
         void comesOutAsExpected() {

@@ -1,17 +1,16 @@
 package dev.synod.maven;
 
+import dev.synod.explore.check.CheckRunner;
 import dev.synod.files.OutputFile;
-import dev.synod.replay.StepNames;
 import dev.synod.tlc.Distribution;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
-import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.JsonReport;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.RunOptions;
-import dev.synod.tlc.check.StopOnShutdown;
+import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.report.JUnitReport;
@@ -43,6 +42,38 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
     /** The models to check, separated by commas; {@code *} is a wildcard. All, if not set. */
     @Parameter(property = "synod.model")
     private String model;
+
+    /** A configuration of any name for the one module that {@code synod.specs} names. That of the module's name, if not set. */
+    @Parameter(property = "synod.config")
+    private File config;
+
+    /** Whether to check for deadlock, where the configuration does. False is like TLC's {@code -deadlock}. */
+    @Parameter(property = "synod.deadlock", defaultValue = "true")
+    private boolean deadlock = true;
+
+    /** One more invariant to check: a name or an expression. None, if not set. */
+    @Parameter(property = "synod.invariant")
+    private String invariant;
+
+    /** Whether to continue after a violation, and count the others. */
+    @Parameter(property = "synod.continue", defaultValue = "false")
+    private boolean continueAfterViolation;
+
+    /** The stack size of TLC's threads, such as {@code 256m}. 64m, if not set. */
+    @Parameter(property = "synod.stack")
+    private String stack;
+
+    /** The size of the largest set that TLC enumerates. A million, if not set. */
+    @Parameter(property = "synod.maxSetSize")
+    private Integer maxSetSize;
+
+    /** Options as on TLC's command line, such as {@code -fp 3 -lncheck final}. None, if not set. */
+    @Parameter(property = "synod.tlcOptions")
+    private String tlcOptions;
+
+    /** The folder to write counterexamples to, as traces. They are not written, if not set. */
+    @Parameter(property = "synod.counterexamples")
+    private File counterexamples;
 
     /** Whether to also run the slow models (over 30 seconds). */
     @Parameter(property = "synod.deep", defaultValue = "false")
@@ -106,29 +137,33 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
     @Override
     final void run() throws IOException, InterruptedException, MojoExecutionException, MojoFailureException {
         CheckSettings settings = settings();
-        Checker checker = new Checker(settings, new ProgressLines(brief ? getLog()::debug : getLog()::info));
-        StopOnShutdown watch = StopOnShutdown.of(checker);
-        try {
-            CheckReport report = StepNames.named(reviewed(checker.check(models()), settings), library());
-            Files.createDirectories(work());
-            OutputFile.writeString(work().resolve(reportName()), JsonReport.text(report));
-            new JUnitReport(this::again).write(report, output(junit, "surefire-reports"));
-            if (sarif != null) {
-                SarifReport.write(report, this::again, sarif.toPath());
-            }
-            TextReport.repairs(settings.tools()).ifPresent(brief ? getLog()::debug : getLog()::info);
-            List<String> lines = TextReport.lines(report);
-            lines.subList(brief ? lines.size() - 1 : 0, lines.size()).forEach(getLog()::info);
-            tell(report);
-            judge(report);
-        } finally {
-            watch.close();
-        }
+        TlcOptions options = TlcOptions.parse("TLC options", tlcOptions == null ? "" : tlcOptions).deadlock(deadlock)
+                .invariants(invariant == null ? List.of() : List.of(invariant)).continuing(continueAfterViolation).stack(stack)
+                .maxSetSize(maxSetSize);
+        CheckRunner runner = new CheckRunner(settings, options, secondOpinion(), counterexamples == null ? null : counterexamples.toPath());
+        CheckReport report = runner.run(models(), new ProgressLines(brief ? getLog()::debug : getLog()::info), found -> {
+            write(found, settings);
+            return found;
+        });
+        tell(report);
+        judge(report);
     }
 
-    /** Returns TLC's results after the checks that this goal adds. */
-    CheckReport reviewed(CheckReport report, CheckSettings settings) throws InterruptedException {
-        return report;
+    private void write(CheckReport report, CheckSettings settings) throws IOException {
+        Files.createDirectories(work());
+        OutputFile.writeString(work().resolve(reportName()), JsonReport.text(report));
+        new JUnitReport(this::again).write(report, output(junit, "surefire-reports"));
+        if (sarif != null) {
+            SarifReport.write(report, this::again, sarif.toPath());
+        }
+        TextReport.repairs(settings.tools()).ifPresent(brief ? getLog()::debug : getLog()::info);
+        List<String> lines = TextReport.lines(report);
+        lines.subList(brief ? lines.size() - 1 : 0, lines.size()).forEach(getLog()::info);
+    }
+
+    /** Returns whether the engine searches each model again. */
+    boolean secondOpinion() {
+        return false;
     }
 
     /** Returns the options that this goal adds. */
@@ -146,7 +181,9 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
         if (models != null) {
             models.forEach(configured -> found.add(configured.model(this::fromProject)));
         }
-        if (found.isEmpty() || specsAreSet()) {
+        if (config != null) {
+            found.add(ModelFinder.model(specs(), config.toPath()));
+        } else if (found.isEmpty() || specsAreSet()) {
             found.addAll(ModelFinder.modelsAndStrays(specs()));
         }
         return ModelFinder.filter(found, names(model));
@@ -221,6 +258,13 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
         if (distributed) {
             command.append(" -Dsynod.distributed");
         }
+        property(command, "synod.config", config);
+        property(command, "synod.deadlock", deadlock ? null : "false");
+        property(command, "synod.invariant", invariant);
+        property(command, "synod.continue", continueAfterViolation ? "true" : null);
+        property(command, "synod.stack", stack);
+        property(command, "synod.maxSetSize", maxSetSize);
+        property(command, "synod.tlcOptions", tlcOptions);
         addTo(command);
         return command.toString();
     }

@@ -1,8 +1,5 @@
 package dev.synod.maven;
 
-import dev.synod.explore.opinion.CheckOpinion;
-import dev.synod.tlc.check.CheckReport;
-import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.RunOptions;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
@@ -53,8 +50,8 @@ public final class CheckMojo extends AbstractModelsMojo {
     }
 
     @Override
-    CheckReport reviewed(CheckReport report, CheckSettings settings) throws InterruptedException {
-        return secondOpinion ? new CheckOpinion(settings).of(report) : report;
+    boolean secondOpinion() {
+        return secondOpinion;
     }
 
     @Override

@@ -74,6 +74,18 @@ class CheckMojoTest {
     }
 
     @Test
+    void tlcsOptionsApplyToAModuleWithAnyConfiguration() throws Exception {
+        set("specs", folder.resolve("specs/light/Light.tla").toFile());
+        set("config", Files.writeString(folder.resolve("other.cfg"), "INIT Init NEXT Next").toFile());
+        set("deadlock", false);
+        set("invariant", "Dark");
+        set("counterexamples", folder.resolve("out").toFile());
+        assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
+        assertThat(String.join("\n", log.lines)).contains("Dark is false in state 2", "deadlock was not checked", "-Dsynod.invariant=Dark");
+        assertThat(folder.resolve("out")).isDirectoryContaining("glob:**-other.ndjson");
+    }
+
+    @Test
     void goodModelsPassAndLeaveReports() throws Exception {
         mojo.execute();
         assertThat(log.lines).anySatisfy(line -> assertThat(line).startsWith("INFO 1 model: 1 ok"));

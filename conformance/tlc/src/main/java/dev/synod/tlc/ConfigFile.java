@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
  */
 public record ConfigFile(List<String> properties, List<String> invariants, boolean deadlock, boolean behaviour) {
 
+    /** The name of an initial predicate that is false on purpose, because only the assumptions are to be checked. */
+    public static final String NO_BEHAVIOUR = "ToolboxModel_NoBehaviour";
+
     private static final Pattern WORD = Pattern.compile("[\\w!-]+|\\S");
 
     /** Copies the names. */
@@ -63,6 +66,6 @@ public record ConfigFile(List<String> properties, List<String> invariants, boole
     public static ConfigFile parse(String text) {
         Statements read = ConfigParser.parse(text);
         return new ConfigFile(read.names("PROPERTY"), read.names("INVARIANT"), !read.names("CHECK_DEADLOCK").contains("FALSE"),
-                !read.names("INIT").isEmpty() || !read.names("SPECIFICATION").isEmpty());
+                read.names("INIT").stream().anyMatch(name -> !name.equals(NO_BEHAVIOUR)) || !read.names("SPECIFICATION").isEmpty());
     }
 }

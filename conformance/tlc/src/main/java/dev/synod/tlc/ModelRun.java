@@ -22,7 +22,7 @@ import java.util.Set;
  * @param coverage      whether to count how often each action is taken; that slows the search
  * @param library       folders with more modules, searched in order after the module's own, and jars with modules
  *                      and their overrides
- * @param options       more options for TLC, as on its command line
+ * @param options       more options for TLC, as on its command line; those that begin with -X or -D go to Java
  * @param search        how to go through the behaviours
  * @param brief         whether the run is so short that starting the virtual machine is most of it; it starts sooner
  *                      then, and would search more slowly in the long run
@@ -46,7 +46,7 @@ public record ModelRun(Path module, Path config, int workers, OptionalInt heapMe
 
     /** Options that would change what a result means, or that the runner sets itself. */
     private static final Set<String> RESERVED = Set.of("-tool", "-metadir", "-config", "-workers", "-deadlock",
-            "-coverage", "-continue", "-simulate", "-generate", "-modelcheck", "-recover", "-cleanup", "-terse",
+            "-coverage", "-simulate", "-generate", "-modelcheck", "-recover", "-cleanup", "-terse",
             "-difftrace", "-generateSpecTE", "-debug", "-h", "-help", "-userFile", "-depth", "-seed", "-dump",
             "-checkpoint");
 

@@ -40,6 +40,7 @@ public final class Aliases {
 
     /** Replaces the printing of a state if there is an alias; null leaves it to TLC. */
     public static synchronized @Nullable Object state(TLCStateInfo info, @Nullable TLCState previous, int number) {
+        LogLines.printed(info.state, number);
         if (alias == null) {
             return null;
         }

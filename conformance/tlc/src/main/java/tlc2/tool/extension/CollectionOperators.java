@@ -22,6 +22,7 @@ import tlc2.value.impl.ValueEnumeration;
 final class CollectionOperators {
     private static final String SETS = "FiniteSetsExt";
     private static final String SEQUENCES = "SequencesExt";
+    private static final int MOST_SUBSETS = 5_000_000;
 
     private CollectionOperators() {
     }
@@ -139,7 +140,16 @@ final class CollectionOperators {
         return elements.get(greatest ? elements.size() - 1 : 0);
     }
 
-    private static Value subsets(Call call) {
+    /** Leaves a set that would not fit in memory to the definition, whose members TLC tests without enumerating it. */
+    private static @Nullable Value subsets(Call call) {
+        int size = call.set(1).size();
+        double count = 1;
+        for (int taken = 0; taken < Math.min(call.integer(0), size - (long) call.integer(0)) && count <= MOST_SUBSETS; taken++) {
+            count = count * (size - taken) / (taken + 1);
+        }
+        if (count > MOST_SUBSETS) {
+            return null;
+        }
         List<Value> found = new ArrayList<>();
         subsets(call.set(1), 0, call.integer(0), new ArrayList<>(), found);
         return Call.setOf(found);

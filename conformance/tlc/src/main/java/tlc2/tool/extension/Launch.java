@@ -3,6 +3,8 @@ package tlc2.tool.extension;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import tlc2.TLCGlobals;
+import tlc2.output.MP;
 import util.Assert;
 import util.ToolIO;
 
@@ -13,6 +15,14 @@ public final class Launch {
     public static final String ALIAS = "synod.tlc.alias";
     /** The names under POSTCONDITION, separated by commas. */
     public static final String POSTCONDITIONS = "synod.tlc.postconditions";
+    /** The name under _PERIODIC. */
+    public static final String PERIODIC = "synod.tlc.periodic";
+    /** The names under _POSSIBLE, separated by commas. */
+    public static final String POSSIBLE = "synod.tlc.possible";
+    /** The size of the largest set that a worker of a distributed search enumerates; empty for TLC's default. */
+    public static final String SET_BOUND = "synod.tlc.setBound";
+    /** The start of the warning that names the line of a log at which a counterexample ends. */
+    public static final String LOG_LINE = "The counterexample ends ";
     /** The modules that come from the bundled library or the CommunityModules jar, separated by commas. */
     public static final String LIBRARY = "synod.tlc.library";
     /** The permitted effects, separated by commas. */
@@ -44,8 +54,12 @@ public final class Launch {
         return new Assert.TLCRuntimeException(message);
     }
 
-    /** Prints a message in TLC's tool format, under a code that this version of TLC has no text for. */
+    /** Prints a message as TLC does, under a code that this version of TLC has no text for. */
     static void print(int code, int severity, String text) {
+        if (!TLCGlobals.tool) {
+            ToolIO.out.println((severity == MP.ERROR ? "Error: " : "Warning: ") + text);
+            return;
+        }
         ToolIO.out.println("@!@!@STARTMSG " + code + ":" + severity + " @!@!@\n" + text + "\n@!@!@ENDMSG " + code + " @!@!@");
     }
 }

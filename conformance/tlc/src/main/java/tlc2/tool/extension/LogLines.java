@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import tlc2.output.EC;
 import tlc2.tool.Action;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -25,16 +26,20 @@ import tlc2.value.impl.Value;
 public final class LogLines {
     private static final boolean WANTED = !Launch.names(Launch.POSTCONDITIONS).isEmpty();
     private static final int LONGEST = 400;
+    /** Bounds the memory of a model that reads files in every state. */
+    private static final int MOST = 1_000_000;
     private static final Map<Value, String> PLACES = Collections.synchronizedMap(new IdentityHashMap<>());
     private static final List<Value> READ = new ArrayList<>();
     private static volatile @Nullable TLCState deepest;
+    private static @Nullable TLCState last;
+    private static @Nullable TLCState beforeLast;
     private static boolean watching;
 
     private LogLines() {
     }
 
     static void register(Value record, String place) {
-        if (WANTED) {
+        if (WANTED || PLACES.size() < MOST) {
             PLACES.put(record, place);
         }
     }
@@ -70,9 +75,29 @@ public final class LogLines {
         return null;
     }
 
+    /** Takes note of a state of the counterexample. */
+    static synchronized void printed(TLCState state, int number) {
+        if (!PLACES.isEmpty()) {
+            Levels.set(state, number);
+            beforeLast = number > 1 ? last : null;
+            last = state;
+        }
+    }
+
+    /** Returns where in the log the counterexample ends: at the line of its last step, or before the line that it would read next. */
+    static synchronized Optional<String> ofCounterexample(Tool tool, int result) {
+        if (result == EC.TLC_DEADLOCK_REACHED || result == EC.TLC_TEMPORAL_PROPERTY_VIOLATED) {
+            return readFrom(tool, last).map(line -> "before the log line " + line);
+        }
+        return readFrom(tool, beforeLast).map(line -> "with the step for the log line " + line);
+    }
+
     /** Returns the place and content of the line that no step from the deepest state matches. */
     static Optional<String> unmatched(Tool tool) {
-        TLCState state = deepest;
+        return readFrom(tool, deepest);
+    }
+
+    private static Optional<String> readFrom(Tool tool, @Nullable TLCState state) {
         if (state == null || PLACES.isEmpty()) {
             return Optional.empty();
         }

@@ -37,11 +37,21 @@ public final class Postconditions {
     public static int simulate(Simulator simulator) throws Exception {
         Tool tool = (Tool) Members.get(Simulator.class, "tool", simulator);
         List<OpDefNode> conditions = prepare(tool);
-        return finish(tool, conditions, simulator.simulate());
+        Thread periodic = Periodic.during(tool);
+        if (!Launch.names(Launch.PERIODIC).isEmpty()) {
+            periodic.start();
+        }
+        try {
+            return finish(tool, conditions, simulator.simulate());
+        } finally {
+            periodic.interrupt();
+        }
     }
 
     private static List<OpDefNode> prepare(Tool tool) {
         Launch.names(Launch.ALIAS).forEach(name -> Aliases.use(tool, definition(tool, "alias", name)));
+        Launch.names(Launch.PERIODIC).forEach(name -> Periodic.use(definition(tool, "periodic formula", name)));
+        Launch.names(Launch.POSSIBLE).forEach(name -> Possible.lookFor(definition(tool, "_POSSIBLE predicate", name)));
         return Launch.names(Launch.POSTCONDITIONS).stream().map(name -> definition(tool, "postcondition", name)).toList();
     }
 
@@ -57,18 +67,14 @@ public final class Postconditions {
     private static int finish(Tool tool, List<OpDefNode> conditions, int result) {
         Aliases.flush(null);
         if (result != EC.NO_ERROR) {
+            LogLines.ofCounterexample(tool, result).ifPresent(line -> Launch.print(EC.GENERAL, MP.WARNING, Launch.LOG_LINE + line));
             return result;
         }
         IdThread.resetCurrentState();
         for (OpDefNode condition : conditions) {
             String named = condition.getName() + " at " + condition.getBody().getLocation();
             try {
-                Value value = tool.eval(condition.getBody(), Context.Empty, TLCState.Empty, TLCState.Empty, EvalControl.Clear,
-                        CostModel.DO_NOT_RECORD);
-                if (!(value instanceof BoolValue truth)) {
-                    throw Launch.error("Its value is neither TRUE nor FALSE: " + value);
-                }
-                if (!truth.val) {
+                if (!holds(tool, condition, TLCState.Empty, TLCState.Empty)) {
                     Launch.print(FALSE, MP.ERROR, "Postcondition " + named + " is false."
                             + LogLines.unmatched(tool).map(line -> "\nThe first log line that was not matched is " + line).orElse(""));
                     return EC.TLC_ASSUMPTION_FALSE;
@@ -78,6 +84,18 @@ public final class Postconditions {
                 return EC.TLC_ASSUMPTION_EVALUATION_ERROR;
             }
         }
-        return EC.NO_ERROR;
+        for (OpDefNode predicate : Possible.unwitnessed()) {
+            Launch.print(FALSE, MP.ERROR, "The _POSSIBLE predicate " + predicate.getName() + " at " + predicate.getBody().getLocation()
+                    + " is true in no state or step that was reached.");
+        }
+        return Possible.unwitnessed().isEmpty() ? EC.NO_ERROR : EC.TLC_ASSUMPTION_FALSE;
+    }
+
+    static boolean holds(Tool tool, OpDefNode formula, TLCState state, TLCState next) {
+        Value value = tool.eval(formula.getBody(), Context.Empty, state, next, EvalControl.Clear, CostModel.DO_NOT_RECORD);
+        if (!(value instanceof BoolValue truth)) {
+            throw Launch.error("The value of " + formula.getName() + " is neither TRUE nor FALSE: " + value);
+        }
+        return truth.val;
     }
 }

@@ -1,6 +1,7 @@
 package dev.synod.spec.sany;
 
 import dev.synod.spec.library.BundledModules;
+import dev.synod.spec.source.UnicodeStrings;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -33,6 +34,10 @@ public final class SanyParser {
                        /\\ LET z == CHOOSE y \\in x : TRUE IN UNCHANGED z
             ====
             """;
+
+    static {
+        UnicodeStrings.accept();
+    }
 
     private SanyParser() {}
 

@@ -81,6 +81,7 @@ public final class Checker {
     private volatile boolean stopped;
     private volatile ModelAnalysis analysis;
     private boolean mutants;
+    private TlcOptions tlcOptions = TlcOptions.NONE;
 
     /**
      * Makes a checker.
@@ -116,6 +117,17 @@ public final class Checker {
      */
     public Checker ofMutants() {
         mutants = true;
+        return this;
+    }
+
+    /**
+     * Applies options of TLC's own command line to every model. A report then has the model as TLC checked it.
+     *
+     * @param options the options
+     * @return this checker
+     */
+    public Checker with(TlcOptions options) {
+        tlcOptions = options;
         return this;
     }
 
@@ -266,16 +278,22 @@ public final class Checker {
                 : ModelReport.stopped(model, outdated.get(), Optional.empty());
     }
 
-    private ModelReport recallOrRun(Model model) throws IOException, InterruptedException {
-        int workers = workers(model);
-        ModelRun run = modelRun(model, workers);
+    private ModelReport recallOrRun(Model given) throws IOException, InterruptedException {
+        OptionedModel optioned = OptionedModel.of(given, tlcOptions, settings);
+        return optioned.qualified(recallOrRun(optioned));
+    }
+
+    private ModelReport recallOrRun(OptionedModel optioned) throws IOException, InterruptedException {
+        Model model = optioned.model();
+        ModelRun run = modelRun(model, optioned.options());
         InputDigest inputs = InputDigest.of(model, run, settings.tools());
         if (!inputs.pure()) {
             // What reads files has to find them. All others run where they can neither read nor leave any.
             run = run.in(model.folder());
         }
         Path log = log(model);
-        boolean recordable = settings.options().recordedWillDo() && run.search() instanceof Search.Exhaustive;
+        boolean recordable = settings.options().recordedWillDo() && run.search() instanceof Search.Exhaustive && !run.coverage()
+                && optioned.options().unknown().isEmpty();
         if (!settings.rerun() && recordable) {
             Optional<Outcome> recorded = cache.find(model, inputs);
             if (recorded.isPresent()) {
@@ -287,7 +305,7 @@ public final class Checker {
             return ModelReport.leftOut(model, settings.options().failingLeftOut().orElseThrow());
         }
         PlusCalTranslation.Findings plusCal = mutants ? PlusCalTranslation.Findings.NONE
-                : PlusCalTranslation.check(model, settings.library(), settings.tools());
+                : PlusCalTranslation.check(optioned.given(), settings.library(), settings.tools());
         if (plusCal.refusal().isPresent()) {
             return ModelReport.stopped(model, plusCal.refusal().get(), Optional.empty());
         }
@@ -302,13 +320,13 @@ public final class Checker {
         Attempts attempts = runWithinBudget(model, run, log);
         List<String> warnings = new ArrayList<>(plusCal.warnings());
         if (!stopped && run.search() instanceof Search.Exhaustive && !(mutants && Doubts.hasRecordedResult(model))) {
-            attempts = withValidReductions(model, run, attempts, new Reductions(model, review), warnings);
+            attempts = withValidReductions(optioned, run, attempts, new Reductions(model, review), warnings);
         }
         CheckResult result = attempts.result();
         if (stopped && result instanceof CheckResult.ToolCrash) {
             return stoppedReport(model);
         }
-        Outcome found = Outcome.of(result, workers);
+        Outcome found = Outcome.of(result, run.workers());
         warnings.addAll(mutants ? List.of() : review.warnings(found.kind()));
         Outcome outcome = found.with(review.properties(found), warnings);
         ModelReport report = ModelReport.run(model, outcome, result, Comparison.Figures.of(run), review.doubt(outcome));
@@ -318,15 +336,16 @@ public final class Checker {
         if (recordable) {
             remember(report, run, inputs);
         }
-        if (settings.options().search().isEmpty()) {
+        if (settings.options().search().isEmpty() && !optioned.options().changeResults()) {
             LastRun.record(lastRunFile(model), report, inputs);
         }
         return run.graph().isPresent() ? report.with(draw(run.graph().get())) : report;
     }
 
     /** Repeats a search without the reductions that may have changed its result. Its state space may be far larger. */
-    private Attempts withValidReductions(Model model, ModelRun reduced, Attempts first, Reductions reductions, List<String> warnings)
-            throws IOException, InterruptedException {
+    private Attempts withValidReductions(OptionedModel optioned, ModelRun reduced, Attempts first, Reductions reductions,
+            List<String> warnings) throws IOException, InterruptedException {
+        Model model = optioned.model();
         Reductions.Plan plan = reductions.plan(first.result(), settings.timeLimit());
         plan.warning().ifPresent(warnings::add);
         if (plan.dropped().isEmpty()) {
@@ -335,7 +354,7 @@ public final class Checker {
         ModelConfig config = new ModelConfig(model.shortName(), model.config().source(), model.config().line(),
                 Optional.of(reductions.without(plan.dropped())));
         Duration limit = settings.timeLimit().orElse(first.result().details().statistics().duration().multipliedBy(20).plusMinutes(1));
-        ModelRun run = runOf(model, config, reduced.workers()).timeLimit(limit).build();
+        ModelRun run = runOf(model, config, optioned.options()).timeLimit(limit).build();
         Path log = log(model).resolveSibling(WorkFiles.nameOf(model) + (plan.required() ? ".log" : ".unreduced.log"));
         Attempts second = runWithinBudget(model, reduced.folder().map(run::in).orElse(run), log);
         String dropped = Reductions.named(plan.dropped());
@@ -374,8 +393,7 @@ public final class Checker {
      */
     public Optional<LastRun> lastRun(Model model) throws IOException {
         try {
-            return LastRun.read(lastRunFile(model),
-                    InputDigest.of(model, modelRun(model, workers(model)), settings.tools()));
+            return LastRun.read(lastRunFile(model), inputs(OptionedModel.of(model, tlcOptions, settings)));
         } catch (UnusableInputException e) {
             return Optional.empty();
         }
@@ -463,19 +481,26 @@ public final class Checker {
         }
     }
 
-    private ModelRun modelRun(Model model, int workers) throws IOException {
-        return runOf(model, model.config(), workers).build();
+    private InputDigest inputs(OptionedModel optioned) throws IOException {
+        return InputDigest.of(optioned.model(), modelRun(optioned.model(), optioned.options()), settings.tools());
     }
 
-    private ModelRun.Builder runOf(Model model, ModelConfig config, int workers) throws IOException {
+    private ModelRun modelRun(Model model, TlcOptions own) throws IOException {
+        return runOf(model, model.config(), own).build();
+    }
+
+    private ModelRun.Builder runOf(Model model, ModelConfig config, TlcOptions own) throws IOException {
+        int workers = settings.options().distribution().isEmpty() && settings.workers().isEmpty()
+                ? own.workers().orElseGet(() -> workers(model)) : workers(model);
         RunOptions options = settings.options();
         boolean brief = workers == 1 && isBrief(model) && options.distribution().isEmpty();
         ModelRun.Builder run = ModelRun.of(model.module(), config.file(settings.work()))
                 .workers(workers)
                 .library(settings.library())
                 .heapMegabytes(settings.heapMegabytes().orElseGet(this::heap))
-                .search(options.search().orElseGet(() -> search(model.mode())))
-                .coverage(options.coverage())
+                .search(options.search().or(own::search).orElseGet(() -> search(model.mode())))
+                .coverage(options.coverage() || own.coverage())
+                .options(own.passed())
                 .brief(brief)
                 .classData(classData)
                 .distribution(options.distribution())
@@ -521,9 +546,10 @@ public final class Checker {
                 : Optional.of(new SharedMachines(settings.tools()));
     }
 
-    /** Returns how many brief models there are to be run. */
+    /** Returns how many brief models there are to be run, as far as the number matters. */
     private long waiting(List<Model> models) {
-        return models.stream().filter(model -> isBrief(model) && !isSkipped(model) && !isUpToDate(model)).count();
+        return models.stream().filter(model -> isBrief(model) && !isSkipped(model) && !isUpToDate(model))
+                .limit(ENOUGH_FOR_AN_ARCHIVE).count();
     }
 
     private boolean isSkipped(Model model) {
@@ -559,8 +585,7 @@ public final class Checker {
     private boolean isUpToDate(Model model) {
         try {
             return !settings.rerun() && settings.options().recordedWillDo()
-                    && cache.find(model, InputDigest.of(model, modelRun(model, workers(model)), settings.tools()))
-                            .isPresent();
+                    && cache.find(model, inputs(OptionedModel.of(model, tlcOptions, settings))).isPresent();
         } catch (IOException | UnusableInputException e) {
             return false;
         }

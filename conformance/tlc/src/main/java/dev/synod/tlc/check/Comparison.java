@@ -95,7 +95,8 @@ final class Comparison {
                 .forEach(notes::add);
         switch (outcome.kind()) {
             case PARSE_ERROR, CONFIG_ERROR -> {
-                return new Finding(ModelVerdict.UNUSABLE, List.of(outcome.kind().label()), notes);
+                return new Finding(ModelVerdict.UNUSABLE, List.of(outcome.warnings().stream()
+                        .filter(warning -> warning.startsWith(PlusCalTranslation.UNTRANSLATED)).findFirst().orElse(outcome.kind().label())), notes);
             }
             case UNSUPPORTED -> {
                 return new Finding(ModelVerdict.UNSUPPORTED, List.of(outcome.message()), notes);
@@ -143,7 +144,9 @@ final class Comparison {
     /** TLC's exit status, and therefore a manifest, counts a false postcondition as a failed assumption. */
     private String found() {
         String message = outcome.kind() == ResultKind.ASSUMPTION_FAILURE && outcome.message() != null ? outcome.message() : "";
-        if (message.startsWith("Postcondition")) {
+        if (message.startsWith("The _POSSIBLE")) {
+            return "a _POSSIBLE predicate that is never true";
+        } else if (message.startsWith("Postcondition")) {
             return "a false postcondition";
         }
         return message.startsWith("Evaluating postcondition") ? "an error in a postcondition" : outcome.kind().label();

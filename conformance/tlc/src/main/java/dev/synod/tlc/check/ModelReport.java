@@ -25,6 +25,9 @@ import java.util.Optional;
 public record ModelReport(Model model, ModelVerdict verdict, List<String> reasons, List<String> notes,
         Optional<Outcome> outcome, boolean upToDate, Optional<CheckResult> result, Optional<Path> log) {
 
+    /** The start of a note on something that an option left unchecked. */
+    public static final String LIMITED = "limited check: ";
+
     /** One chance in ten thousand of a wrong verdict is worth a word. */
     private static final double COLLISION_THAT_MATTERS = 1e-4;
     private static final String MEANT_TO_FAIL = "meant to fail; ";
@@ -41,10 +44,15 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
     }
 
     /** Returns this report with one more note. */
-    ModelReport with(String note) {
+    public ModelReport with(String note) {
         List<String> more = new ArrayList<>(notes);
         more.add(note);
         return new ModelReport(model, verdict, reasons, more, outcome, upToDate, result, log);
+    }
+
+    /** Returns this report as one of the model that the user wrote, where options made TLC check a derived one. */
+    public ModelReport of(Model given) {
+        return new ModelReport(given, verdict, reasons, notes, outcome, upToDate, result, log);
     }
 
     /** Returns this report with another account of the result. */

@@ -14,6 +14,7 @@ record PlusCalSource(String text) {
     private static final Pattern ALGORITHM = Pattern.compile("--(?:fair(?:\\s|\\(\\*(?s:.*?)\\*\\)|\\\\\\*.*)++)?algorithm\\b");
     private static final Pattern HEAD = Pattern.compile(
             "--(?:fair\\s+)?algorithm\\s+\\w+\\s*(?:\\{|(?:variables?|define|macro|procedure|fair|process|begin)\\b)");
+    private static final Pattern NEXT = Pattern.compile("\\bNext\\s*==");
     /** All that the translator takes for a mark. It uses the first of each kind. */
     private static final Pattern MARK = Pattern.compile("--fair|--algorithm|(?:BEGIN|END) +TRANSLATION");
 
@@ -28,6 +29,12 @@ record PlusCalSource(String text) {
         int translation = begin().map(MatchResult::start).orElse(0);
         return withCode.stream().filter(start -> start < translation).reduce((earlier, later) -> later)
                 .or(() -> Stream.concat(withCode.stream(), all.stream()).findFirst());
+    }
+
+    /** Returns whether there is an algorithm, and neither a translation nor a next-state relation that was written by hand. */
+    boolean isUntranslated() {
+        return start().filter(start -> HEAD.matcher(TlaSource.withoutComments(text.substring(start))).lookingAt()).isPresent()
+                && begin().isEmpty() && !NEXT.matcher(TlaSource.ofModule(text)).find();
     }
 
     /** Only a line comment ends at a line break. */

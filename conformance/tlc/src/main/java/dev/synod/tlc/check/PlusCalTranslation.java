@@ -29,6 +29,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class PlusCalTranslation {
+    /** The start of the warning about an algorithm without a translation. */
+    static final String UNTRANSLATED = "the PlusCal algorithm in ";
+
     private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"|\\w+|==|<<|>>|/\\\\|\\\\/|\\\\\\w+|\\S");
     private static final Pattern VARIABLES = Pattern.compile("(VARIABLES? |(?:UNCHANGED|vars ==) << )(\\w++(?: , \\w++)*+)");
     private static final String DONE = "pc = \"Done\"";
@@ -52,6 +55,9 @@ final class PlusCalTranslation {
         List<String> warnings = new ArrayList<>();
         for (Path module : ModuleScan.files(model.module(), library)) {
             PlusCalSource source = new PlusCalSource(ModuleText.inAscii(SourceText.read(module)));
+            if (source.isUntranslated()) {
+                warnings.add(UNTRANSLATED + Words.path(module) + " has no translation. Run: synod translate " + Words.shell(Words.path(module)));
+            }
             if (source.start().isEmpty() || source.begin().isEmpty()) {
                 continue;
             }

@@ -128,6 +128,57 @@ public final class ModelFinder {
                 config).refused(reason.getMessage()));
     }
 
+    /**
+     * Finds the models that several paths stand for. A single module and configurations belong together, like TLC's module and
+     * {@code -config}, if one of them is no model by itself.
+     *
+     * @param paths the paths
+     * @return the models, each once; never null
+     * @throws UnusableInputException if a path stands for no model
+     */
+    public static List<Model> modelsAndStrays(List<Path> paths) {
+        List<Path> configs = paths.stream().filter(path -> path.toString().endsWith(CONFIG)).toList();
+        List<Path> others = paths.stream().filter(path -> !configs.contains(path)).toList();
+        if (!configs.isEmpty() && others.size() == 1 && others.get(0).toString().endsWith(MODULE)) {
+            Path module = others.get(0);
+            if (!Files.exists(module.resolveSibling(moduleName(module) + CONFIG))
+                    || configs.stream().anyMatch(config -> moduleBeside(config).isEmpty())) {
+                return configs.stream().map(config -> model(module, config)).distinct().toList();
+            }
+        }
+        return paths.stream().flatMap(path -> modelsAndStrays(path).stream()).distinct().toList();
+    }
+
+    /**
+     * Returns the model of a module with a configuration of any name. It must succeed, unless a manifest lists this very pair.
+     *
+     * @param module the module's file
+     * @param config the configuration's file
+     * @return the model; never null
+     * @throws UnusableInputException if one of the files is missing or of another kind
+     */
+    public static Model model(Path module, Path config) {
+        requireFile(module, MODULE, "a module");
+        requireFile(config, CONFIG, "a configuration");
+        Model plain = successful(module, config);
+        return nearestManifest(plain.config().source()).stream().flatMap(manifest -> manifest.listed().stream())
+                .filter(model -> model.module().equals(plain.module()) && model.config().source().equals(plain.config().source()))
+                .findFirst().orElse(plain);
+    }
+
+    private static void requireFile(Path file, String extension, String what) {
+        if (!Files.isRegularFile(file) || !file.toString().endsWith(extension)) {
+            throw new UnusableInputException(file.toString(), Files.exists(file) ? "something else" : "no such file",
+                    what + " (" + extension + ")", "name one module and its configuration");
+        }
+    }
+
+    private static List<Manifest> nearestManifest(Path config) {
+        return Stream.iterate(config.getParent(), folder -> folder != null, Path::getParent)
+                .map(folder -> folder.resolve(ManifestReader.FILE_NAME)).filter(file -> Files.isRegularFile(file) && names(file, config))
+                .limit(1).map(ManifestReader::read).toList();
+    }
+
     private static List<Model> find(Path path, BiFunction<Path, UnusableInputException, Model> stray) {
         String name = path.getFileName() == null ? "" : path.getFileName().toString();
         if (Files.isDirectory(path)) {
@@ -192,9 +243,7 @@ public final class ModelFinder {
 
     /** Returns the models of one configuration, with the results that the nearest manifest expects if it lists them. */
     private static List<Model> configured(Path config, BiFunction<Path, UnusableInputException, Model> stray) {
-        List<Manifest> nearest = Stream.iterate(config.getParent(), folder -> folder != null, Path::getParent)
-                .map(folder -> folder.resolve(ManifestReader.FILE_NAME)).filter(file -> Files.isRegularFile(file) && names(file, config))
-                .limit(1).map(ManifestReader::read).toList();
+        List<Manifest> nearest = nearestManifest(config);
         List<Model> models = Stream.concat(nearest.stream().flatMap(manifest -> manifest.listed().stream())
                 .filter(model -> model.config().source().equals(config)), unlisted(List.of(config), nearest, stray).stream()).toList();
         if (models.isEmpty()) {
@@ -312,7 +361,7 @@ public final class ModelFinder {
             return moduleBeside(config).map(module -> successful(module, config)).orElseGet(() -> stray.apply(config,
                     new UnusableInputException(config.toString(), "no module beside it with a name that its own begins with",
                             nameOf(config) + MODULE,
-                            "rename one of them, or write a " + ManifestReader.FILE_NAME + " that says which is which")));
+                            "name the module too, rename one of them, or write a " + ManifestReader.FILE_NAME + " that says which is which")));
         }).toList();
     }
 
@@ -359,7 +408,7 @@ public final class ModelFinder {
         Path config = path.resolveSibling(name.substring(0, name.length() - MODULE.length()) + CONFIG);
         if (!Files.isRegularFile(config)) {
             throw new UnusableInputException(path.toString(), "no " + config.getFileName() + " beside the module",
-                    "a configuration of the same name", "add it, or name a manifest");
+                    "a configuration of the same name", "add it, name a configuration too, or name a manifest");
         }
         return successful(path, config);
     }

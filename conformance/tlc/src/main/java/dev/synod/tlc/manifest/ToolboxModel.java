@@ -2,6 +2,7 @@ package dev.synod.tlc.manifest;
 
 import dev.synod.files.OutputFile;
 import dev.synod.spec.config.SourceText;
+import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.UnusableInputException;
@@ -13,22 +14,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
 import org.jspecify.annotations.NullMarked;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
 /**
  * Turns a model of the TLA+ Toolbox, {@code SPEC.toolbox/SPEC___MODEL.launch}, into a module and a configuration. Repositories often have
@@ -40,11 +36,11 @@ final class ToolboxModel {
 
     private static final String MODULE = "ToolboxModel";
     private static final String NAME = "\\w+";
-    /** Name, parameters, value, whether that consists of model values, and whether they are symmetric. */
-    private static final Pattern ASSIGNMENT = Pattern.compile("([^;]+);([^;]*);(.*);([01]);([01])", Pattern.DOTALL);
+    /** Name, parameters, value, whether that consists of model values, and whether they are symmetric. Old files lack the last two. */
+    private static final Pattern ASSIGNMENT = Pattern.compile("([^;]+);([^;]*);(.*?)(?:;([01])(?:;([01]))?)?", Pattern.DOTALL);
 
     private final Path launch;
-    private final Map<String, List<String>> settings = new HashMap<>();
+    private final LaunchFile file;
     private final StringBuilder declarations = new StringBuilder();
     private final StringBuilder definitions = new StringBuilder();
     private final StringBuilder config = new StringBuilder();
@@ -53,6 +49,7 @@ final class ToolboxModel {
 
     private ToolboxModel(Path launch) {
         this.launch = launch;
+        this.file = new LaunchFile(launch);
     }
 
     /** Returns whether a file is a model of the Toolbox, and none of its snapshots. */
@@ -71,13 +68,10 @@ final class ToolboxModel {
     }
 
     private Model model(Path cache) throws IOException {
-        parse();
         Path folder = Objects.requireNonNull(launch.getParent()).resolve("..").normalize();
         Path spec = folder.resolve(setting("specName") + ".tla");
         if (!setting("specName").matches(NAME) || !Files.isRegularFile(spec)) {
             throw unusable("a model of \"" + setting("specName") + "\"", "a module of that name in " + folder);
-        } else if (setting("mcMode").equals("false")) {
-            throw unusable("a simulation", "an exhaustive search, which --simulate can turn into one");
         }
         translate(spec);
         Path work = cache.resolve("toolbox").resolve(new ContentHash().add("launch", launch.toString()).hex().substring(0, 12));
@@ -114,33 +108,12 @@ final class ToolboxModel {
         }
     }
 
-    private void parse() throws IOException {
-        Element root;
-        try {
-            DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
-            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            DocumentBuilder builder = factory.newDocumentBuilder();
-            builder.setErrorHandler(new DefaultHandler());
-            root = builder.parse(launch.toFile()).getDocumentElement();
-        } catch (SAXException | ParserConfigurationException | IOException e) {
-            throw unusable("XML that cannot be read: " + e.getMessage(), "a model that the Toolbox has saved");
-        }
-        NodeList all = root.getElementsByTagName("*");
-        for (int i = 0; i < all.getLength(); i++) {
-            Element element = (Element) all.item(i);
-            Element keyed = element.hasAttribute("key") ? element : (Element) element.getParentNode();
-            if (element.hasAttribute("value")) {
-                settings.computeIfAbsent(keyed.getAttribute("key"), key -> new ArrayList<>()).add(element.getAttribute("value"));
-            }
-        }
-    }
-
     private List<String> settings(String key) {
-        return settings.getOrDefault(key, List.of());
+        return file.settings(key);
     }
 
     private String setting(String key) {
-        return String.join("", settings(key));
+        return file.setting(key);
     }
 
     private void translate(Path spec) throws IOException {
@@ -149,11 +122,23 @@ final class ToolboxModel {
                 .flatMap(List::stream).toList()) {
             assign(assignment, spec);
         }
+        if (!setting("modelExpressionEval").isBlank()) {
+            String value = define("", setting("modelExpressionEval"));
+            definitions.append("ASSUME PrintT(").append(value).append(")\n");
+        }
+        if (!file.hasBehaviour()) {
+            // TLC demands a behaviour of a module with variables, so it gets one without states.
+            variable(spec, new HashSet<>()).ifPresent(variable -> {
+                definitions.append(ConfigFile.NO_BEHAVIOUR).append(" == FALSE /\\ ").append(variable).append(" = 0\n");
+                config.append("INIT ").append(ConfigFile.NO_BEHAVIOUR).append('\n');
+                state("NEXT", "FALSE /\\ " + variable + "' = " + variable);
+            });
+            return;
+        }
         state("SYMMETRY", String.join(" \\cup ", symmetries));
         switch (setting("modelBehaviorSpecType")) {
-            case "0" -> config.append("\\* No behaviour: only the assumptions are checked.\n");
             case "1" -> state("SPECIFICATION", setting("modelBehaviorSpec"));
-            case "2" -> {
+            case "2", "" -> {
                 state("INIT", setting("modelBehaviorInit"));
                 state("NEXT", setting("modelBehaviorNext"));
             }
@@ -170,6 +155,17 @@ final class ToolboxModel {
         config.append(setting("modelCorrectnessCheckDeadlock").equals("false") ? "CHECK_DEADLOCK FALSE\n" : "");
     }
 
+    /** Returns a variable of a module, or of one that it extends. */
+    private static Optional<String> variable(Path module, Set<Path> seen) throws IOException {
+        String text = seen.add(module) && Files.isRegularFile(module) ? TlaSource.ofModule(SourceText.read(module)) : "";
+        Optional<String> found = Pattern.compile("\\bVARIABLES?\\s+(\\w+)").matcher(text).results().map(own -> own.group(1)).findFirst();
+        Matcher extended = Pattern.compile("\\bEXTENDS\\s+(\\w++(?:\\s*,\\s*\\w++)*+)").matcher(text);
+        for (String name : extended.find() ? extended.group(1).split("\\s*,\\s*") : new String[0]) {
+            found = found.isPresent() ? found : variable(module.resolveSibling(name + ".tla"), seen);
+        }
+        return found;
+    }
+
     private void assign(String assignment, Path spec) throws IOException {
         Matcher parts = ASSIGNMENT.matcher(assignment);
         if (!parts.matches() || parts.group(3).isBlank()) {
@@ -178,15 +174,15 @@ final class ToolboxModel {
         String name = parts.group(1).substring(parts.group(1).lastIndexOf('!') + 1);
         String within = name.equals(parts.group(1)) ? "" : "[" + instantiated(parts.group(1), spec) + "]";
         String value = parts.group(3);
-        if (parts.group(4).equals("1") && !value.strip().startsWith("{")) {
+        if ("1".equals(parts.group(4)) && !value.strip().startsWith("{")) {
             config.append("CONSTANT ").append(name).append(" = ").append(within).append(name).append('\n');
             return;
-        } else if (parts.group(4).equals("1")) {
+        } else if ("1".equals(parts.group(4))) {
             declare(value);
         }
-        String defined = define(parts.group(2).isBlank() ? "" : "(" + parts.group(2) + ")", value);
+        String defined = define(parts.group(2).isBlank() ? "" : "(" + String.join(",", parts.group(2).split(":")) + ")", value);
         config.append("CONSTANT ").append(name).append(" <- ").append(within).append(defined).append('\n');
-        if (parts.group(5).equals("1")) {
+        if ("1".equals(parts.group(5))) {
             symmetries.add("Permutations(" + defined + ")");
         }
     }
@@ -240,7 +236,6 @@ final class ToolboxModel {
     }
 
     private UnusableInputException unusable(String found, String expected) {
-        return new UnusableInputException(launch.toString(), found, expected,
-                "correct the model in the Toolbox, or write a configuration (.cfg)");
+        return file.unusable(found, expected);
     }
 }

@@ -39,6 +39,8 @@ public final class Judgement {
             "tlc2.tool.EvalException", "util.Assert$TLCRuntimeException", "tlc2.tool.FingerprintException",
             "util.WrongInvocationException");
     private static final String STACK_OVERFLOW = "StackOverflowError";
+    private static final String DEPTH_FIRST = "-dfid";
+    private static final String CONTINUE = "-continue";
 
     private final ModelRun run;
     private final RunTranscript transcript;
@@ -62,6 +64,9 @@ public final class Judgement {
             if (!(result instanceof CheckResult.ToolCrash)) {
                 return result;
             }
+        }
+        if (run.options().contains(CONTINUE) && !transcript.errors().isEmpty() && MessageCode.isFinding(transcript.errors().get(0).code())) {
+            return withError(transcript.errors().get(0));
         }
         if (stop == Stop.DISK) {
             return new CheckResult.LimitReached(CheckResult.Limit.DISK, "stopped before the disk had less than "
@@ -110,7 +115,8 @@ public final class Judgement {
 
     private CheckResult stack() {
         return new CheckResult.LimitReached(CheckResult.Limit.MEMORY,
-                "the stack overflowed: a recursive definition is too deep or does not terminate", details);
+                "the stack overflowed: a recursive definition is too deep or does not terminate. Raise the limit with --stack"
+                        + " (in Maven, -Dsynod.stack)", details);
     }
 
     private CheckResult memory() {
@@ -124,6 +130,10 @@ public final class Judgement {
         }
         if (!(run.search() instanceof Search.Exhaustive)) {
             return withoutViolation();
+        }
+        if (run.options().contains(DEPTH_FIRST)) {
+            return new CheckResult.LimitReached(CheckResult.Limit.TIME, "the depth-first search (" + DEPTH_FIRST
+                    + ") found no violation, but it is bounded and may miss states; check without it", details);
         }
         if (!transcript.saw(MessageCode.TLC_SUCCESS)) {
             return crash("exit status 0, but TLC did not say that it succeeded");
@@ -289,7 +299,9 @@ public final class Judgement {
     }
 
     private CheckResult fitting(Set<Integer> exitCodes, CheckResult result) {
-        return exitCodes.contains(details.exitCode()) ? result
+        // In these modes TLC's exit status is 0, or that of a later error, whatever it found first.
+        boolean anyStatus = run.options().contains(CONTINUE) || run.options().contains(DEPTH_FIRST);
+        return anyStatus || exitCodes.contains(details.exitCode()) ? result
                 : crash("exit status " + details.exitCode() + " does not fit the message "
                         + transcript.errors().get(0).code());
     }

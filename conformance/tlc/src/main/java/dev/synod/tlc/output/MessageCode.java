@@ -38,6 +38,7 @@ public final class MessageCode {
     static final int TLC_STATS = 2199;
     static final int TLC_PROGRESS_STATS = 2200;
     static final int TLC_COVERAGE_START = 2201;
+    static final int TLC_BEHAVIOR_UP_TO_THIS_POINT = 2121;
     static final int TLC_STATE_PRINT2 = 2217;
     static final int TLC_STATE_PRINT3 = 2218;
     static final int TLC_PROGRESS_SIMU = 2209;
@@ -83,6 +84,12 @@ public final class MessageCode {
 
     static boolean isViolation(int code) {
         return VIOLATIONS.contains(code);
+    }
+
+    /** Returns whether a message begins the report of one counterexample. */
+    static boolean isFinding(int code) {
+        return code == TLC_INVARIANT_VIOLATED_INITIAL || code == TLC_INVARIANT_VIOLATED_BEHAVIOR || code == TLC_PROPERTY_VIOLATED_INITIAL
+                || code == TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR || code == TLC_DEADLOCK_REACHED || code == TLC_TEMPORAL_PROPERTY_VIOLATED;
     }
 
     static boolean isMemory(int code) {

@@ -9,15 +9,21 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The messages that a run has printed so far, by their codes. Judges nothing; {@code Judgement} does that at the end. */
 public final class RunTranscript {
+
+    /** The start of the warning about the violations after the first. */
+    public static final String CONTINUED = "TLC continued and reported ";
 
     private static final int TAIL = 40;
 
@@ -31,6 +37,8 @@ public final class RunTranscript {
     private final Set<Integer> seen = new HashSet<>();
     private final Deque<String> tail = new ArrayDeque<>();
     private String version = "unknown";
+    private final Map<String, Long> violated = new LinkedHashMap<>();
+    private long violations;
     private boolean parsing;
     private Optional<Statistics.Counts> counts = Optional.empty();
     private Optional<Statistics.Collision> collision = Optional.empty();
@@ -61,7 +69,7 @@ public final class RunTranscript {
     private void message(ToolMessage message) {
         seen.add(message.code());
         if (message.isError()) {
-            errors.add(message);
+            error(message);
         } else if (message.severity() == ToolMessage.WARNING && message.code() != MessageCode.TLC_GARBAGE_COLLECTOR) {
             warnings.add(MessageBodies.gist(message.body()));
         }
@@ -86,8 +94,8 @@ public final class RunTranscript {
             case MessageCode.TLC_STATS -> counts = MessageBodies.counts(message.body()).or(() -> counts);
             case MessageCode.TLC_SEARCH_DEPTH -> depth = MessageBodies.depth(message.body());
             case MessageCode.TLC_SUCCESS -> collision = MessageBodies.collision(message.body());
-            case MessageCode.TLC_STATE_PRINT2 -> MessageBodies.state(message.body()).ifPresent(states::add);
-            case MessageCode.TLC_BACK_TO_STATE -> MessageBodies.backTo(message.body()).ifPresent(back -> {
+            case MessageCode.TLC_STATE_PRINT2 -> MessageBodies.state(message.body()).filter(state -> violations <= 1).ifPresent(states::add);
+            case MessageCode.TLC_BACK_TO_STATE -> MessageBodies.backTo(message.body()).filter(back -> violations <= 1).ifPresent(back -> {
                 loopStart = OptionalInt.of(back.state());
                 loopAction = back.action();
             });
@@ -96,6 +104,20 @@ public final class RunTranscript {
                     MessageBodies.coverage(message.body()).ifPresent(coverage::add);
             default -> { }
         }
+    }
+
+    /** Keeps an error. Of the violations after which TLC continued, only the first is kept whole; the others are counted. */
+    private void error(ToolMessage message) {
+        if (MessageCode.isFinding(message.code())) {
+            violations++;
+            violated.merge(message.body().strip().lines().findFirst().orElse("").replaceFirst("[.:]$", ""), 1L, Long::sum);
+            if (violations > 1) {
+                return;
+            }
+        } else if (violations > 1 && message.code() == MessageCode.TLC_BEHAVIOR_UP_TO_THIS_POINT) {
+            return;
+        }
+        errors.add(message);
     }
 
     private void progress(String body) {
@@ -172,6 +194,11 @@ public final class RunTranscript {
     }
 
     public synchronized List<String> warnings() {
-        return List.copyOf(warnings);
+        List<String> all = new ArrayList<>(warnings);
+        if (violations > 1) {
+            all.add(CONTINUED + violations + " violations, of which the first is shown and all are in the log: "
+                    + violated.entrySet().stream().map(kind -> kind.getKey() + " (" + kind.getValue() + ")").collect(Collectors.joining("; ")));
+        }
+        return List.copyOf(all);
     }
 }

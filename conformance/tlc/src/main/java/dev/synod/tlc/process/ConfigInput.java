@@ -27,7 +27,11 @@ import org.jspecify.annotations.NullMarked;
 final class ConfigInput {
     static final String ALIAS = "ALIAS";
     static final String POSTCONDITION = "POSTCONDITION";
+    static final String PERIODIC = "_PERIODIC";
+    static final String POSSIBLE = "_POSSIBLE";
 
+    /** The bundled TLC does not know these keywords; what Synod adds to it gets their names as properties. */
+    private static final List<String> ADDED = List.of(ALIAS, POSTCONDITION, PERIODIC, POSSIBLE);
     private static final int TLC_CONFIG_ERROR = 151;
 
     private ConfigInput() {
@@ -57,7 +61,7 @@ final class ConfigInput {
     private static Optional<CheckResult> unknownKeyword(TlaTools tools, Statements statements, ModelRun run, Path log) throws IOException {
         for (Statements.Section section : statements.sections()) {
             String keyword = section.keyword().text();
-            boolean added = tools.isExtended() && (keyword.equals(ALIAS) || keyword.equals(POSTCONDITION));
+            boolean added = tools.isExtended() && ADDED.contains(keyword);
             if (!added && ToolFeatures.lacksKeyword(tools, keyword)) {
                 String reason = "the keyword " + keyword + " in " + run.config().getFileName() + ":" + section.keyword().line()
                         + ", which this TLC does not know; " + ToolFeatures.REMEDY;
@@ -75,6 +79,15 @@ final class ConfigInput {
         return new RunDetails("unknown", TLC_CONFIG_ERROR, none, List.of(), List.of(), Set.of(), log);
     }
 
+    /** Returns the text that TLC reads. */
+    static String text(TlaTools tools, ModelRun run) throws IOException {
+        Statements statements = statements(run);
+        for (String keyword : tools.isExtended() ? ADDED : List.<String>of()) {
+            statements = statements.without(keyword);
+        }
+        return statements.text();
+    }
+
     /**
      * Writes the copy into a run's temporary folder, and returns its path relative to the module's folder: TLC looks there even if the
      * path is absolute.
@@ -84,9 +97,7 @@ final class ConfigInput {
         Path folder = Objects.requireNonNull(run.module().getParent());
         if (Files.isRegularFile(config) && Files.isDirectory(folder)) {
             Path copy = Files.createDirectories(work.resolve("config")).resolve(config.getFileName().toString());
-            // The bundled TLC does not know these two keywords; what Synod adds to it gets their names as properties.
-            Statements statements = tools.isExtended() ? statements(run).without(ALIAS).without(POSTCONDITION) : statements(run);
-            config = OutputFile.writeString(copy, statements.text()).toRealPath();
+            config = OutputFile.writeString(copy, text(tools, run)).toRealPath();
             folder = folder.toRealPath();
         }
         try {

@@ -15,7 +15,6 @@ import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
 import dev.synod.tlc.result.RunDetails;
 import dev.synod.tlc.result.Statistics;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tlc2.tool.extension.Launch;
 
 /**
  * A run in TLC's distributed mode: a server with the queue and the fingerprints, and workers that compute next states.
@@ -38,9 +38,6 @@ import java.util.Optional;
  */
 final class DistributedRun {
 
-    private static final String SERVER = "tlc2.tool.distributed.TLCServer";
-    private static final String WORKER = "tlc2.tool.distributed.TLCWorker";
-    private static final int USUAL_PORT = 10997;
     private static final int REPORT_MILLIS = 500;
 
     /** Checks a model on this machine alone. */
@@ -69,9 +66,9 @@ final class DistributedRun {
         if (unfit.isPresent()) {
             return unfit.get();
         }
-        int port = isLocal() ? freePort() : USUAL_PORT;
+        int port = isLocal() ? freePort() : DistributedCommand.USUAL_PORT;
         RunTranscript transcript = new RunTranscript(listener);
-        WorkerProcesses workers = new WorkerProcesses(work -> workerLine(work, port), log, transcript,
+        WorkerProcesses workers = new WorkerProcesses(work -> workerLine(work, port), run.module().getParent(), log, transcript,
                 Thread.currentThread());
         long start = System.nanoTime();
         ToolProcess.Ending ending;
@@ -100,8 +97,17 @@ final class DistributedRun {
             throw new UnsupportedByToolException("TLC's distributed mode is for exhaustive searches, without coverage, "
                     + "state graph or checkpoints");
         }
-        if (!ConfigInput.statements(run).names(ConfigInput.POSTCONDITION).isEmpty()) {
-            throw new UnsupportedByToolException("TLC's distributed mode ignores POSTCONDITION; check this model without it");
+        for (String keyword : List.of(ConfigInput.POSTCONDITION, ConfigInput.POSSIBLE, ConfigInput.PERIODIC)) {
+            if (!ConfigInput.statements(run).names(keyword).isEmpty()) {
+                throw new UnsupportedByToolException("TLC's distributed mode ignores " + keyword + "; check this model without it");
+            }
+        }
+        if (run.options().contains("-continue") || run.options().contains("-dfid")) {
+            throw new UnsupportedByToolException("TLC's distributed mode cannot continue after a violation, or search depth-first");
+        }
+        if (!isLocal() && run.folder().isPresent()) {
+            throw new UnsupportedByToolException("this model may read files or draw random values, which would differ between hosts;"
+                    + " check it on one machine");
         }
         List<String> properties = ConfigFile.read(run.config()).properties();
         return properties.isEmpty() ? Optional.empty() : refuseTemporal(properties);
@@ -181,57 +187,44 @@ final class DistributedRun {
     }
 
     private List<String> serverLine(Path work, int port) throws IOException {
-        List<String> line = start(work, port);
-        run.heapMegabytes().ifPresent(megabytes -> line.add(1, "-Xmx" + megabytes + "m"));
-        line.add("-D" + SERVER + ".report=" + REPORT_MILLIS);
-        main(line, SERVER);
+        // A worker asks for a file by its bare name, and the server looks beside the module first. So this name must not be in use there.
+        Path offered = Files.createDirectories(work.resolve("offered"));
+        String config = work.getFileName() + ".cfg";
+        OutputFile.writeString(offered.resolve(config), ConfigInput.text(tools, run));
+        WorkerSetup.offer(tools, run, offered);
+        List<Path> library = new ArrayList<>(run.library());
+        library.add(offered);
+        List<String> options = javaOptions(1);
+        options.add("-D" + DistributedCommand.SERVER + ".report=" + REPORT_MILLIS);
+        List<String> line = new DistributedCommand(tools, library, distribution.host(), port, isLocal())
+                .line(DistributedCommand.SERVER, options, work);
         line.addAll(List.of("-tool", "-checkpoint", "0", "-metadir",
                 Files.createDirectories(work.resolve("states")).toString()));
         if (!run.deadlock() || !ConfigFile.read(run.config()).deadlock()) {
             line.add("-deadlock");
         }
-        line.addAll(run.options());
-        line.addAll(List.of("-config", ConfigInput.argument(tools, run, work)));
+        line.addAll(TlcCommand.tlcOptions(run.options()));
         // The server takes the name of a module in the folder that it runs in.
-        line.add(run.moduleName());
+        line.addAll(List.of("-config", config, run.moduleName()));
         return line;
     }
 
     private List<String> workerLine(Path work, int port) throws IOException {
-        List<String> line = start(work, port);
-        run.heapMegabytes().ifPresent(megabytes -> line.add(1, "-Xmx" + Math.max(64, megabytes / 2) + "m"));
-        line.add("-D" + WORKER + ".threadCount=1");
-        main(line, WORKER);
+        List<String> options = javaOptions(2);
+        options.add("-D" + DistributedCommand.WORKER + ".threadCount=1");
+        List<String> line = new DistributedCommand(tools, run.library(), distribution.host(), port, isLocal())
+                .line(DistributedCommand.WORKER, options, work);
         line.add(distribution.host());
         return line;
     }
 
-    /** Returns the beginning of both command lines. Workers find out their own ports by looking into Java's classes. */
-    private List<String> start(Path work, int port) throws IOException {
-        List<String> line = new ArrayList<>(List.of(ToolProcess.java()));
-        line.addAll(TlcCommand.virtualMachine(false, Optional.empty()));
-        for (String inside : List.of("sun.rmi.server", "sun.rmi.transport", "java.rmi.server")) {
-            line.add("--add-opens=java.rmi/" + inside + "=ALL-UNNAMED");
-        }
-        line.addAll(ToolProcess.environment(work));
-        line.addAll(TlcCommand.features(run));
-        new TlcCommand(tools, run).extensions().forEach((name, value) -> line.add("-D" + name + "=" + value));
-        line.add("-Djava.rmi.server.hostname=" + distribution.host());
-        line.add("-D" + SERVER + ".port=" + port);
-        return line;
-    }
-
-    private void main(List<String> line, String mainClass) throws IOException {
-        List<String> modules = TlcCommand.modules(tools, run.library());
-        if (!isLocal()) {
-            line.addAll(modules);
-            line.add(mainClass);
-            return;
-        }
-        int classPath = modules.size() - 1;
-        line.addAll(modules.subList(0, classPath));
-        line.add(modules.get(classPath) + File.pathSeparator + TlaTools.codeSource(LoopbackLauncher.class));
-        line.add(LoopbackLauncher.class.getName());
-        line.add(mainClass);
+    /** Returns the Java options of a process that gets the run's heap divided by a number. */
+    private List<String> javaOptions(int divisor) throws IOException {
+        List<String> options = new ArrayList<>(TlcCommand.features(run));
+        run.heapMegabytes().ifPresent(megabytes -> options.add("-Xmx" + Math.max(64, megabytes / divisor) + "m"));
+        options.addAll(TlcCommand.javaOptions(run.options()));
+        new TlcCommand(tools, run).extensions().forEach((name, value) -> options.add("-D" + name + "=" + value));
+        options.add("-D" + Launch.SET_BOUND + "=" + WorkerSetup.setBound(run));
+        return options;
     }
 }

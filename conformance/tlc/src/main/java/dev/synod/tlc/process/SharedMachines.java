@@ -86,7 +86,7 @@ public final class SharedMachines implements AutoCloseable {
     public boolean accept(ModelRun run) {
         return tools.isBundled() && run.brief() && run.workers() == 1 && run.search() instanceof Search.Exhaustive
                 && run.distribution().isEmpty() && run.checkpoints().isEmpty() && run.graph().isEmpty()
-                && run.folder().isEmpty() && !run.composition()
+                && run.folder().isEmpty() && !run.composition() && TlcCommand.javaOptions(run.options()).isEmpty()
                 && run.library().stream().allMatch(entry -> ForeignFiles.classes(entry).isEmpty());
     }
 

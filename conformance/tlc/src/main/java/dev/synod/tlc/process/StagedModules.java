@@ -79,11 +79,15 @@ final class StagedModules implements AutoCloseable {
     private static CheckResult run(TlaTools tools, ModelRun run, Runner runner, boolean privateImports)
             throws IOException, InterruptedException {
         try (StagedModules staged = new StagedModules(tools, run.module(), run.library(), privateImports)) {
-            return runner.run(staged.folder == null ? run : new ModelRun(staged.module, run.config(), run.workers(), run.heapMegabytes(),
-                    run.timeLimit(), run.deadlock(), run.coverage(), staged.library, run.options(), run.search(), run.brief(),
-                    run.classData(), run.graph(), run.checkpoints(), run.distribution(), run.composition(), run.folder(),
-                    run.diskReserve()), staged);
+            return runner.run(staged.of(run), staged);
         }
+    }
+
+    /** Returns the run of the staged modules. */
+    ModelRun of(ModelRun run) {
+        return folder == null ? run : new ModelRun(module, run.config(), run.workers(), run.heapMegabytes(), run.timeLimit(), run.deadlock(),
+                run.coverage(), library, run.options(), run.search(), run.brief(), run.classData(), run.graph(), run.checkpoints(),
+                run.distribution(), run.composition(), run.folder(), run.diskReserve());
     }
 
     /** Returns whether an error of the parser may come from what the bundled modules re-export. */

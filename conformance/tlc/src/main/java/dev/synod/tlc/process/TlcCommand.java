@@ -24,6 +24,9 @@ import tlc2.tool.extension.Launch;
 final class TlcCommand {
 
     private static final String LIBRARY = "TLA-Library";
+    private static final String COLLECTOR = "-XX:\\+Use\\w+GC";
+    /** Enough for a recursion of depth 10,000. Only the part that a thread uses takes memory. */
+    private static final String STACK = "-Xss64m";
 
     private final TlaTools tools;
     private final ModelRun run;
@@ -38,7 +41,7 @@ final class TlcCommand {
         List<String> command = new ArrayList<>();
         command.add(ToolProcess.java());
         run.heapMegabytes().ifPresent(megabytes -> command.add("-Xmx" + megabytes + "m"));
-        command.addAll(virtualMachine(run.brief(), run.classData()));
+        command.addAll(withOwn(virtualMachine(run.brief(), run.classData()), javaOptions(run.options())));
         command.addAll(ToolProcess.environment(work));
         command.addAll(features(run));
         extensions().forEach((name, value) -> command.add("-D" + name + "=" + value));
@@ -71,7 +74,7 @@ final class TlcCommand {
         if (ToolFeatures.knows(tools, ToolFeatures.NO_ERROR_SPECIFICATION)) {
             command.add(ToolFeatures.NO_ERROR_SPECIFICATION);
         }
-        command.addAll(run.options());
+        command.addAll(tlcOptions(run.options()));
         command.addAll(List.of("-config", ConfigInput.argument(tools, run, work)));
         command.add(run.module().toString());
         return command;
@@ -84,12 +87,38 @@ final class TlcCommand {
     static List<String> virtualMachine(boolean brief, Optional<Path> classData) {
         List<String> options = new ArrayList<>(brief
                 ? List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1") : List.of("-XX:+UseParallelGC"));
+        options.add(STACK);
         // TLC cannot recover from an exhausted heap, and its attempt to exit can fail for lack of memory.
         options.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr"));
         // An archive that does not fit is passed over in silence: it never changes what a run finds.
         classData.ifPresent(archive -> options.addAll(List.of("-Xshare:auto", "-XX:SharedArchiveFile=" + archive,
                 "-Xlog:disable", "-Xlog:all=error:stderr")));
         return options;
+    }
+
+    /** Returns Java options followed by the user's own, which take precedence. */
+    static List<String> withOwn(List<String> standard, List<String> own) {
+        List<String> options = new ArrayList<>(standard);
+        // Java refuses two collectors.
+        if (own.stream().anyMatch(option -> option.matches(COLLECTOR))) {
+            options.removeIf(option -> option.matches(COLLECTOR));
+        }
+        options.addAll(own);
+        return options;
+    }
+
+    /** Returns those of a run's options that are Java's. */
+    static List<String> javaOptions(List<String> options) {
+        return options.stream().filter(TlcCommand::isForJava).toList();
+    }
+
+    /** Returns those of a run's options that are TLC's. */
+    static List<String> tlcOptions(List<String> options) {
+        return options.stream().filter(option -> !isForJava(option)).toList();
+    }
+
+    private static boolean isForJava(String option) {
+        return option.startsWith("-X") || option.startsWith("-D");
     }
 
     /** Returns the system properties that switch on optional features of TLC. */
@@ -104,6 +133,8 @@ final class TlcCommand {
             Statements config = ConfigInput.statements(run);
             properties.put(Launch.ALIAS, String.join(",", config.names(ConfigInput.ALIAS)));
             properties.put(Launch.POSTCONDITIONS, String.join(",", config.names(ConfigInput.POSTCONDITION)));
+            properties.put(Launch.PERIODIC, String.join(",", config.names(ConfigInput.PERIODIC)));
+            properties.put(Launch.POSSIBLE, String.join(",", config.names(ConfigInput.POSSIBLE)));
             properties.put(Launch.LIBRARY, String.join(",", LibraryPath.known(run.module(), run.library())));
             properties.put(Launch.ALLOWED, String.join(",", tools.allowed()));
         }

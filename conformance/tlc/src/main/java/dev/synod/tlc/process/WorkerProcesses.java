@@ -11,36 +11,43 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The worker processes of a distributed run on this machine. One that dies is replaced, so that the server, which gives
- * its states to others, always has some; when too many have died the run is given up.
+ * its states to others, always has some; when too many have died, or all have ended with an error, the run is given up.
  */
 final class WorkerProcesses {
 
     private static final int MOST_REPLACEMENTS = 8;
     private static final long PAUSE_MILLIS = 500;
+    /** The time for a server to end by itself, if its own end is why the workers failed. */
+    private static final long GRACE_MILLIS = 3000;
 
     private final ToolProcess.Command command;
+    private final Path folder;
     private final Path log;
     private final RunTranscript transcript;
     private final Thread server;
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicInteger replacements = new AtomicInteger();
+    private final AtomicInteger left = new AtomicInteger();
     private volatile boolean ending;
     private volatile String exhausted;
 
     /**
      * @param command    starts a worker
+     * @param folder     the folder in which workers run
      * @param log        the server's log; each worker's is beside it
      * @param transcript takes a warning for every worker that dies
      * @param server     the thread that waits for the server; interrupted when the run is given up
      */
-    WorkerProcesses(ToolProcess.Command command, Path log, RunTranscript transcript, Thread server) {
+    WorkerProcesses(ToolProcess.Command command, Path folder, Path log, RunTranscript transcript, Thread server) {
         this.command = command;
+        this.folder = folder;
         this.log = log;
         this.transcript = transcript;
         this.server = server;
     }
 
     void start(int count) {
+        left.set(count);
         for (int number = 1; number <= count; number++) {
             int worker = number;
             Thread thread = new Thread(() -> keep(worker), "synod-tlc-worker-" + worker);
@@ -54,13 +61,19 @@ final class WorkerProcesses {
         Path workerLog = log.resolveSibling(log.getFileName() + ".worker" + number);
         try {
             while (!ending) {
-                ToolProcess.Ending end = new ToolProcess(command, workerLog).run(line -> { });
-                if (ending || end.exitCode() == 0) {
+                WorkerOutput output = new WorkerOutput();
+                ToolProcess.Ending end = new ToolProcess(command, workerLog).in(folder).run(output);
+                if (ending || output.completed()) {
                     return;
                 }
-                if (replacements.incrementAndGet() > MOST_REPLACEMENTS) {
-                    giveUp("worker " + number + " ended with exit status " + end.exitCode() + ", and "
-                            + MOST_REPLACEMENTS + " were replaced before; see " + Words.path(workerLog));
+                String error = "worker " + number + " ended with " + output.error(end);
+                // A worker that ends by itself could not load the model, and another would fail in the same way.
+                if (end.exitCode() == 0 || replacements.incrementAndGet() > MOST_REPLACEMENTS) {
+                    transcript.warn(error);
+                    if (left.decrementAndGet() == 0) {
+                        Thread.sleep(GRACE_MILLIS);
+                        giveUp("all workers have ended; " + error + "; see " + Words.path(workerLog));
+                    }
                     return;
                 }
                 transcript.warn("worker " + number + " ended with exit status " + end.exitCode()
@@ -75,8 +88,10 @@ final class WorkerProcesses {
     }
 
     private void giveUp(String reason) {
-        exhausted = reason;
-        server.interrupt();
+        if (!ending) {
+            exhausted = reason;
+            server.interrupt();
+        }
     }
 
     /** Returns why the run was given up, if it was. */

@@ -11,8 +11,8 @@ final class Extensions {
     private static final String OURS = "tlc2/tool/extension/";
     private static final List<String> CLASSES = List.of("Aliases", "Call", "ChiSquare", "CollectionOperators", "Effects",
             "Environment", "GraphOperators", "JsonNumber", "JsonOperators", "Launch", "Levels", "LogLines", "Members",
-            "Notifications", "NumericOperators", "Operator", "Overrides", "Postconditions", "Registers", "SearchFacts", "Startup",
-            "Steps", "SystemOperators", "TemporalFormulas");
+            "Notifications", "NumericOperators", "Operator", "Overrides", "Periodic", "Possible", "Postconditions", "Registers",
+            "SearchFacts", "Startup", "Steps", "SystemOperators", "TemporalFormulas");
 
     private static final String TOOL = "tlc2/tool/impl/Tool";
     private static final String PROCESSOR = "tlc2/tool/impl/SpecProcessor";
@@ -31,7 +31,8 @@ final class Extensions {
 
     /** Returns the top-level classes of ours that the edited classes call, as named in a class file. */
     static List<String> classes() {
-        return Stream.concat(CLASSES.stream().map(OURS::concat), Stream.of("dev/synod/spec/config/SourceText")).toList();
+        return Stream.concat(CLASSES.stream().map(OURS::concat),
+                Stream.of("dev/synod/spec/config/SourceText", "dev/synod/spec/source/UnicodeStrings")).toList();
     }
 
     static List<Change> changes() {
@@ -43,6 +44,8 @@ final class Extensions {
         String ours = OURS + "Startup";
         String recorder = "util/TLAFlightRecorder";
         return List.of(
+                new Prologue("tla2sany/drivers/SANY", "frontEndInitialize", "(Ltla2sany/modanalyzer/SpecObj;Ljava/io/PrintStream;)V", 0, ours,
+                        "parser"),
                 new Prologue(recorder, "message", "(Ljava/lang/String;)Ljava/lang/String;", 1, ours, "message"),
                 new Prologue(recorder, "progress", "(ZIJJJJJ)V", 0, ours, "progress"),
                 new Redirect("tlc2/tool/liveness/LiveWorker", "printTrace", "newFixedThreadPool",
@@ -115,6 +118,9 @@ final class Extensions {
                 new Redirect("tlc2/TLC", "process", "modelCheck", "()I", "tlc2/tool/AbstractChecker", OURS + "Postconditions",
                         "modelCheck"),
                 new Redirect("tlc2/TLC", "process", "simulate", "()I", "tlc2/tool/Simulator", OURS + "Postconditions", "simulate"),
+                new Redirect("tlc2/tool/AbstractChecker", "runTLC", "doPeriodicWork", "()I", "tlc2/tool/AbstractChecker", OURS + "Periodic", "work"),
+                new Patch(TOOL, "isInModel", "(" + STATE + ")Z", false, false, OURS + "Possible", "state"),
+                new Patch(TOOL, "isInActions", "(" + STATE + STATE + ")Z", false, false, OURS + "Possible", "step"),
                 new Redirect("tlc2/tool/Worker", "run", "setCurrentState", "(" + STATE + ")V", "", OURS + "LogLines", "explore"),
                 new Prologue(RECORD, "apply", "(" + VALUE + "I)" + VALUE, 1, OURS + "LogLines", "read"),
                 new Prologue(RECORD, "select", "(" + VALUE + ")" + VALUE, 1, OURS + "LogLines", "read"),

@@ -4,12 +4,14 @@ import dev.synod.tlc.Words;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.output.RunTranscript;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Lasso;
 import dev.synod.tlc.result.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tlc2.tool.extension.Launch;
 
 /**
  * The short story of a model that did not come out as expected: which, what, where, the end of the counterexample, and
@@ -44,6 +46,9 @@ public final class ModelStory {
         lines.add(report.model().name() + ": " + headline());
         report.outcome().ifPresent(this::error);
         report.result().ifPresent(this::counterexample);
+        report.outcome().stream().flatMap(outcome -> outcome.warnings().stream())
+                .filter(warning -> warning.startsWith(Launch.LOG_LINE) || warning.startsWith(RunTranscript.CONTINUED))
+                .forEach(warning -> line("note", warning));
         if (report.verdict() == ModelVerdict.UNEXPECTED && report.reasons().size() > 1) {
             report.reasons().stream().skip(1).forEach(reason -> line("also", reason));
         }
@@ -121,8 +126,13 @@ public final class ModelStory {
         if (hidden > 0) {
             line("steps", hidden + " more before these; see the log");
         }
-        states.stream().skip(hidden).forEach(state -> line(hidden == 0 && state.number() == 1 ? "steps" : "",
-                state.number() + " " + state.action() + state.location().map(at -> "  " + at).orElse("")));
+        for (int at = hidden; at < states.size(); at++) {
+            State state = states.get(at);
+            line(at == 0 ? "steps" : "", state.number() + " " + state.action() + state.location().map(place -> "  " + place).orElse(""));
+            if (at > 0) {
+                StateChanges.of(states.get(at - 1), state).forEach(change -> line("", "    " + shortened(change)));
+            }
+        }
     }
 
     private void lasso(Lasso lasso) {

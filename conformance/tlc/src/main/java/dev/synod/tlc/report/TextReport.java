@@ -138,6 +138,9 @@ public final class TextReport {
         if (report.verdict() == ModelVerdict.SKIPPED || report.verdict() == ModelVerdict.UNSUPPORTED) {
             return label + ": " + String.join("; ", report.reasons());
         }
+        if (report.verdict() == ModelVerdict.AS_EXPECTED && report.notes().stream().anyMatch(note -> note.startsWith(ModelReport.LIMITED))) {
+            label += ", limited";
+        }
         return report.upToDate() ? label + ", up to date" : label;
     }
 

@@ -38,6 +38,22 @@ public sealed interface CheckResult extends dev.synod.tlc.CheckResult {
     }
 
     /**
+     * Returns the states of the counterexample.
+     *
+     * @return the states; empty if this result has none
+     */
+    default List<State> states() {
+        if (this instanceof SafetyViolation v) {
+            return v.behaviour();
+        } else if (this instanceof LivenessViolation v) {
+            return v.lasso().states();
+        } else if (this instanceof Deadlock d) {
+            return d.behaviour();
+        }
+        return this instanceof SpecError e ? e.behaviour() : List.of();
+    }
+
+    /**
      * Every reachable state was visited and no property is violated.
      *
      * <p>TLC exited with 0, said so under its own message code, and printed its statistics; anything less is a

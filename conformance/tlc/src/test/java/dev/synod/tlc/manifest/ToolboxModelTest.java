@@ -21,7 +21,7 @@ class ToolboxModelTest {
             <listEntry value="1Safe"/><listEntry value="0Unticked"/><listEntry value="1x &lt; 3"/>
             </listAttribute>
             <listAttribute key="modelParameterConstants">
-            <listEntry value="Node;;{a, b};1;1"/><listEntry value="None;;None;1;0"/><listEntry value="F;p,q;p + q;0;0"/>
+            <listEntry value="Node;;{a, b};1;1"/><listEntry value="None;;None;1;0"/><listEntry value="F;p:q:;p + q;0;0"/>
             </listAttribute>
             <listAttribute key="modelParameterDefinitions"><listEntry value="V!Ballot;;0..1;0;0"/></listAttribute>
             </launchConfiguration>

@@ -286,8 +286,8 @@ class TlcTest {
 
     @Test
     void optionThatTheRunnerSetsIsRefused() {
-        ModelRun.Builder run = Specs.run("Counter", "Counter").options(List.of("-continue"));
-        assertThatThrownBy(run::build).isInstanceOf(UnusableInputException.class).hasMessageContaining("-continue");
+        ModelRun.Builder run = Specs.run("Counter", "Counter").options(List.of("-recover"));
+        assertThatThrownBy(run::build).isInstanceOf(UnusableInputException.class).hasMessageContaining("-recover");
     }
 
     @Test
@@ -351,9 +351,9 @@ class TlcTest {
         Files.writeString(module, "---- MODULE Proved ----\nEXTENDS Naturls\n====\n");
         assertThat(expect(CheckResult.SpecError.class, check(ModelRun.of(module, config))).message())
                 .contains("Naturls");
-        Files.writeString(config, "CONSTANT Limit = 2\n_POSSIBLE Init\n");
+        Files.writeString(config, "CONSTANT Limit = 2\n_RL_REWARD Init\n");
         assertThat(expect(CheckResult.Unsupported.class, check(ModelRun.of(Specs.path("Counter.tla"), config))).reason())
-                .startsWith("the keyword _POSSIBLE in Proved.cfg:2").contains("--tla2tools");
+                .startsWith("the keyword _RL_REWARD in Proved.cfg:2").contains("--tla2tools");
     }
 
     @Test

@@ -1,0 +1,54 @@
+package dev.synod.explore.check;
+
+import dev.synod.explore.opinion.CheckOpinion;
+import dev.synod.replay.StepNames;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.StopOnShutdown;
+import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.manifest.Model;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a check for any front end: TLC, then the second opinion, then the names of the steps in counterexamples and their files.
+ *
+ * @param settings        how to check
+ * @param options         TLC's own options
+ * @param secondOpinion   whether the engine searches each model again
+ * @param counterexamples the folder to write counterexamples to, as traces; null for none
+ */
+@NullMarked
+public record CheckRunner(CheckSettings settings, TlcOptions options, boolean secondOpinion, @Nullable Path counterexamples) {
+
+    /** Presents a report in the way of one front end. */
+    public interface Presenter<T> {
+        /** Prints or writes the report, and returns what the front end makes of it. */
+        T present(CheckReport report) throws IOException;
+    }
+
+    /** Checks models and presents the report. If the user ends the program meanwhile, the results so far are still presented. */
+    public <T> T run(List<Model> models, CheckListener listener, Presenter<T> presenter) throws IOException, InterruptedException {
+        Checker checker = new Checker(settings, listener).with(options);
+        StopOnShutdown watch = StopOnShutdown.of(checker);
+        try {
+            CheckReport checked = checker.check(models);
+            CheckReport report = StepNames.named(secondOpinion ? new CheckOpinion(settings).of(checked) : checked, settings.library());
+            List<ModelReport> reports = new ArrayList<>();
+            for (int at = 0; at < models.size(); at++) {
+                ModelReport found = report.models().get(at).of(models.get(at));
+                reports.add(counterexamples == null ? found : CounterexampleFile.write(found, counterexamples, settings.library()));
+            }
+            return presenter.present(new CheckReport(reports, report.duration()));
+        } finally {
+            watch.close();
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.synod.tlc.check;
+
+import dev.synod.files.OutputFile;
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.Statements;
+import dev.synod.tlc.ConfigFile;
+import dev.synod.tlc.ModuleScan;
+import dev.synod.tlc.manifest.Expectation;
+import dev.synod.tlc.manifest.ExpectedResult;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelConfig;
+import dev.synod.tlc.manifest.SearchMode;
+import dev.synod.tlc.manifest.ToolboxOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A model with the TLC options that apply to it. Options that a configuration can express are written into it, so that the cache key, the
+ * analysis and the second opinion all see them.
+ *
+ * @param given   the model as the user wrote it
+ * @param model   the model that TLC checks
+ * @param options those of its Toolbox file, if it has one, and then those of the check
+ */
+@NullMarked
+record OptionedModel(Model given, Model model, TlcOptions options) {
+    private static final String MODULE = "ExtraInvariants";
+
+    static OptionedModel of(Model given, TlcOptions ofCheck, CheckSettings settings) throws IOException {
+        Path source = given.config().source();
+        TlcOptions options = TlcOptions.parse(source.toString(), ToolboxOptions.of(source)).fromFile().with(ofCheck.words());
+        if (options.checksDeadlock() && options.extraInvariants().isEmpty()) {
+            return derived(given, given.module(), given.config(), options);
+        }
+        Statements statements = ConfigParser.parse(given.config().text());
+        if (statements.problem().isPresent()) {
+            // The run reports the error, with its line and column.
+            return new OptionedModel(given, given, options);
+        }
+        StringBuilder config = new StringBuilder(options.checksDeadlock() ? statements.text()
+                : statements.without("CHECK_DEADLOCK").text() + "CHECK_DEADLOCK FALSE\n");
+        StringBuilder definitions = new StringBuilder();
+        int count = 0;
+        for (String formula : options.extraInvariants()) {
+            String name = formula.strip();
+            if (!name.matches("(?!TRUE$|FALSE$|\\d+$)\\w+")) {
+                name = "ExtraInvariant" + ++count;
+                definitions.append(name).append(" ==\n").append(formula).append("\n----\n");
+            }
+            config.append("INVARIANT ").append(name).append('\n');
+        }
+        Path module = definitions.isEmpty() ? given.module() : extended(given, definitions.toString(), settings);
+        ModelConfig written = new ModelConfig(given.shortName(), source, given.config().line(), Optional.of(config.toString()));
+        return derived(given, module, written, options);
+    }
+
+    private static OptionedModel derived(Model given, Path module, ModelConfig config, TlcOptions options) {
+        Expectation expected = given.expectation();
+        if (passesPinnedViolation(given, options)) {
+            expected = new Expectation(expected.result(), expected.violates(), OptionalLong.empty(), OptionalLong.empty(), OptionalInt.empty());
+        }
+        return new OptionedModel(given, new Model(given.name(), module, config, given.mode(), expected, given.runtime(), given.workers(),
+                given.deep(), given.manifest(), given.composesActions(), given.folder(), given.sibling()), options);
+    }
+
+    /** The counts of a failing model are those at its first violation. */
+    private static boolean passesPinnedViolation(Model given, TlcOptions options) {
+        return options.passed().contains("-continue") && given.expectation().result() != ExpectedResult.SUCCESS
+                && given.expectation().pinsCounts();
+    }
+
+    /** Writes a module that adds definitions to the model's, beside fresh copies of the modules that it needs. */
+    private static Path extended(Model given, String definitions, CheckSettings settings) throws IOException {
+        Path folder = Files.createDirectories(settings.work().resolve("invariants").resolve(WorkFiles.nameOf(given))).toAbsolutePath();
+        try (Stream<Path> old = Files.list(folder)) {
+            for (Path file : old.toList()) {
+                Files.delete(file);
+            }
+        }
+        for (Path file : ModuleScan.files(given.module(), settings.library())) {
+            OutputFile.write(folder.resolve(file.getFileName()), Files.readAllBytes(file));
+        }
+        String name = given.moduleName() + "_" + MODULE;
+        return OutputFile.writeString(folder.resolve(name + ".tla"),
+                "---- MODULE " + name + " ----\nEXTENDS " + given.moduleName() + "\n" + definitions + "====\n");
+    }
+
+    /** Returns a report that says what the options left unchecked. It is undecided if that is something that its verdict would claim. */
+    ModelReport qualified(ModelReport report) {
+        List<String> notes = new ArrayList<>(report.notes());
+        List<String> omitted = omitted();
+        omitted.forEach(what -> notes.add(ModelReport.LIMITED + what));
+        if (!options.ignored().isEmpty()) {
+            notes.add("TLC options without effect in a check: " + String.join(" ", options.ignored()));
+        }
+        Optional<String> doubt = report.outcome().flatMap(outcome -> doubt(report.verdict(), outcome.kind(), omitted));
+        return new ModelReport(report.model(), doubt.isPresent() ? ModelVerdict.UNDECIDED : report.verdict(),
+                doubt.map(List::of).orElse(report.reasons()), notes, report.outcome(), report.upToDate(), report.result(), report.log());
+    }
+
+    private List<String> omitted() {
+        List<String> omitted = new ArrayList<>();
+        if (skipsDeadlock()) {
+            omitted.add("deadlock was not checked");
+        }
+        if (options.search().isPresent() && given.mode() instanceof SearchMode.Exhaustive) {
+            omitted.add("the search was a simulation");
+        }
+        if (passesPinnedViolation(given, options)) {
+            omitted.add("the pinned counts were not compared, because the search continued");
+        }
+        return omitted;
+    }
+
+    private boolean skipsDeadlock() {
+        return !options.checksDeadlock() && ConfigFile.parse(given.config().text()).deadlock();
+    }
+
+    private Optional<String> doubt(ModelVerdict verdict, ResultKind kind, List<String> omitted) {
+        boolean noViolation = kind == ResultKind.SUCCESS || kind == ResultKind.NO_VIOLATION_FOUND;
+        if (noViolation && !options.unknown().isEmpty()) {
+            return Optional.of("no violation was found, but Synod cannot tell whether " + String.join(" ", options.unknown())
+                    + " restricts the search; leave it out, or run TLC directly with synod tlc");
+        }
+        if (noViolation && skipsDeadlock() && given.expectation().result() == ExpectedResult.DEADLOCK_FAILURE) {
+            return Optional.of("a deadlock is expected, but deadlock was not checked");
+        }
+        return verdict == ModelVerdict.AS_EXPECTED && given.manifest().isPresent() && !omitted.isEmpty()
+                ? Optional.of("the manifest's result is not confirmed: " + String.join(", and ", omitted)) : Optional.empty();
+    }
+}

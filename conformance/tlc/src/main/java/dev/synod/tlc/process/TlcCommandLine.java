@@ -1,0 +1,159 @@
+package dev.synod.tlc.process;
+
+import dev.synod.files.OutputFile;
+import dev.synod.spec.config.SourceText;
+import dev.synod.tlc.Folders;
+import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.output.ToolFeatures;
+import dev.synod.tlc.result.CheckResult;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs TLC on its own command line, with Synod's repairs and library modules. TLC's output and exit status are passed on. */
+@NullMarked
+public final class TlcCommandLine {
+    private static final String LIBRARY = "-DTLA-Library=";
+    private static final String CONFIG = "-config";
+    private static final int CONFIG_ERROR = 151;
+    private static final Set<String> WITH_VALUE = Set.of(CONFIG, "-workers", "-metadir", "-userFile", "-recover", "-checkpoint", "-coverage",
+            "-depth", "-seed", "-aril", "-maxSetSize", "-dfid", "-fp", "-fpmem", "-fpbits", "-lncheck", "-dump", "-inv", "-invlevel",
+            "-postCondition", "-teSpecOutDir", "-suppressMessages", "-messagesAsErrors", "-dumpTrace", "-loadTrace");
+    /** These turn off files that the bundled TLC never writes. */
+    private static final Set<String> NEEDLESS = Set.of(ToolFeatures.NO_ERROR_SPECIFICATION, "-noTE", "-noGenerateSpecTEBin", "-noTEBin");
+
+    private final TlaTools tools;
+    private final List<Path> library;
+    private final List<String> java = new ArrayList<>();
+    private final List<String> arguments;
+
+    /**
+     * Takes a command line.
+     *
+     * @param tools   the tools to run
+     * @param library folders and jars with more modules
+     * @param words   TLC's arguments; those that begin with {@code -X} or {@code -D} go to Java
+     */
+    public TlcCommandLine(TlaTools tools, List<Path> library, List<String> words) {
+        this.tools = tools;
+        this.library = new ArrayList<>(library);
+        for (String option : TlcCommand.javaOptions(words)) {
+            if (option.startsWith(LIBRARY)) {
+                Arrays.stream(option.substring(LIBRARY.length()).split(File.pathSeparator)).map(Path::of).filter(Files::exists)
+                        .forEach(this.library::add);
+            } else {
+                java.add(option);
+            }
+        }
+        arguments = new ArrayList<>(TlcCommand.tlcOptions(words));
+        arguments.removeIf(option -> NEEDLESS.contains(option) && !ToolFeatures.knows(tools, option));
+    }
+
+    /**
+     * Runs TLC in the current folder.
+     *
+     * @param out takes each line that TLC prints
+     * @return TLC's exit status
+     */
+    public int run(Consumer<String> out) throws IOException, InterruptedException {
+        Path work = Files.createTempDirectory("synod-tlc-");
+        try {
+            int at = moduleIndex();
+            Optional<Path> config = at < 0 ? Optional.empty() : config(withExtension(arguments.get(at), ".tla"), work);
+            if (config.isEmpty()) {
+                // TLC itself says what is missing, or prints its help.
+                return start(List.of(), library, arguments, work, out);
+            }
+            return check(ModelRun.of(withExtension(arguments.get(at), ".tla"), config.get()).library(library).build(), at, work, out);
+        } finally {
+            Folders.delete(work);
+        }
+    }
+
+    private int check(ModelRun run, int moduleIndex, Path work, Consumer<String> out) throws IOException, InterruptedException {
+        if (ConfigInput.refusal(tools, run, work.resolve("log")).orElse(null) instanceof CheckResult.ConfigError error) {
+            String message = "TLC found an error in the configuration file " + run.config() + " at " + error.message();
+            (arguments.contains("-tool") ? List.of("@!@!@STARTMSG 5001:1 @!@!@", message, "@!@!@ENDMSG 5001 @!@!@")
+                    : List.of("Error: " + message)).forEach(out);
+            return CONFIG_ERROR;
+        }
+        try (StagedModules staged = new StagedModules(tools, run.module(), run.library(), false)) {
+            ModelRun copy = staged.of(run);
+            List<String> line = new ArrayList<>(arguments);
+            line.set(moduleIndex, copy.module().toString());
+            int option = line.lastIndexOf(CONFIG);
+            if (option >= 0) {
+                line.subList(option, option + 2).clear();
+            }
+            line.addAll(0, List.of(CONFIG, ConfigInput.argument(tools, copy, work)));
+            if (!copy.equals(run) && !line.contains("-metadir")) {
+                // Checkpoints must outlive the copies.
+                line.addAll(0, List.of("-metadir", run.module().resolveSibling("states").toString()));
+            }
+            List<String> properties = new TlcCommand(tools, copy).extensions().entrySet().stream()
+                    .map(property -> "-D" + property.getKey() + "=" + property.getValue()).toList();
+            return start(properties, copy.library(), line, work, printed -> out.accept(staged.original(printed)));
+        }
+    }
+
+    private int start(List<String> properties, List<Path> modules, List<String> tlc, Path work, Consumer<String> out)
+            throws IOException, InterruptedException {
+        return new ToolProcess(temporary -> {
+            List<String> line = new ArrayList<>(List.of(ToolProcess.java()));
+            line.addAll(TlcCommand.withOwn(TlcCommand.virtualMachine(false, Optional.empty()), java));
+            line.addAll(ToolProcess.environment(temporary));
+            line.addAll(properties);
+            line.addAll(TlcCommand.modules(tools, modules));
+            line.add(tools.mainClass());
+            line.addAll(tlc);
+            return line;
+        }, work.resolve("log")).in(Path.of("").toAbsolutePath()).withErrorsAsOutput().run(out).exitCode();
+    }
+
+    /** Returns the position of the argument that names an existing module, or -1. */
+    private int moduleIndex() {
+        for (int at = arguments.size() - 1; at >= 0; at--) {
+            String word = arguments.get(at);
+            boolean isValue = at > 0 && WITH_VALUE.contains(arguments.get(at - 1));
+            if (!isValue && !word.startsWith("-") && !word.contains("=") && Files.isRegularFile(withExtension(word, ".tla"))) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    /** Finds the configuration in the current folder or beside the module. One that follows a module in its file is written out. */
+    private Optional<Path> config(Path module, Path work) throws IOException {
+        int option = arguments.lastIndexOf(CONFIG);
+        if (option >= 0 && option == arguments.size() - 1) {
+            return Optional.empty();
+        }
+        String name = option < 0 ? module.getFileName().toString().replaceFirst("\\.tla$", "") : arguments.get(option + 1);
+        Path named = name.endsWith(".tla") ? Path.of(name) : withExtension(name, ".cfg");
+        Path file = option >= 0 && Files.isRegularFile(named) ? named : module.resolveSibling(named);
+        if (!Files.isRegularFile(file) || !Files.isRegularFile(module)) {
+            return Optional.empty();
+        } else if (!name.endsWith(".tla")) {
+            return Optional.of(file);
+        }
+        String base = file.getFileName().toString().replaceFirst("\\.tla$", "");
+        Matcher section = Pattern.compile("(?s)-{4,}\\s*CONFIG\\s+" + Pattern.quote(base) + "\\s*-{4,}(.*?)(?:={4,}|\\z)")
+                .matcher(SourceText.read(file));
+        return section.find() ? Optional.of(OutputFile.writeString(work.resolve(base + ".cfg"), section.group(1))) : Optional.empty();
+    }
+
+    private static Path withExtension(String name, String extension) {
+        return Path.of(name.endsWith(extension) ? name : name + extension);
+    }
+}
