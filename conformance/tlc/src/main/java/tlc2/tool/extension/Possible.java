@@ -8,8 +8,13 @@ import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpDefNode;
 import tlc2.output.EC;
+import tlc2.tool.EvalControl;
 import tlc2.tool.TLCState;
+import tlc2.tool.coverage.CostModel;
 import tlc2.tool.impl.Tool;
+import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Value;
 import util.Assert;
 
 /** Looks for a state or step within the model's constraints that satisfies each predicate under {@code _POSSIBLE}. */
@@ -51,11 +56,19 @@ public final class Possible {
         if (Boolean.TRUE.equals(inModel)) {
             for (OpDefNode predicate : UNWITNESSED) {
                 boolean ofSteps = predicate.getLevel() == LevelConstants.ActionLevel;
-                if (ofSteps == (next != TLCState.Empty) && Postconditions.holds(tool, predicate, state, next)) {
+                if (ofSteps == (next != TLCState.Empty) && holds(tool, predicate, state, next)) {
                     UNWITNESSED.remove(predicate);
                 }
             }
         }
         return inModel;
+    }
+
+    static boolean holds(Tool tool, OpDefNode formula, TLCState state, TLCState next) {
+        Value value = tool.eval(formula.getBody(), Context.Empty, state, next, EvalControl.Clear, CostModel.DO_NOT_RECORD);
+        if (!(value instanceof BoolValue truth)) {
+            throw Launch.error("The value of " + formula.getName() + " is neither TRUE nor FALSE: " + value);
+        }
+        return truth.val;
     }
 }

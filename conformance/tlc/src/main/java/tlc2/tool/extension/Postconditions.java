@@ -6,15 +6,10 @@ import tla2sany.semantic.OpDefNode;
 import tlc2.output.EC;
 import tlc2.output.MP;
 import tlc2.tool.AbstractChecker;
-import tlc2.tool.EvalControl;
 import tlc2.tool.Simulator;
 import tlc2.tool.TLCState;
-import tlc2.tool.coverage.CostModel;
 import tlc2.tool.impl.Tool;
-import tlc2.util.Context;
 import tlc2.util.IdThread;
-import tlc2.value.impl.BoolValue;
-import tlc2.value.impl.Value;
 import util.Assert;
 
 /** Evaluates the formulas under POSTCONDITION after a search that found no error. */
@@ -74,7 +69,7 @@ public final class Postconditions {
         for (OpDefNode condition : conditions) {
             String named = condition.getName() + " at " + condition.getBody().getLocation();
             try {
-                if (!holds(tool, condition, TLCState.Empty, TLCState.Empty)) {
+                if (!Possible.holds(tool, condition, TLCState.Empty, TLCState.Empty)) {
                     Launch.print(FALSE, MP.ERROR, "Postcondition " + named + " is false."
                             + LogLines.unmatched(tool).map(line -> "\nThe first log line that was not matched is " + line).orElse(""));
                     return EC.TLC_ASSUMPTION_FALSE;
@@ -89,13 +84,5 @@ public final class Postconditions {
                     + " is true in no state or step that was reached.");
         }
         return Possible.unwitnessed().isEmpty() ? EC.NO_ERROR : EC.TLC_ASSUMPTION_FALSE;
-    }
-
-    static boolean holds(Tool tool, OpDefNode formula, TLCState state, TLCState next) {
-        Value value = tool.eval(formula.getBody(), Context.Empty, state, next, EvalControl.Clear, CostModel.DO_NOT_RECORD);
-        if (!(value instanceof BoolValue truth)) {
-            throw Launch.error("The value of " + formula.getName() + " is neither TRUE nor FALSE: " + value);
-        }
-        return truth.val;
     }
 }
