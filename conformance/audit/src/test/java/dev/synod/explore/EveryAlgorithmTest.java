@@ -20,7 +20,6 @@ import dev.synod.explore.explorer.PinnedCount;
 import dev.synod.explore.explorer.PlantedSends;
 import dev.synod.explore.oracle.OracleTest;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.ReusedClasses;
 import dev.synod.replay.SpecOutline;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
@@ -94,8 +93,7 @@ class EveryAlgorithmTest {
     /** An algorithm, and what stays loaded of its specification. JUnit closes it. */
     static final class Subject implements AutoCloseable {
         private final AlgorithmProvider<?, ?> algorithm;
-        private final LoadedSpecs loaded = new LoadedSpecs(OracleTest.CLASSES);
-        private ReusedClasses classes;
+        private final LoadedSpecs loaded = new LoadedSpecs();
         private Replayer replayer;
 
         Subject(AlgorithmProvider<?, ?> algorithm) {
@@ -105,8 +103,7 @@ class EveryAlgorithmTest {
         /** All algorithms exist from the beginning, and few are examined at a time: what is loaded is loaded late. */
         Replayer replayer() {
             if (replayer == null) {
-                classes = OracleTest.CLASSES.borrow();
-                replayer = Replayer.of(SPECS).withClasses(classes);
+                replayer = Replayer.of(SPECS);
             }
             return replayer;
         }
@@ -127,7 +124,6 @@ class EveryAlgorithmTest {
         public void close() {
             if (replayer != null) {
                 replayer.close();
-                OracleTest.CLASSES.giveBack(classes);
             }
             loaded.close();
         }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.explore.RecordedTraces;
 import dev.synod.explore.RecordedTraces.Expectation;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.ReusedClasses;
 import dev.synod.replay.source.SpecFolders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,8 +85,7 @@ class ReleasedTracesTest {
         Map<Path, Path> present = new HashMap<>();
         RecordedTraces.folders(Release.PROJECT.resolve("traces")).forEach(now -> present.put(now.getFileName(), now));
         List<String> differences = new ArrayList<>();
-        try (ReusedClasses classes = new ReusedClasses();
-                Replayer replayer = Replayer.of(new SpecFolders(List.of(specs))).withClasses(classes)) {
+        try (Replayer replayer = Replayer.of(new SpecFolders(List.of(specs)))) {
             for (Path released : folders) {
                 Path now = Boolean.getBoolean("synod.everyTrace") ? null : present.get(released.getFileName());
                 Map<String, Expectation> audited = now == null ? Map.of() : RecordedTraces.expectations(now);

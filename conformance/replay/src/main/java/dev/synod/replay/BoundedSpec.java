@@ -25,27 +25,39 @@ public final class BoundedSpec implements Closeable {
      * @throws SpecException if it does not parse, or does not fit the constants or the bounds
      */
     public BoundedSpec(Path module, List<Path> library, TraceHeader header, SpecBounds bounds) {
-        this(module, library, header, bounds, null);
+        this(source(module, library, header, bounds, SpecConfiguration.NONE));
     }
 
-    /**
-     * Loads a specification; the classes have no effect.
-     *
-     * @param classes the classes, or null for some of its own
-     */
+    /** @deprecated the classes have no effect */
+    @Deprecated
     public BoundedSpec(Path module, List<Path> library, TraceHeader header, SpecBounds bounds, ReusedClasses classes) {
-        this(module, library, header, bounds, SpecConfiguration.NONE, classes);
+        this(module, library, header, bounds);
+    }
+
+    /** @deprecated the classes have no effect; use {@link #configured} */
+    @Deprecated
+    public BoundedSpec(Path module, List<Path> library, TraceHeader header, SpecBounds bounds, SpecConfiguration configuration,
+            ReusedClasses classes) {
+        this(source(module, library, header, bounds, configuration));
+    }
+
+    private BoundedSpec(SpecSource source) {
+        stepper = new SpecEngine(source, ReplayLimits.DEFAULT, PropertyChoice.NONE, false).stepper(source.header());
     }
 
     /**
-     * Loads a specification whose initial predicate and next-state relation a configuration names; as the other.
+     * Loads a specification whose initial predicate and next-state relation a configuration names.
      *
      * @param configuration names them, and nothing else
      */
-    public BoundedSpec(Path module, List<Path> library, TraceHeader header, SpecBounds bounds, SpecConfiguration configuration,
-            ReusedClasses classes) {
-        stepper = new SpecEngine(new SpecSource(module, new Library(module, library, Set.of()), header, bounds, configuration),
-                ReplayLimits.DEFAULT, PropertyChoice.NONE, false).stepper(header);
+    public static BoundedSpec configured(Path module, List<Path> library, TraceHeader header, SpecBounds bounds,
+            SpecConfiguration configuration) {
+        return new BoundedSpec(source(module, library, header, bounds, configuration));
+    }
+
+    private static SpecSource source(Path module, List<Path> library, TraceHeader header, SpecBounds bounds,
+            SpecConfiguration configuration) {
+        return new SpecSource(module, new Library(module, library, Set.of()), header, bounds, configuration);
     }
 
     /** Takes steps; may be used by several threads. */

@@ -32,6 +32,11 @@ final class ReadAhead extends ForwardingTrace {
         this.line = source.line();
     }
 
+    /** Returns a reader that reads ahead if the trace is partitioned, so that an explanation of each part can be guessed. */
+    static TraceSource ifPartitioned(TraceSource source, ReplaySettings settings) {
+        return settings.partition(source.header()) == null ? source : new ReadAhead(source);
+    }
+
     /** Returns all events to come, or none if they are too many or one is malformed. */
     List<TraceEvent> coming() {
         List<TraceEvent> events = new ArrayList<>();

@@ -157,6 +157,7 @@ final class SpecEngine implements SpecChecker {
         // Whoever puts states of several orders together asks how many they are: so nothing may be left out.
         boolean everyOrder = specification.isConstrained() || hasRevokedOrders();
         independence = everyOrder ? independence : Independence.of(specification, header);
+        forgetLastTrace();
         return session(trace, header, everyOrder ? null : independence, null);
     }
 
@@ -168,14 +169,23 @@ final class SpecEngine implements SpecChecker {
     @Override
     public Session open(String trace, TraceHeader header) {
         checkHeader(header);
+        forgetLastTrace();
+        return openAgain(trace, header);
+    }
+
+    /** Begins another search of the trace that was opened last. The sessions that it already has can go on afterwards. */
+    Session openAgain(String trace, TraceHeader header) {
         boolean all = !properties.isEmpty() || places != null || specification.isConstrained() || second != null
                 || limits.reduceFrom() == Integer.MAX_VALUE || header.options().midRun();
         return session(trace, header, null, all ? null : footprints(header));
     }
 
-    private Session session(String trace, TraceHeader header, Independence independence, Footprints footprints) {
+    private void forgetLastTrace() {
         questionsBefore = specification.questions();
         specification.values().forgetNamesakes();
+    }
+
+    private Session session(String trace, TraceHeader header, Independence independence, Footprints footprints) {
         return new ReplaySession(new Assignment(specification, limits.ofSearch(), properties, places,
                 new SecondJudge(specification, second == null ? null : new AskedJudge(second)), independence, footprints), trace, header);
     }

@@ -49,7 +49,7 @@ public final class StepNames implements Closeable {
         try {
             SpecConfiguration configuration = configuration(model);
             TraceHeader header = configuration.applied(header(model));
-            SpecStepper stepper = new BoundedSpec(model.module(), library, header, SpecBounds.NONE, configuration, null).stepper();
+            SpecStepper stepper = BoundedSpec.configured(model.module(), library, header, SpecBounds.NONE, configuration).stepper();
             int[] before = null;
             for (Map<String, TlaValue> state : states) {
                 int[] now = numbers(stepper, state);

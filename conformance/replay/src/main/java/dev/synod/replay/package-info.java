@@ -4,6 +4,10 @@
  * <p>The evaluator is {@code dev.synod.engine}. Where a
  * specification comes from is in {@link dev.synod.replay.source}, and what a replay finds out in {@link dev.synod.replay.result}.
  *
+ * <p>{@code Validation} takes a trace through the stages: read, map, order, search, explain. A file is streamed once; only a search for one
+ * behaviour reads it a second time, into memory. {@code Replayer} repeats the whole only with lower limits, if raised ones decide nothing,
+ * or with the choices of later releases of TLC, if a failure depends on them.
+ *
  * <p>The rules that keep a replay from being more liberal than the specification:
  * <ul>
  *   <li>A disjunct of {@code Next} explains an event; stuttering only where the event says so. An event may bear the name of

@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,14 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a configuration says of the specification is obeyed, refused, or reported as meaningless for a trace. */
 class ConfigurationTest {
-    /** Loads one module after another: to load TLC's classes for each costs far more than all else. */
-    private static final ReusedClasses CLASSES = new ReusedClasses();
-
-    @AfterAll
-    static void close() {
-        CLASSES.close();
-    }
-
     private static final String GATE = """
             ---- MODULE Gate ----
             EXTENDS Naturals
@@ -87,7 +78,7 @@ class ConfigurationTest {
 
     private ReplayResult result(String module, SpecConfiguration configuration, String log) throws IOException {
         Path file = Files.writeString(folder.resolve("one.json"), log);
-        try (Replayer replayer = Replayer.ofModule(folder.resolve(module)).withClasses(CLASSES).withConfiguration(configuration)) {
+        try (Replayer replayer = Replayer.ofModule(folder.resolve(module)).withConfiguration(configuration)) {
             return replayer.replay(file, TraceFormats.of(Mapping.of(folder.resolve("map.json")), configuration.constants()));
         }
     }
@@ -327,14 +318,14 @@ class ConfigurationTest {
                 """);
         for (String config : List.of("SPECIFICATION Strict", "SPECIFICATION Strict CONSTANT N = 3")) {
             SpecConfiguration configuration = configuration(config);
-            try (Replayer replayer = Replayer.ofModule(folder.resolve("Gate.tla")).withClasses(CLASSES).withConfiguration(configuration)) {
+            try (Replayer replayer = Replayer.ofModule(folder.resolve("Gate.tla")).withConfiguration(configuration)) {
                 assertThat(replayer.replay(trace, TraceFormats.of(null, configuration.constants())).verdict())
                         .isInstanceOf(Verdict.Diverged.class);
                 assertThat(replayer.replay(trace).verdict()).isInstanceOf(Verdict.Diverged.class);
             }
         }
         SpecConfiguration other = configuration("CONSTANT N = 4");
-        try (Replayer replayer = Replayer.ofModule(folder.resolve("Gate.tla")).withClasses(CLASSES).withConfiguration(other)) {
+        try (Replayer replayer = Replayer.ofModule(folder.resolve("Gate.tla")).withConfiguration(other)) {
             assertThat(replayer.replay(trace).verdict()).isInstanceOf(Verdict.Malformed.class);
             assertThat(replayer.replay(trace, TraceFormats.of(null, other.constants())).verdict())
                     .isInstanceOf(Verdict.Malformed.class);
@@ -366,7 +357,7 @@ class ConfigurationTest {
                 {"format":"synod-trace/1","spec":"Gate","constants":{"N":3},"observed":[],"shared":["x"],"source":{}}
                 {"end":true,"events":0}
                 """);
-        try (Replayer replayer = Replayer.ofModule(folder.resolve("Gate.tla")).withClasses(CLASSES).withConfiguration(configuration)) {
+        try (Replayer replayer = Replayer.ofModule(folder.resolve("Gate.tla")).withConfiguration(configuration)) {
             assertThat(replayer.replay(trace).verdict()).isInstanceOfSatisfying(Verdict.Malformed.class,
                     m -> assertThat(m.error()).contains("Two"));
         }

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,14 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orders of merged logs are left out only where the text of the specification shows that they cannot matter. */
 class MergedOrderTest {
-    /** Loads one module after another: to load TLC's classes for each costs far more than all else. */
-    private static final ReusedClasses CLASSES = new ReusedClasses();
-
-    @AfterAll
-    static void close() {
-        CLASSES.close();
-    }
-
     @TempDir
     private Path folder;
 
@@ -83,7 +74,7 @@ class MergedOrderTest {
 
     private Replayer replayer(String text) {
         try {
-            return Replayer.ofModule(Files.writeString(folder.resolve("Orders.tla"), text)).withClasses(CLASSES);
+            return Replayer.ofModule(Files.writeString(folder.resolve("Orders.tla"), text));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

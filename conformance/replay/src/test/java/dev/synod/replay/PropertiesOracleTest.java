@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,14 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * property must be the one that following all walks with their violations, one by one, gives.
  */
 class PropertiesOracleTest {
-    /** Loads one module after another: to load TLC's classes for each costs far more than all else. */
-    private static final ReusedClasses CLASSES = new ReusedClasses();
-
-    @AfterAll
-    static void close() {
-        CLASSES.close();
-    }
-
     @TempDir
     Path folder;
 
@@ -128,7 +119,7 @@ class PropertiesOracleTest {
             for (boolean invariant : new boolean[] {true, false}) {
                 PropertyChoice choice = PropertyChoice.NONE.and(invariant ? List.of("Good") : List.of(),
                         invariant ? List.of() : List.of("GoodSteps"));
-                try (Replayer replayer = Replayer.ofModule(module).withClasses(CLASSES).withProperties(choice)) {
+                try (Replayer replayer = Replayer.ofModule(module).withProperties(choice)) {
                     for (int j = 0; j < 40; j++) {
                         List<String> labels = new ArrayList<>();
                         for (int k = random.nextInt(6); k >= 0; k--) {

@@ -30,7 +30,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,14 +38,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Hidden steps and states are left out only where the text of the specification shows that they cannot matter. */
 class ReductionTest {
-    /** Loads one module after another: to load TLC's classes for each costs far more than all else. */
-    private static final ReusedClasses CLASSES = new ReusedClasses();
-
-    @AfterAll
-    static void close() {
-        CLASSES.close();
-    }
-
     private static final ReplayLimits REDUCED = ReplayLimits.DEFAULT.withReductionFrom(0);
 
     /** Each node has f and, on some keys, g; what is under way is in the bags b and the set s; m belongs to all. */
@@ -112,7 +103,7 @@ class ReductionTest {
 
     private Replayer replayer(String text, ReplayLimits limits) {
         try {
-            return Replayer.ofModule(Files.writeString(folder.resolve("Stocks.tla"), text)).withLimits(limits).withClasses(CLASSES);
+            return Replayer.ofModule(Files.writeString(folder.resolve("Stocks.tla"), text)).withLimits(limits);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

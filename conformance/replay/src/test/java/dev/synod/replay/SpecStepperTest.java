@@ -95,8 +95,6 @@ class SpecStepperTest {
             .withObserved(List.of("x", "y"));
     /** The models share a process, since its start takes longer than any of them. */
     private static final SharedMachines MACHINES = new SharedMachines(TlaTools.bundled());
-    /** To load TLC's classes for each module costs far more than all else. */
-    private static final ReusedClasses CLASSES = new ReusedClasses();
     private static final SpecBounds BOUNDS = new SpecBounds(Map.of("Nat", "0..2"), List.of());
 
     @TempDir
@@ -106,7 +104,6 @@ class SpecStepperTest {
 
     @AfterAll
     static void close() {
-        CLASSES.close();
         MACHINES.close();
     }
 
@@ -157,7 +154,7 @@ class SpecStepperTest {
                 new SpecBounds(BOUNDS.sets(), List.of("Crash"), Map.of("Forget", 2), null, List.of()),
                 new SpecBounds(BOUNDS.sets(), List.of(), Map.of(), "Cardinality(box) < 3 /\\ x # [n \\in Node |-> 2]", List.of()),
                 new SpecBounds(BOUNDS.sets(), List.of(), Map.of("Crash", 0, "Forget", 1), "Len(log) < 2", List.of()))) {
-            try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, bounds, CLASSES)) {
+            try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, bounds)) {
                 long[] steps = {0};
                 int states = reachable(spec.stepper(), steps).size();
 
@@ -170,7 +167,7 @@ class SpecStepperTest {
 
     @Test
     void aStepIsTheSameWhateverWasAskedBefore() {
-        try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, BOUNDS, CLASSES);
+        try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, BOUNDS);
                 BoundedSpec fresh = new BoundedSpec(module, List.of(), HEADER, BOUNDS)) {
             List<int[]> states = reachable(spec.stepper(), new long[1]);
             int[] last = states.get(states.size() - 1);
@@ -189,7 +186,7 @@ class SpecStepperTest {
 
     @Test
     void anEventIsAStepWithItsActionArgumentsAndEffects() {
-        try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, BOUNDS, CLASSES)) {
+        try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, BOUNDS)) {
             SpecStepper stepper = spec.stepper();
             int[] start = stepper.initial().get(0);
 
@@ -238,7 +235,7 @@ class SpecStepperTest {
 
     @Test
     void aBoundThatConcernsAnArgumentIsReportedOnlyIfItIsTheSameInAllStates() {
-        try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, BOUNDS, CLASSES)) {
+        try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, BOUNDS)) {
             assertThat(spec.stepper().bounded("Take", "v")).isEmpty();
             assertThatThrownBy(() -> spec.stepper().bounded("Jump", "k"))
                     .isInstanceOf(SpecException.class).hasMessageContaining("whose set changes with the state");
@@ -248,9 +245,9 @@ class SpecStepperTest {
     @Test
     void whatCannotBeBoundedOrEnumeratedIsAnError() {
         assertThatThrownBy(() -> new BoundedSpec(module, List.of(), HEADER,
-                new SpecBounds(Map.of("Nut", "0..1"), List.of()), CLASSES))
+                new SpecBounds(Map.of("Nut", "0..1"), List.of())))
                 .isInstanceOf(SpecException.class).hasMessageContaining("Nut");
-        try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, SpecBounds.NONE, CLASSES)) {
+        try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, SpecBounds.NONE)) {
             assertThatThrownBy(() -> spec.stepper().successors(spec.stepper().initial().get(0), s -> { }))
                     .isInstanceOf(SpecException.class).hasMessageContaining("Jump");
             assertThatThrownBy(() -> spec.stepper().event(
@@ -273,7 +270,7 @@ class SpecStepperTest {
             throws IOException, InterruptedException {
         TraceHeader header = TraceHeader.of("Guarded").withShared(List.of("x"));
         try (BoundedSpec spec = new BoundedSpec(guarded(folder, next), List.of(), header,
-                new SpecBounds(Map.of(), List.of(), Map.of(), "x > -3", List.of()), CLASSES)) {
+                new SpecBounds(Map.of(), List.of(), Map.of(), "x > -3", List.of()))) {
             long[] steps = {0};
 
             assertThat(reachable(spec.stepper(), steps)).hasSize((int) states);
@@ -319,7 +316,7 @@ class SpecStepperTest {
                 ====
                 """);
         try (BoundedSpec spec = new BoundedSpec(doors, List.of(), TraceHeader.of("Doors").withShared(List.of("open", "guests", "log")),
-                new SpecBounds(Map.of(), List.of(), Map.of(), "Len(log) < 4", List.of()), CLASSES)) {
+                new SpecBounds(Map.of(), List.of(), Map.of(), "Len(log) < 4", List.of()))) {
             long[] steps = {0};
             int states = reachable(spec.stepper(), steps).size();
 
@@ -342,7 +339,7 @@ class SpecStepperTest {
                 ====
                 """.formatted(guards));
         try (BoundedSpec spec = new BoundedSpec(module, List.of(), TraceHeader.of("Undefined").withShared(List.of("open", "count", "log")),
-                SpecBounds.NONE, CLASSES)) {
+                SpecBounds.NONE)) {
             SpecStepper stepper = spec.stepper();
             int[] first = stepper.initial().get(0);
             int[] other = first.clone();
@@ -362,7 +359,7 @@ class SpecStepperTest {
     void aGuardBesideAnActionIsAskedOfAnEvent(@TempDir Path folder) throws IOException {
         TraceHeader header = TraceHeader.of("Guarded").withShared(List.of("x"));
         try (BoundedSpec spec = new BoundedSpec(guarded(folder, "IF x < 1 THEN Up \\/ Down ELSE (Up \\/ Down) /\\ x' < 2"),
-                List.of(), header, SpecBounds.NONE, CLASSES)) {
+                List.of(), header, SpecBounds.NONE)) {
             int[] start = spec.stepper().initial().get(0);
             int[] one = after(spec.stepper(), start, "Up", "a", Map.of(), Map.of("x", 1L)).get(0);
 
@@ -374,7 +371,7 @@ class SpecStepperTest {
     @Test
     void anEventOfAnActionThatIsSpentIsNoStep() {
         SpecBounds once = new SpecBounds(BOUNDS.sets(), List.of(), Map.of("Jump", 1), null, List.of());
-        try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, once, CLASSES)) {
+        try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, once)) {
             SpecStepper stepper = spec.stepper();
             int[] start = stepper.initial().get(0);
             int[] jumped = after(stepper, start, "Jump", "a", Map.of("n", "a", "k", 1L), Map.of("x", 1L)).get(0);
@@ -403,7 +400,7 @@ class SpecStepperTest {
     }
 
     private static void refused(Path module, TraceHeader header, SpecBounds bounds, String why) {
-        assertThatThrownBy(() -> new BoundedSpec(module, List.of(), header, bounds, CLASSES))
+        assertThatThrownBy(() -> new BoundedSpec(module, List.of(), header, bounds))
                 .isInstanceOf(SpecException.class).hasMessageContaining(why);
     }
 }

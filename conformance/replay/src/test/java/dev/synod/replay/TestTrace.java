@@ -25,18 +25,7 @@ import java.util.function.UnaryOperator;
 final class TestTrace {
     private static final int MAX_LOADED = 12;
     /** Modules stay loaded, those that were used last. */
-    private static final Map<List<Object>, Loaded> REPLAYERS = new LinkedHashMap<>(16, 0.75f, true);
-    /** Copies of TLC's classes in which no module is loaded. To load the classes anew costs far more than to load a module. */
-    private static final ClassPool IDLE = new ClassPool();
-
-    /** A replayer, and the classes that others may have when it is closed. */
-    private record Loaded(Replayer replayer, ReusedClasses classes) implements AutoCloseable {
-        @Override
-        public void close() {
-            replayer.close();
-            IDLE.giveBack(classes);
-        }
-    }
+    private static final Map<List<Object>, Replayer> REPLAYERS = new LinkedHashMap<>(16, 0.75f, true);
 
     private final Path module;
     private final String text;
@@ -138,8 +127,8 @@ final class TestTrace {
         byte[] bytes = text.toString().replace('\'', '"').getBytes(StandardCharsets.UTF_8);
         try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(bytes), "trace")) {
             if (changed) {
-                try (Loaded loaded = fresh()) {
-                    return loaded.replayer().replay(reader);
+                try (Replayer loaded = fresh()) {
+                    return loaded.replay(reader);
                 }
             }
             return replayer().replay(reader);
@@ -147,17 +136,15 @@ final class TestTrace {
     }
 
     private Replayer replayer() {
-        Loaded loaded = REPLAYERS.computeIfAbsent(List.of(module, text, limits), k -> fresh());
+        Replayer loaded = REPLAYERS.computeIfAbsent(List.of(module, text, limits), k -> fresh());
         if (REPLAYERS.size() > MAX_LOADED) {
             REPLAYERS.remove(REPLAYERS.keySet().iterator().next()).close();
         }
-        return loaded.replayer();
+        return loaded;
     }
 
-    private Loaded fresh() {
-        ReusedClasses classes = IDLE.borrow();
-        return new Loaded(with.apply(
-                Replayer.ofModule(module).withLimits(limits).withClasses(classes)), classes);
+    private Replayer fresh() {
+        return with.apply(Replayer.ofModule(module).withLimits(limits));
     }
 
     void isOk() {

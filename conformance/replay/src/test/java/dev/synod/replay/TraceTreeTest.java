@@ -87,9 +87,8 @@ class TraceTreeTest {
         List<TraceTree.End> ends = traces.stream().map(t -> tree.add(t.header(), t.events(), t.ending())).toList();
         Set<String> words = new HashSet<>();
 
-        try (ReusedClasses first = new ReusedClasses(); ReusedClasses second = new ReusedClasses();
-                Replayer one = Replayer.of(new SpecFolders(List.of(REPOSITORY.resolve("specs")))).withClasses(first);
-                Replayer other = Replayer.of(new SpecFolders(List.of(REPOSITORY.resolve("specs")))).withClasses(second)) {
+        try (Replayer one = Replayer.of(new SpecFolders(List.of(REPOSITORY.resolve("specs"))));
+                Replayer other = Replayer.of(new SpecFolders(List.of(REPOSITORY.resolve("specs"))))) {
             TraceTree.Verdicts verdicts = new TraceTree.Verdicts(one);
             for (int i = 0; i < traces.size(); i++) {
                 Outcome alone = traces.get(i).alone(other);

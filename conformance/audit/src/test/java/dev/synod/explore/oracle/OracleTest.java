@@ -6,10 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.synod.explore.RecordedTraces;
 import dev.synod.explore.bench.StockTlc;
 import dev.synod.explore.bench.StockTlc.Answer;
-import dev.synod.replay.ClassPool;
 import dev.synod.replay.ReplayLimits;
 import dev.synod.replay.Replayer;
-import dev.synod.replay.ReusedClasses;
 import dev.synod.replay.convert.Explained;
 import dev.synod.replay.convert.SpecTrace;
 import dev.synod.replay.convert.TlaConverter;
@@ -66,8 +64,6 @@ public class OracleTest {
     private static final int FEW = 20;
     /** One of so many traces is judged by the second evaluator too, which takes about a millisecond a step. */
     private static final int TWICE = 5;
-    /** To load them anew for each specification, and for each way to replay, would take most of the time. */
-    public static final ClassPool CLASSES = new ClassPool();
     private static final List<FaultPlan> FAULTS = List.of(
             FaultPlan.NONE,
             FaultPlan.ALL,
@@ -407,11 +403,9 @@ public class OracleTest {
         StockTlc tlc = new StockTlc(tlcSpec, Duration.ofMinutes(5)).brief();
         Map<String, List<Case>> cases = new LinkedHashMap<>();
         List<Case> breaking;
-        ReusedClasses classes = CLASSES.borrow();
-        try (Replayer replayer = Replayer.ofModule(engineSpec).withClasses(classes)) {
+        try (Replayer replayer = Replayer.ofModule(engineSpec)) {
             breaking = replayed(replayer, seed, count, engineSpec, tlc.converter(), !tally.planted, traces, cases, tally);
         }
-        CLASSES.giveBack(classes);
         // Each of these may end TLC: alone, none costs the others a run.
         breaking.forEach(one -> judge(tlc, List.of(one), tally));
         judged(tlc, cases, batch, tally);
@@ -442,12 +436,9 @@ public class OracleTest {
         List<Case> breaking = new ArrayList<>();
         Map<String, Replayer> ways = new LinkedHashMap<>();
         Map<String, Map.Entry<byte[], ReplayResult>> judgedTwice = new LinkedHashMap<>();
-        List<ReusedClasses> borrowed = new ArrayList<>();
         if (!tally.planted) {
             WAYS.forEach((way, with) -> {
-                ReusedClasses classes = CLASSES.borrow();
-                borrowed.add(classes);
-                ways.put(way, with.apply(Replayer.ofModule(engineSpec)).withClasses(classes));
+                ways.put(way, with.apply(Replayer.ofModule(engineSpec)));
             });
         }
         SplittableRandom random = new SplittableRandom(seed);
@@ -506,19 +497,16 @@ public class OracleTest {
             }
         }
         ways.values().forEach(Replayer::close);
-        borrowed.forEach(CLASSES::giveBack);
         judgeTwice(engineSpec, judgedTwice, tally);
         return breaking;
     }
 
     /** The second evaluator agrees on every step, or the verdict would be unknown. */
     private static void judgeTwice(Path spec, Map<String, Map.Entry<byte[], ReplayResult>> traces, Tally tally) {
-        ReusedClasses classes = CLASSES.borrow();
-        try (Replayer twice = Replayer.ofModule(spec).withClasses(classes).withSecondOpinion()) {
+        try (Replayer twice = Replayer.ofModule(spec).withSecondOpinion()) {
             traces.forEach((name, trace) -> compareWay(name, trace.getKey(), trace.getValue(), "judged by the second evaluator too",
                     twice.replay(TraceReader.of(new ByteArrayInputStream(trace.getKey()), name)), tally));
         }
-        CLASSES.giveBack(classes);
     }
 
     private static void compareWay(String name, byte[] text, ReplayResult engine, String way, ReplayResult same, Tally tally) {

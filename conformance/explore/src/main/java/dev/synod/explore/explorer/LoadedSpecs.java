@@ -1,7 +1,6 @@
 package dev.synod.explore.explorer;
 
 import dev.synod.replay.BoundedSpec;
-import dev.synod.replay.ClassPool;
 import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecException;
@@ -25,8 +24,9 @@ public final class LoadedSpecs implements Closeable {
     public LoadedSpecs() {
     }
 
-    /** Creates an empty cache; the pool has no effect. */
-    public LoadedSpecs(ClassPool pool) {
+    /** @deprecated the pool has no effect */
+    @Deprecated
+    public LoadedSpecs(dev.synod.replay.ClassPool pool) {
     }
 
     private record Key(Path module, TraceHeader header, SpecBounds bounds) {}

@@ -3,15 +3,15 @@
  *
  * <p>The way of a line of the trace to the verdict:
  * <ol>
- *   <li>{@code TraceReader} makes an event of the line, and {@code Replayer} gives it to the {@code ReplaySession}.
+ *   <li>{@code TraceReader} makes an event of the line, and {@code AllBehaviours} gives it to the {@code ReplaySession}.
  *   <li>The session gives it to {@code TraceSearch}, which keeps the states that explain the events before.
  *   <li>{@code EventReader} decodes its values, and finds the disjuncts of {@code Next} that it may be. For each of the states it
  *       also says what the event fixes in the next one.
  *   <li>{@code Successors} finds the next states by these disjuncts: {@code Binding} binds the arguments, and the engine evaluates
  *       the action. The search keeps the states that are found,
- *       and {@code Replayer} takes the next line.
+ *       and {@code AllBehaviours} takes the next line.
  *   <li>If there are none, the session gives the event to {@code Refutation}. That asks {@code Explainer} for the reason, and
- *       {@code Replayer} ends with the verdict.
+ *       {@code Findings} makes the result of the verdict.
  * </ol>
  *
  * <p>How a step is evaluated:

@@ -2,7 +2,12 @@ package dev.synod.replay;
 
 import java.io.Closeable;
 
-/** Has no effect, and remains for programs that pass it. Specifications no longer need classes of their own. */
+/**
+ * Held the classes of TLC in which a specification was loaded.
+ *
+ * @deprecated has no effect
+ */
+@Deprecated
 public final class ReusedClasses implements Closeable {
     @Override
     public void close() {

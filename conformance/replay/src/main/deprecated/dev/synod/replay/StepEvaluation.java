@@ -3,7 +3,12 @@ package dev.synod.replay;
 import dev.synod.replay.source.SpecException;
 import java.util.Locale;
 
-/** The values of the system property {@code synod.steps}, which has no effect: one engine computes all steps. */
+/**
+ * The values of the system property {@code synod.steps}.
+ *
+ * @deprecated has no effect
+ */
+@Deprecated
 public enum StepEvaluation {
     COMPILED, TLC, BOTH;
 

@@ -4,7 +4,12 @@ import java.io.Closeable;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** A pool of {@link ReusedClasses}, which have no effect. It remains for programs that use it. */
+/**
+ * A pool of {@link ReusedClasses}.
+ *
+ * @deprecated has no effect
+ */
+@Deprecated
 public final class ClassPool implements Closeable {
     private final Queue<ReusedClasses> idle = new ConcurrentLinkedQueue<>();
 

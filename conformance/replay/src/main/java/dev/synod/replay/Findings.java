@@ -1,0 +1,59 @@
+package dev.synod.replay;
+
+import dev.synod.replay.result.KnownDivergences;
+import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.result.Verdict;
+import dev.synod.replay.source.SpecException;
+import dev.synod.trace.reader.TraceSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a search found, before it is put into words.
+ *
+ * @param against what speaks against the trace; null if nothing does but the known divergences
+ * @param events  how many events were explained
+ * @param met     the known divergences that the trace has
+ * @param stopped whether it was not followed beyond the last of these
+ */
+@NullMarked
+record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Met> met, boolean stopped) {
+    /** Returns the verdict on input that turned out to be unusable during a search. */
+    static Verdict malformed(RuntimeException error, TraceSource events) {
+        return new Verdict.Malformed(error instanceof SpecException ? events.name() + ":" + events.line() + ": " + error.getMessage()
+                : error.getMessage());
+    }
+
+    /** Returns the result for the user: the verdict with its warnings and counts. */
+    ReplayResult explained(MappedTrace trace, SpecChecker.Session session, LineOrder order, KnownDivergences known, Duration duration) {
+        TraceSource reader = trace.events();
+        SpecCache.Spec spec = trace.spec();
+        Verdict verdict = against != null ? against : accepted();
+        List<String> warnings = new ArrayList<>(spec.engine().notes());
+        if (spec.earlier() != null) {
+            warnings.add("the header fits an earlier version of the specification, which was used: " + spec.earlier());
+        }
+        warnings.addAll(reader.notes());
+        String besides = verdict instanceof Verdict.Diverged diverged ? known.besides(trace.header(), diverged.divergence()) : null;
+        if (besides != null) {
+            warnings.add("that conjunct is a known divergence, but " + besides + " is false, too");
+        }
+        if (against == null && reader.cutShort()) {
+            warnings.add("the last line is cut short and was left out");
+        }
+        if (against == null && !reader.complete() && !stopped) {
+            warnings.add(reader.missingEnd() + ": it may be a prefix of the run");
+        }
+        warnings.addAll(TypeHints.of(verdict, reader.names(), session));
+        warnings.addAll(order.notes(verdict));
+        return spec.judged(new ReplayResult(reader.name(), trace.header(), verdict, reader.complete(), events, session.coverage(), warnings,
+                duration, session.places(), spec.engine().steps()).leaving(session.unlogged().withGap(reader.gap()), reader.skipped()));
+    }
+
+    private Verdict accepted() {
+        return met.isEmpty() ? new Verdict.Ok() : new Verdict.Known(met, stopped);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.synod.replay;
+
+import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.source.Library;
+import dev.synod.replay.source.SpecBounds;
+import dev.synod.replay.source.SpecSource;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.Value;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and loads the specifications that headers name, and keeps the last few. */
+@NullMarked
+final class SpecCache {
+    private static final int MAX_LOADED = 4;
+
+    /**
+     * A loaded specification.
+     *
+     * @param opinion the second evaluator, if one was asked for
+     * @param earlier the module, if it is an earlier version that the header selects
+     */
+    record Spec(SpecEngine engine, @Nullable SecondOpinion opinion, @Nullable Path earlier) {
+        /** Adds what the second evaluator says to a result. */
+        ReplayResult judged(ReplayResult result) {
+            return opinion == null ? result : opinion.judged(result);
+        }
+    }
+
+    /** The order of the constants counts: it decides what CHOOSE takes. */
+    private record Key(Path module, List<Map.Entry<String, Value>> constants, @Nullable String nullConstant) {}
+
+    private final Function<TraceHeader, Path> finder;
+    private final boolean versioned;
+    private final ReplaySettings settings;
+    private final Map<Key, Spec> loaded = new LinkedHashMap<>(8, 0.75f, true);
+    /** The modules that were found, by the names in a header, which select the version. */
+    private final Map<List<Object>, Path> modules = new HashMap<>();
+
+    /** Takes the way from a header to its module, and whether that may lead to an earlier version. */
+    SpecCache(Function<TraceHeader, Path> finder, boolean versioned, ReplaySettings settings) {
+        this.finder = finder;
+        this.versioned = versioned;
+        this.settings = settings;
+    }
+
+    ReplaySettings settings() {
+        return settings;
+    }
+
+    /** Returns an empty cache that finds the same modules, with changed settings. */
+    SpecCache with(Consumer<ReplaySettings> change) {
+        return new SpecCache(finder, versioned, settings.with(change));
+    }
+
+    /** Returns the specification of a header, and lets the watchdog follow its progress. */
+    Spec get(TraceHeader header, Watchdog watchdog) {
+        Path file = modules.computeIfAbsent(Arrays.asList(header.spec(), header.constants().keySet(), header.nullConstant(),
+                header.observed(), header.shared(), header.initial().keySet()), names -> finder.apply(header));
+        Key key = new Key(file, header.constants().entrySet().stream().map(e -> Map.entry(e.getKey(), e.getValue())).toList(),
+                header.nullConstant());
+        Spec spec = loaded.get(key);
+        if (spec == null) {
+            spec = load(file, header, watchdog);
+            loaded.put(key, spec);
+            if (loaded.size() > MAX_LOADED) {
+                loaded.remove(loaded.keySet().iterator().next());
+            }
+        }
+        watchdog.follow(spec.engine()::progress);
+        return spec;
+    }
+
+    private Spec load(Path file, TraceHeader header, Watchdog watchdog) {
+        Examination examination = settings.examination;
+        TraceHeader release = header.withSource(settings.laterTlc ? Map.of(SpecChecker.LATER_TLC, Value.of(true)) : Map.of());
+        watchdog.start();
+        SpecEngine engine = new SpecEngine(new SpecSource(file, new Library(file, settings.library, settings.java), release,
+                SpecBounds.NONE, settings.configuration), settings.limits, examination.properties(), examination.coverage());
+        watchdog.stop();
+        SecondOpinion opinion = examination.opinion()
+                ? new SecondOpinion(file, settings.library, header, settings.configuration, examination.properties()) : null;
+        engine.judgedBesides(opinion != null ? opinion : examination.second());
+        return new Spec(engine, opinion, versioned && file.resolve("../..").normalize().endsWith("earlier") ? file : null);
+    }
+
+    /** Returns the specification of logs that are to be merged, and starts the watchdog's clock. */
+    MergedReplay.Loaded forMerging(TraceHeader given, Watchdog watchdog, Consumer<Spec> used) {
+        TraceHeader header = settings.configuration.applied(given);
+        Spec spec = get(header, watchdog);
+        used.accept(spec);
+        if (spec.opinion() != null) {
+            spec.opinion().begin();
+        }
+        watchdog.start();
+        return new MergedReplay.Loaded(header, spec.engine(), spec.opinion());
+    }
+
+    void clear() {
+        loaded.clear();
+        modules.clear();
+    }
+}

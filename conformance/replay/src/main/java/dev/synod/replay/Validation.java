@@ -1,0 +1,164 @@
+package dev.synod.replay;
+
+import dev.synod.replay.result.KnownDivergences;
+import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.result.Verdict;
+import dev.synod.replay.source.SpecException;
+import dev.synod.tlc.Words;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.reader.TraceSource;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a trace through the stages of validation once, under the time limit: read, map ({@link MappedTrace}), order
+ * ({@link MergedReplay}, for several logs), search ({@link AllBehaviours}, {@link OneBehaviour}) and explain ({@link Findings}).
+ */
+@NullMarked
+final class Validation {
+    /** A result, and whether it is a failure that may not occur with the choices of another release of TLC. */
+    record Outcome(ReplayResult result, boolean dependsOnRelease) {
+        private static Outcome of(ReplayResult result, SpecCache.@Nullable Spec spec) {
+            boolean failed = result.verdict() instanceof Verdict.Diverged || result.verdict() instanceof Verdict.Violated;
+            return new Outcome(result, failed && spec != null && spec.engine().dependsOnRelease());
+        }
+
+        boolean isDecided() {
+            return Validation.isDecided(result);
+        }
+    }
+
+    private final SpecCache specs;
+    private final ReplaySettings settings;
+    private final Watchdog watchdog;
+
+    Validation(SpecCache specs) {
+        this.specs = specs;
+        settings = specs.settings();
+        watchdog = new Watchdog(settings.timeLimit);
+    }
+
+    /**
+     * Validates the trace in a file, in the order of its lines.
+     *
+     * @param oneWillDo whether to search for one behaviour where there are too many to follow
+     */
+    Outcome ofFile(Path file, TraceFormats formats, boolean oneWillDo) {
+        Supplier<TraceSource> open = () -> ReadAhead.ifPartitioned(BackgroundReader.of(formats.open(file), file), settings);
+        boolean searchable = oneWillDo && settings.known.equals(KnownDivergences.NONE) && Files.isRegularFile(file);
+        try (TraceSource reader = open.get()) {
+            return inOrder(reader, ReplayListener.NONE, searchable ? open : null);
+        } catch (TraceFormatException e) {
+            return new Outcome(ReplayResult.unusable(file.toString(), null, e.getMessage()), false);
+        } catch (UncheckedIOException e) {
+            return new Outcome(ReplayResult.unusable(file.toString(), null, file + ": the file cannot be read ("
+                    + Words.why(e.getCause()) + "). Check its name and permissions"), false);
+        }
+    }
+
+    /** Validates the rest of a trace that cannot be read again. */
+    Outcome ofStream(TraceSource reader, ReplayListener listener) {
+        return inOrder(reader, listener, null);
+    }
+
+    /** Validates logs in any order that their clocks allow. */
+    Outcome ofLogs(List<Path> logs, TraceFormats formats) {
+        return watchdog.run(() -> {
+            AtomicReference<SpecCache.Spec> used = new AtomicReference<>();
+            Supplier<ReplayResult> merge = () -> new MergedReplay(header -> specs.forMerging(header, watchdog, used::set), settings.limits,
+                    settings.limits.mergeSteps(), !settings.examination.properties().isEmpty()).replay(logs, formats);
+            ReplayResult result = merge.get();
+            SpecCache.Spec spec = used.get();
+            if (result.verdict() instanceof Verdict.Diverged && spec != null && spec.engine().hasRevokedOrders()) {
+                result = merge.get();
+            }
+            watchdog.stop();
+            return Outcome.of(spec == null ? result : spec.judged(result), spec);
+        }, () -> timedOut(MergedReplay.name(logs), null, 0, "loading the specification or one event"));
+    }
+
+    private Outcome inOrder(TraceSource reader, ReplayListener listener, @Nullable Supplier<TraceSource> again) {
+        AtomicLong explained = new AtomicLong(-1);
+        ReplayListener counting = (events, session) -> {
+            explained.lazySet(events);
+            listener.explained(events, session);
+        };
+        return watchdog.run(() -> mapAndSearch(reader, counting, again), () -> timedOut(reader.name(), reader.header(),
+                Math.max(0, explained.get()), explained.get() < 0 ? "loading the specification" : "the step after event " + explained.get()));
+    }
+
+    private Outcome mapAndSearch(TraceSource given, ReplayListener listener, @Nullable Supplier<TraceSource> again) {
+        MappedTrace trace;
+        SpecChecker.Session session;
+        try {
+            trace = MappedTrace.of(given, specs, watchdog);
+            String name = trace.events().name();
+            List<TraceEvent> coming = trace.coming();
+            SpecEngine engine = trace.spec().engine();
+            session = Partition.of(engine.open(name, trace.header()), engine, settings, name, trace.header(), coming);
+        } catch (SpecException e) {
+            return new Outcome(ReplayResult.unusable(given.name(), given.header(), given.headerError(e.getMessage())), false);
+        } catch (TraceFormatException e) {
+            return new Outcome(ReplayResult.unusable(given.name(), given.header(), e.getMessage()), false);
+        }
+        if (trace.spec().opinion() != null) {
+            trace.spec().opinion().begin();
+        }
+        long start = System.nanoTime();
+        AllBehaviours all = new AllBehaviours(trace, session, settings.known, listener, watchdog);
+        if (again == null) {
+            return Outcome.of(all.result(start), trace.spec());
+        }
+        try (OneBehaviour one = new OneBehaviour(again, specs, watchdog)) {
+            return Outcome.of(search(all, one, start), trace.spec());
+        }
+    }
+
+    /**
+     * Follows all behaviours, and pauses for a search for one: a brief one when the states have become many, and a full one when some
+     * had to be dropped. The first verdict that is not unknown counts.
+     */
+    private ReplayResult search(AllBehaviours all, OneBehaviour one, long start) {
+        boolean mayPause = !settings.needsAllBehaviours();
+        if (mayPause && !settings.examination.opinion() && all.followUntil(states -> states.isCrowded() || states.hasDroppedStates())
+                && !all.hasDroppedStates()) {
+            ReplayResult brief = one.result(true, start);
+            if (isDecided(brief)) {
+                return brief;
+            }
+        }
+        ReplayResult full = mayPause && all.followUntil(SpecChecker.Session::hasDroppedStates) ? one.result(false, start) : null;
+        if (full != null && isDecided(full)) {
+            return full;
+        }
+        ReplayResult followed = all.result(start);
+        if (!all.hadTooManyStates()) {
+            return followed;
+        }
+        full = full != null ? full : one.result(false, start);
+        return isDecided(full) || full.events() > followed.events() ? full : followed;
+    }
+
+    private static boolean isDecided(ReplayResult result) {
+        return !(result.verdict() instanceof Verdict.Unknown);
+    }
+
+    /** Returns the result of a replay that was given up. Its thread may still use the engine, so no later trace gets that. */
+    private Outcome timedOut(String trace, @Nullable TraceHeader header, long events, String what) {
+        specs.clear();
+        Verdict unknown = new Verdict.Unknown(what + " takes too long " + ReplayLimits.limit("time-limit", settings.timeLimit.toSeconds()),
+                List.of());
+        return new Outcome(new ReplayResult(trace, header, unknown, false, events, Map.of(), List.of(), Duration.ZERO), false);
+    }
+}
