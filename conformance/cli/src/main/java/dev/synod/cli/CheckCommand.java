@@ -19,6 +19,7 @@ import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.JsonReport;
 import dev.synod.tlc.check.ModelExport;
 import dev.synod.tlc.check.ModelReport;
@@ -204,8 +205,11 @@ final class CheckCommand implements Callable<Integer> {
                     "the models as they are written", "leave the options out, or change the configurations");
         }
         List<Model> all = new ArrayList<>(config == null ? ModelFinder.modelsAndStrays(from) : List.of(ModelFinder.model(from.get(0), config)));
-        if (config == null) {
-            all.addAll(statedByMachines(all, WorkFiles.defaultFolder(from.get(0))));
+        Checker.Later explorers = () -> config == null ? statedByMachines(all, WorkFiles.defaultFolder(from.get(0))) : List.of();
+        // The explorer's models take seconds to make, so the others start first unless all must be known.
+        boolean deferred = models.isEmpty() && export == null;
+        if (!deferred) {
+            all.addAll(explorers.models());
         }
         List<Model> found = ModelFinder.filter(all, models);
         if (export != null) {
@@ -216,7 +220,8 @@ final class CheckCommand implements Callable<Integer> {
             return export(found);
         }
         CheckListener listener = listener();
-        return new CheckRunner(settings(from.get(0)), options(), secondOpinion, counterexamples).run(found, listener, report -> {
+        return new CheckRunner(settings(from.get(0)), options(), secondOpinion, counterexamples).run(found,
+                deferred ? explorers : List::of, listener, report -> {
             if (listener instanceof ProgressBarListener bar) {
                 bar.close();
             }

@@ -9,6 +9,7 @@ import dev.synod.cli.terminal.UsageStory;
 import dev.synod.files.OutputException;
 import dev.synod.spec.sany.SanyParser;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.check.Preloading;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,6 +33,8 @@ public final class Main {
     public static void main(String[] arguments) {
         if (arguments.length > 1 && arguments[0].equals("replay")) {
             SanyParser.preload();
+        } else if (arguments.length > 0 && arguments[0].equals("check")) {
+            Preloading.start();
         }
         CommandLine line = arguments.length == 0 ? commandLine() : commandLine(arguments[0]);
         line.setOut(SafeOutput.to(System.out));

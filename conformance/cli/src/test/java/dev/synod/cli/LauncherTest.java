@@ -40,8 +40,12 @@ class LauncherTest {
 
     /** Returns the calls of Java. The command's input, output and exit status must pass through. */
     private List<String> replay() throws IOException, InterruptedException {
+        return run("replay");
+    }
+
+    private List<String> run(String command) throws IOException, InterruptedException {
         Files.deleteIfExists(home.resolve("calls"));
-        ProcessBuilder builder = new ProcessBuilder("sh", home.resolve("bin/synod").toString(), "replay", "my trace")
+        ProcessBuilder builder = new ProcessBuilder("sh", home.resolve("bin/synod").toString(), command, "my trace")
                 .redirectErrorStream(true).redirectInput(Files.writeString(folder.resolve("input"), "events").toFile());
         builder.environment().put("JAVA_HOME", home.toString());
         builder.environment().put("XDG_CACHE_HOME", home.resolve("cache").toString());
@@ -82,6 +86,16 @@ class LauncherTest {
         try (Stream<Path> files = Files.list(home.resolve("cache/synod/classes"))) {
             assertThat(files).singleElement().asString().endsWith(".jsa");
         }
+    }
+
+    @Test
+    void theSecondCheckMakesAnArchiveOfItsOwn() throws IOException, InterruptedException {
+        replay();
+
+        assertThat(run("check")).singleElement().asString().doesNotContain("SharedArchiveFile");
+        assertThat(run("check")).hasSize(2).last().asString().contains("SharedArchiveFile");
+        assertThat(run("tlc")).singleElement().asString().contains("SharedArchiveFile");
+        assertThat(replay()).singleElement().asString().contains("SharedArchiveFile");
     }
 
     @Test

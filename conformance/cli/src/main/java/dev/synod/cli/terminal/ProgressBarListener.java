@@ -21,6 +21,11 @@ public final class ProgressBarListener implements CheckListener, AutoCloseable {
     }
 
     @Override
+    public void added() {
+        bar.maxHint(bar.getMax() + 1);
+    }
+
+    @Override
     public void running(Model model) {
         bar.setExtraMessage(" " + model.name());
     }

@@ -36,10 +36,20 @@ public record CheckRunner(CheckSettings settings, TlcOptions options, boolean se
 
     /** Checks models and presents the report. If the user ends the program meanwhile, the results so far are still presented. */
     public <T> T run(List<Model> models, CheckListener listener, Presenter<T> presenter) throws IOException, InterruptedException {
+        return run(models, List::of, listener, presenter);
+    }
+
+    /** Does the same, and also checks models that are made while the first are running. */
+    public <T> T run(List<Model> first, Checker.Later later, CheckListener listener, Presenter<T> presenter)
+            throws IOException, InterruptedException {
+        List<Model> models = new ArrayList<>(first);
         Checker checker = new Checker(settings, listener).with(options);
         StopOnShutdown watch = StopOnShutdown.of(checker);
         try {
-            CheckReport checked = checker.check(models);
+            CheckReport checked = checker.check(first, () -> {
+                models.addAll(later.models());
+                return models.subList(first.size(), models.size());
+            });
             CheckReport report = StepNames.named(secondOpinion ? new CheckOpinion(settings).of(checked) : checked, settings.library());
             List<ModelReport> reports = new ArrayList<>();
             for (int at = 0; at < models.size(); at++) {

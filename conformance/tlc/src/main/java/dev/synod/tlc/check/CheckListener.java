@@ -17,6 +17,10 @@ public interface CheckListener {
     default void started(int models) {
     }
 
+    /** Called for each model that joins the check after it began. */
+    default void added() {
+    }
+
     /**
      * Called when TLC is started on a model.
      *

@@ -52,12 +52,15 @@ import java.util.concurrent.TimeoutException;
  */
 public final class Checker {
 
+    /** The launcher sets this property once, to get an archive of TLC's classes for all of the user's later checks. */
+    private static final String MAKE_ARCHIVE = "synod.tlc.archive";
     private static final long MIB = 1024 * 1024;
     private static final int LEAST_HEAP = 256;
     private static final long DEFAULT_SEED = 1;
     private static final long STOP_MILLIS = 200;
     private static final int ENOUGH_FOR_AN_ARCHIVE = 6;
     private static final int ENOUGH_TO_SHARE = 3;
+    private static final int MOST_EXAMINED = 30;
     /**
      * Manifests tell whole seconds, of whatever machine their writer had; up to here the second compiler costs as much
      * processor time as it saves.
@@ -139,6 +142,25 @@ public final class Checker {
      * @throws InterruptedException if the thread is interrupted; every process of the tool is gone then
      */
     public CheckReport check(List<Model> models) throws InterruptedException {
+        return check(models, List::of);
+    }
+
+    /** Makes models that take a while to make. */
+    public interface Later {
+        /** Returns the models. */
+        List<Model> models() throws InterruptedException;
+    }
+
+    /**
+     * Checks models, and then others that are made while the first are running.
+     *
+     * @param first the models at hand
+     * @param later makes the others
+     * @return one report for each, in the same order; never null
+     * @throws InterruptedException if the thread is interrupted; every process of the tool is gone then
+     */
+    public CheckReport check(List<Model> first, Later later) throws InterruptedException {
+        List<Model> models = new ArrayList<>(first);
         long start = System.nanoTime();
         tell(() -> listener.started(models.size()));
         analysis = ModelAnalysis.load();
@@ -151,6 +173,11 @@ public final class Checker {
         try {
             List<Future<ModelReport>> futures = new ArrayList<>();
             for (Model model : models) {
+                futures.add(submit(model));
+            }
+            for (Model model : later.models()) {
+                models.add(model);
+                tell(listener::added);
                 futures.add(submit(model));
             }
             List<ModelReport> reports = new ArrayList<>();
@@ -546,10 +573,10 @@ public final class Checker {
                 : Optional.of(new SharedMachines(settings.tools()));
     }
 
-    /** Returns how many brief models there are to be run, as far as the number matters. */
+    /** Returns how many brief models there are to be run. Of a long list, which takes long to examine, all are assumed to be. */
     private long waiting(List<Model> models) {
-        return models.stream().filter(model -> isBrief(model) && !isSkipped(model) && !isUpToDate(model))
-                .limit(ENOUGH_FOR_AN_ARCHIVE).count();
+        List<Model> brief = models.stream().filter(model -> isBrief(model) && !isSkipped(model)).toList();
+        return brief.size() > MOST_EXAMINED ? brief.size() : brief.stream().filter(model -> !isUpToDate(model)).count();
     }
 
     private boolean isSkipped(Model model) {
@@ -570,9 +597,11 @@ public final class Checker {
         if (!settings.options().classData()) {
             return Optional.empty();
         }
-        Path folder = settings.work().resolve("classes");
-        Optional<Path> made = ClassDataArchive.find(settings.tools(), folder);
-        if (made.isPresent() || machines.isPresent() || waiting(models) < ENOUGH_FOR_AN_ARCHIVE) {
+        Path shared = WorkFiles.cache().resolve("classes");
+        boolean asked = Boolean.getBoolean(MAKE_ARCHIVE);
+        Path folder = asked ? shared : settings.work().resolve("classes");
+        Optional<Path> made = ClassDataArchive.find(settings.tools(), folder).or(() -> ClassDataArchive.find(settings.tools(), shared));
+        if (made.isPresent() || !asked && (machines.isPresent() || waiting(models) < ENOUGH_FOR_AN_ARCHIVE)) {
             return made;
         }
         try {

@@ -5,6 +5,7 @@ import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.cache.UserCache;
 import dev.synod.tlc.output.ToolFeatures;
 import dev.synod.tlc.result.CheckResult;
 import java.io.File;
@@ -109,9 +110,10 @@ public final class TlcCommandLine {
 
     private int start(List<String> properties, List<Path> modules, List<String> tlc, Path work, Consumer<String> out)
             throws IOException, InterruptedException {
+        Optional<Path> archive = ClassDataArchive.find(tools, UserCache.folder().resolve("classes"));
         return new ToolProcess(temporary -> {
             List<String> line = new ArrayList<>(List.of(ToolProcess.java()));
-            line.addAll(TlcCommand.withOwn(TlcCommand.virtualMachine(false, Optional.empty()), java));
+            line.addAll(TlcCommand.withOwn(TlcCommand.virtualMachine(false, archive), java));
             line.addAll(ToolProcess.environment(temporary));
             line.addAll(properties);
             line.addAll(TlcCommand.modules(tools, modules));
