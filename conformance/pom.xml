@@ -19,6 +19,7 @@
     <module>tlc</module>
     <module>engine</module>
     <module>evaluate</module>
+    <module>checker</module>
     <module>replay</module>
     <module>prove</module>
     <module>explore</module>

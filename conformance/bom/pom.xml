@@ -40,6 +40,7 @@
       <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-evaluate</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.synod</groupId><artifactId>synod-checker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-recordings</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.synod</groupId><artifactId>synod-algorithms</artifactId><version>${project.version}</version></dependency>

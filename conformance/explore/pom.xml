@@ -16,6 +16,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-replay</artifactId></dependency>
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-checker</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-runtime</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-recordings</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-algorithms</artifactId><scope>test</scope></dependency>

@@ -21,6 +21,7 @@ import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.JsonReport;
+import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelExport;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.Pinning;
@@ -102,6 +103,10 @@ final class CheckCommand implements Callable<Integer> {
 
     @Option(names = "--counterexamples", paramLabel = "DIR", description = "Write counterexamples to this folder, as traces.")
     private Path counterexamples;
+
+    @Option(names = "--engine", paramLabel = "NAME",
+            description = "The model checker: tlc, or synod for the faster engine, which leaves to TLC what it cannot check. Default: tlc")
+    private String engine = "tlc";
 
     @Option(names = "--deep", description = "Also run the slow models (over 30 seconds).")
     private boolean deep;
@@ -204,6 +209,10 @@ final class CheckCommand implements Callable<Integer> {
             throw new UnusableInputException(pin ? "--pin" : "--export", "the TLC options " + options().text(),
                     "the models as they are written", "leave the options out, or change the configurations");
         }
+        ModelChecker checker = ModelChecker.named("--engine", engine);
+        if (pin && checker != ModelChecker.TLC) {
+            throw new UnusableInputException("--pin", "--engine " + engine, "TLC, whose counts manifests record", "leave --engine out");
+        }
         List<Model> all = new ArrayList<>(config == null ? ModelFinder.modelsAndStrays(from) : List.of(ModelFinder.model(from.get(0), config)));
         Checker.Later explorers = () -> config == null ? statedByMachines(all, WorkFiles.defaultFolder(from.get(0))) : List.of();
         // The explorer's models take seconds to make, so the others start first unless all must be known.
@@ -220,7 +229,7 @@ final class CheckCommand implements Callable<Integer> {
             return export(found);
         }
         CheckListener listener = listener();
-        return new CheckRunner(settings(from.get(0)), options(), secondOpinion, counterexamples).run(found,
+        return new CheckRunner(settings(from.get(0)), checker, options(), secondOpinion, counterexamples).run(found,
                 deferred ? explorers : List::of, listener, report -> {
             if (listener instanceof ProgressBarListener bar) {
                 bar.close();
@@ -389,6 +398,7 @@ final class CheckCommand implements Callable<Integer> {
         if (distributed) {
             command.append(" --distributed");
         }
+        command.append(engine.equals("tlc") ? "" : " --engine " + engine);
         command.append(secondOpinion ? " --second-opinion" : "");
         if (tools != null) {
             command.append(" --tla2tools ").append(Words.shell(tools));

@@ -147,6 +147,12 @@ public final class Libraries {
         return asked.stream().flatMap(module -> operators.reason(module).map(reason -> Map.entry(module, reason)).stream()).findFirst();
     }
 
+    /** Returns whether the named folders and jars may have Java operators for one of some modules. */
+    public boolean hasOperators(Collection<String> modules) {
+        return Stream.concat(Stream.of(OVERRIDES + "TLCOverrides"), modules.stream().flatMap(name -> Stream.of(name, "tlc2/module/" + name)))
+                .anyMatch(name -> read(name + CLASS) != null);
+    }
+
     /** Returns the Java operators for the engine. A module that is {@linkplain #refused refused} keeps its TLA+ definitions. */
     public Library operators(Atoms atoms) {
         if (classNames().isEmpty()) {

@@ -51,6 +51,15 @@ public final class State {
         return hash;
     }
 
+    /** Returns a 64-bit hash of the values of some variables, which continues another hash. */
+    public long hash(long seed, Variable[] variables) {
+        long hash = seed;
+        for (Variable variable : variables) {
+            hash = Value.mix(hash + Value.mix(values[variable.index()].hash()));
+        }
+        return hash;
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof State state && Arrays.equals(values, state.values);

@@ -61,6 +61,8 @@ public final class Evaluator extends Semantics {
     private final Map<Unit, String> replaced = new IdentityHashMap<>();
     private final Map<Unit, Value> assigned = new IdentityHashMap<>();
     private Moment moment = Moment.NONE;
+    /** The behaviour on which temporal formulas are evaluated; null if there is none. */
+    private Lasso lasso;
     private long steps;
     private long most = STEPS;
     private boolean evaluating;
@@ -162,6 +164,37 @@ public final class Evaluator extends Semantics {
                 this.only = only;
                 this.witnesses = witnesses;
                 return truth(formula, root);
+            });
+        } catch (Undetermined e) {
+            return Truth.open(e);
+        }
+    }
+
+    /**
+     * Returns whether a definition without parameters, which may be temporal, is true of an infinite behaviour.
+     *
+     * @param states     the first states of the behaviour
+     * @param loop       the index of the state that follows the last one
+     * @param safetyOnly whether fairness, {@code <>} and {@code ~>} count as true, to judge a prefix that may still go on
+     */
+    public Truth truth(String definition, List<Map<String, Value>> states, int loop, boolean safetyOnly) {
+        lasso = new Lasso(this, states, loop, safetyOnly);
+        try {
+            return begun(states.get(0), null, () -> at(lasso.first(), () -> truth(named(definition), root)));
+        } catch (Undetermined e) {
+            return Truth.open(e);
+        } finally {
+            lasso = null;
+        }
+    }
+
+    /** Returns whether an action, or the action A of a specification with the conjunct {@code [][A]_v}, allows a step from a state. */
+    public Truth enabled(String definition, Map<String, Value> now) {
+        try {
+            return begun(now, null, () -> {
+                Expression action = NextAction.in(this, named(definition), root);
+                return truth(new Apply(Builtin.ENABLED, List.of(action == null ? named(definition) : action.formula), Origin.NONE),
+                        action == null ? root : action.scope);
             });
         } catch (Undetermined e) {
             return Truth.open(e);
@@ -448,8 +481,13 @@ public final class Evaluator extends Semantics {
             case ENABLED -> reaching(s, List.of(new Search.Part(a.get(0), s, false, moment.now())));
             case COMPOSITION -> reaching(s, List.of(new Search.Part(a.get(0), s, false, moment.now()),
                     new Search.Part(a.get(1), s, true, moment.next())));
-            case ALWAYS, EVENTUALLY, LEADS_TO, GUARANTEES, WEAK_FAIRNESS, STRONG_FAIRNESS ->
+            case ALWAYS, EVENTUALLY, LEADS_TO, GUARANTEES, WEAK_FAIRNESS, STRONG_FAIRNESS -> {
+                if (lasso == null) {
                     throw Undetermined.notFound("a formula that speaks of more than a step");
+                }
+                reads++;
+                yield lasso.truth(operator, a, s, moment);
+            }
             default -> null;
         };
     }

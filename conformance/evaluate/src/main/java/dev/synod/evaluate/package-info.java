@@ -19,7 +19,8 @@
  *       definition that nobody could compute.
  *   <li>ENABLED and the composition of actions ask for a state that nobody gives. It is looked for among the values that the
  *       action itself leaves for each variable ({@code Search}); so is a next state of which a trace tells only a part.
- *   <li>Not here: real numbers, temporal formulas, references to parts of definitions. They are undetermined.
+ *   <li>Not here: real numbers, references to parts of definitions, and temporal formulas other than on a given lasso. They are
+ *       undetermined.
  * </ul>
  *
  * <p>The page {@code conformance/docs/reference-evaluator.md} goes through the definitions one by one. It is slow, and meant to be.

@@ -73,6 +73,9 @@ public @interface ModelCheck {
     /** Returns options as on TLC's command line, such as {@code -fp 3 -lncheck final}. */
     String tlcOptions() default "";
 
+    /** Returns the model checker: {@code tlc}, or {@code synod} for the faster engine. The property {@code synod.engine} overrides it. */
+    String engine() default "tlc";
+
     /** Returns the folder to write counterexamples to, as traces. By default they are not written. */
     String counterexamples() default "";
 }

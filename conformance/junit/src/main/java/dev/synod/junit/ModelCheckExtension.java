@@ -5,6 +5,7 @@ import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.TlcOptions;
@@ -97,7 +98,9 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         TlcOptions options = TlcOptions.parse("@ModelCheck", check.tlcOptions()).deadlock(check.deadlock())
                 .invariants(List.of(check.invariants())).continuing(check.continueAfterViolation())
                 .stack(check.stack().isEmpty() ? null : check.stack()).maxSetSize(check.maxSetSize() == 0 ? null : check.maxSetSize());
-        return new CheckRunner(settings, options, check.secondOpinion(), check.counterexamples().isEmpty() ? null : Path.of(check.counterexamples()))
+        ModelChecker engine = ModelChecker.named("@ModelCheck, engine", System.getProperty("synod.engine", check.engine()));
+        return new CheckRunner(settings, engine, options, check.secondOpinion(),
+                check.counterexamples().isEmpty() ? null : Path.of(check.counterexamples()))
                 .run(List.of(model), CheckListener.NONE, report -> report.models().get(0));
     }
 

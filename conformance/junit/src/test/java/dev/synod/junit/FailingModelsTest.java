@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.SearchResult;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckReport;
@@ -94,10 +95,11 @@ class FailingModelsTest {
     private static void search(Model model, Expectation expected) throws InterruptedException {
         Configuration configuration = Configuration.parse(model.config().place(), model.config().text());
 
-        ModelSearch.Result found = ModelSearch.run(ModelLoader.load(model.module(), configuration, List.of()), 1, LIMIT, state -> { });
+        SearchResult found = ModelSearch.run(ModelLoader.load(model.module(), configuration, List.of()), 1, LIMIT, state -> { });
 
-        assertThat(found.verdict()).as("%s: %s", model.name(), found.reason()).isEqualTo(
-                expected.result() == ExpectedResult.DEADLOCK_FAILURE ? ModelSearch.Verdict.DEADLOCK : ModelSearch.Verdict.VIOLATION);
+        assertThat(found.verdict()).as("%s: %s", model.name(), found.reason()).isIn(
+                expected.result() == ExpectedResult.DEADLOCK_FAILURE ? List.of(SearchResult.Verdict.DEADLOCK)
+                        : List.of(SearchResult.Verdict.INVARIANT, SearchResult.Verdict.STEP, SearchResult.Verdict.ASSERTION));
         expected.violates().ifPresent(property -> assertThat(found.reason()).as("%s: violated property", model.name()).isEqualTo(property));
         expected.stateDepth().ifPresent(depth -> assertThat(found.depth()).as("%s: depth", model.name()).isEqualTo(depth));
     }

@@ -7,6 +7,7 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.JsonReport;
+import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.RunOptions;
@@ -70,6 +71,10 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
     /** Options as on TLC's command line, such as {@code -fp 3 -lncheck final}. None, if not set. */
     @Parameter(property = "synod.tlcOptions")
     private String tlcOptions;
+
+    /** The model checker: {@code tlc}, or {@code synod} for the faster engine, which leaves to TLC what it cannot check. TLC, if not set. */
+    @Parameter(property = "synod.engine")
+    private String engine;
 
     /** The folder to write counterexamples to, as traces. They are not written, if not set. */
     @Parameter(property = "synod.counterexamples")
@@ -140,7 +145,8 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
         TlcOptions options = TlcOptions.parse("TLC options", tlcOptions == null ? "" : tlcOptions).deadlock(deadlock)
                 .invariants(invariant == null ? List.of() : List.of(invariant)).continuing(continueAfterViolation).stack(stack)
                 .maxSetSize(maxSetSize);
-        CheckRunner runner = new CheckRunner(settings, options, secondOpinion(), counterexamples == null ? null : counterexamples.toPath());
+        CheckRunner runner = new CheckRunner(settings, engine == null ? ModelChecker.TLC : ModelChecker.named("synod.engine", engine),
+                options, secondOpinion(), counterexamples == null ? null : counterexamples.toPath());
         CheckReport report = runner.run(models(), new ProgressLines(brief ? getLog()::debug : getLog()::info), found -> {
             write(found, settings);
             return found;
@@ -264,6 +270,7 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
         property(command, "synod.continue", continueAfterViolation ? "true" : null);
         property(command, "synod.stack", stack);
         property(command, "synod.maxSetSize", maxSetSize);
+        property(command, "synod.engine", engine);
         property(command, "synod.tlcOptions", tlcOptions);
         addTo(command);
         return command.toString();

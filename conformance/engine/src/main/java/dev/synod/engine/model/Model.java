@@ -9,6 +9,7 @@ import dev.synod.engine.TemporalFormula.When;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.ValueText;
+import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -20,23 +21,36 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A loaded specification with what its configuration asks of it. Any thread may use it, through a {@link ModelEvaluator} of its own. */
+/**
+ * A loaded specification with what its configuration asks of it. Any thread may use it, through a {@link ModelEvaluator} of its own.
+ *
+ * @param checks   the parts of invariants and properties that a finite behaviour can violate
+ * @param liveness the other parts of the properties
+ * @param fairness the conjuncts of the specification besides its initial predicate and its next-state relation
+ */
 @NullMarked
-public record Model(Engine engine, Behaviour behaviour, Actions actions, List<Check> checks, List<Expr> constraints,
-        List<Expr> actionConstraints, @Nullable Expr view, List<Expr> symmetry, boolean deadlock) {
+public record Model(Engine engine, Behaviour behaviour, Actions actions, List<Check> checks, List<Temporal> liveness,
+        List<Item> fairness, List<Expr> constraints, List<Expr> actionConstraints, @Nullable Expr view, List<Expr> symmetry,
+        boolean deadlock) {
 
     /** A part of a named invariant or property. */
     public record Check(String name, Part part) {
     }
 
+    /** A temporal conjunct of a named property. */
+    public record Temporal(String name, Item formula) {
+    }
+
     /** Returns a model without properties or constraints. */
     public static Model of(Engine engine, Behaviour behaviour) {
-        return new Model(engine, behaviour, new Actions(engine, behaviour), List.of(), List.of(), List.of(), null, List.of(), false);
+        return new Model(engine, behaviour, new Actions(engine, behaviour), List.of(), List.of(), List.of(), List.of(), List.of(), null,
+                List.of(), false);
     }
 
     /** Looks up what a configuration names. */
@@ -45,8 +59,13 @@ public record Model(Engine engine, Behaviour behaviour, Actions actions, List<Ch
         Function<Keyword, List<Expr>> named = keyword -> configuration.names(keyword).stream().map(name -> formula(engine, name)).toList();
         List<Item> initial = new ArrayList<>(named.apply(Keyword.INIT).stream().map(expr -> new Item(expr, engine.top())).toList());
         List<Item> next = new ArrayList<>(named.apply(Keyword.NEXT).stream().map(expr -> new Item(expr, engine.top())).toList());
+        List<Item> fairness = new ArrayList<>();
         for (Expr specification : named.apply(Keyword.SPECIFICATION)) {
-            Behaviour specified = Behaviour.of(engine, TemporalFormula.of(specification, engine, evaluator));
+            TemporalFormula formula = TemporalFormula.of(specification, engine, evaluator);
+            fairness.addAll(formula.rest());
+            formula.parts(When.ALWAYS).forEach(part -> fairness.add(
+                    new Item(new Expr.Op(Builtin.ALWAYS, List.of(part.expr()), part.expr().position()), part.context())));
+            Behaviour specified = Behaviour.of(engine, formula);
             initial.addAll(specified.initial());
             next.addAll(specified.next());
         }
@@ -57,24 +76,33 @@ public record Model(Engine engine, Behaviour behaviour, Actions actions, List<Ch
         for (String name : configuration.names(Keyword.INVARIANT)) {
             checks.add(new Check(name, new Part(When.ALWAYS, formula(engine, name), engine.top(), List.of())));
         }
+        List<Temporal> liveness = new ArrayList<>();
         for (String name : configuration.names(Keyword.PROPERTY)) {
-            TemporalFormula.of(formula(engine, name), engine, evaluator).parts().forEach(part -> checks.add(new Check(name, part)));
+            TemporalFormula property = TemporalFormula.of(formula(engine, name), engine, evaluator);
+            property.parts().forEach(part -> checks.add(new Check(name, part)));
+            property.rest().forEach(part -> liveness.add(new Temporal(name, part)));
         }
         List<Expr> views = named.apply(Keyword.VIEW);
         Behaviour behaviour = new Behaviour(initial, next, null);
-        return new Model(engine, behaviour, new Actions(engine, behaviour), checks, named.apply(Keyword.CONSTRAINT),
+        return new Model(engine, behaviour, new Actions(engine, behaviour), checks, liveness, fairness, named.apply(Keyword.CONSTRAINT),
                 named.apply(Keyword.ACTION_CONSTRAINT), views.isEmpty() ? null : views.get(0), named.apply(Keyword.SYMMETRY),
                 !"FALSE".equals(configuration.name(Keyword.CHECK_DEADLOCK)));
     }
 
     /** Returns whether anything in the model uses {@code TLCGet("level")}. */
     public boolean asksForLevel() {
+        return uses(Expr.Call::asksForLevel);
+    }
+
+    /** Returns whether anything in the model, apart from the assumptions, makes a call that passes a test. */
+    public boolean uses(Predicate<Expr.Call> test) {
         Set<Definition> entered = new HashSet<>();
         boolean[] found = {false};
-        Stream.of(behaviour.initial().stream().map(Item::expr), behaviour.next().stream().map(Item::expr),
-                checks.stream().map(check -> check.part().expr()), constraints.stream(), actionConstraints.stream(),
-                Stream.ofNullable(view)).flatMap(formulas -> formulas)
-                .forEach(formula -> Exprs.reach(formula, entered, part -> found[0] |= part instanceof Expr.Call c && c.asksForLevel()));
+        Stream<Item> items = Stream.of(behaviour.initial(), behaviour.next(), fairness, liveness.stream().map(Temporal::formula).toList())
+                .flatMap(List::stream);
+        Stream.of(items.map(Item::expr), checks.stream().map(check -> check.part().expr()), constraints.stream(),
+                actionConstraints.stream(), Stream.ofNullable(view)).flatMap(formulas -> formulas)
+                .forEach(formula -> Exprs.reach(formula, entered, part -> found[0] |= part instanceof Expr.Call call && test.test(call)));
         return found[0];
     }
 

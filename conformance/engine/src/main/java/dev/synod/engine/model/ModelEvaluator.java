@@ -71,6 +71,11 @@ public final class ModelEvaluator {
         return transitions(model.actions().plans(), null, Map.of(), from);
     }
 
+    /** Returns the steps of one disjunct. */
+    public List<Transition> transitions(State from, Plan plan) {
+        return transitions(List.of(plan), null, Map.of(), from);
+    }
+
     /** Returns the steps of an action, which may be nested in others, with some of its arguments given. */
     public List<Transition> transitions(State from, String action, Map<String, Value> arguments) {
         return transitions(plans(action, arguments), action, arguments, from);

@@ -46,6 +46,11 @@ public final class ModelLoader {
 
     /** Loads a module with a TLC configuration. */
     public static Model load(ModuleSource source, Configuration configuration) {
+        return Model.of(of(source, configuration).engine(), configuration);
+    }
+
+    /** Starts from a module with the constants and overrides of a TLC configuration, and with the Java operators of its libraries. */
+    public static ModelLoader of(ModuleSource source, Configuration configuration) {
         ResolvedSpec spec = source.resolve(overrides(configuration));
         Map<Overrides.Name, TlaValue> assigned = assigned(configuration);
         List<String> words = new ArrayList<>();
@@ -56,7 +61,7 @@ public final class ModelLoader {
         assigned.forEach((name, value) -> constants.put(name.toString(), new PlainValues(atoms).of(value)));
         spec.constants().stream().filter(constant -> constant.arity() == 1)
                 .forEach(constant -> constants.computeIfPresent(constant.name(), (name, table) -> onTuples(table)));
-        return Model.of(of(spec, constants, atoms).with(source).engine(), configuration);
+        return of(spec, constants, atoms).with(source.libraries().operators(atoms));
     }
 
     /** Starts from a resolved module and the values of its constants, which were made with the given atoms. */
@@ -80,11 +85,6 @@ public final class ModelLoader {
         Map<String, Value> converted = new HashMap<>();
         constants.forEach((name, value) -> converted.put(name, values.of(value)));
         return of(spec, converted, atoms);
-    }
-
-    /** Returns a loader with the Java operators of a module's libraries. */
-    public ModelLoader with(ModuleSource source) {
-        return with(source.libraries().operators(atoms));
     }
 
     /** Returns a loader with further operators in Java, which take precedence. */

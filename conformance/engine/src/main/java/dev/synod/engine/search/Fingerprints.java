@@ -1,24 +1,34 @@
 package dev.synod.engine.search;
 
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
-/** A set of 64-bit fingerprints that several threads may add to. */
+/** A set of odd 64-bit fingerprints that several threads may add to. A large one takes about 11 bytes for each. */
 @NullMarked
 final class Fingerprints {
-    private static final int SHARD_BITS = 6;
+    private static final int SHARD_BITS = 8;
+    /** A table of more slots is filled further and grows more slowly, because memory then matters more than time. */
+    private static final int LARGE = 1 << 16;
 
-    private final Shard[] shards = Stream.generate(Shard::new).limit(1 << SHARD_BITS).toArray(Shard[]::new);
+    private final Shard[] shards = IntStream.range(0, 1 << SHARD_BITS).mapToObj(Shard::new).toArray(Shard[]::new);
+    private final AtomicLong bytes = new AtomicLong();
 
-    private static final class Shard {
-        long[] table = new long[64];
+    private final class Shard {
+        long[] table;
         int size;
+        int most;
+
+        /** The shards differ in size, so that they do not all grow at once. */
+        Shard(int number) {
+            table = new long[16 + number % 16];
+            most = table.length / 2;
+        }
 
         int slot(long fingerprint) {
-            int mask = table.length - 1;
-            int at = (int) (fingerprint >>> 1) & mask;
+            int at = home(fingerprint, table);
             while (table[at] != 0 && table[at] != fingerprint) {
-                at = at + 1 & mask;
+                at = at + 1 == table.length ? 0 : at + 1;
             }
             return at;
         }
@@ -29,9 +39,11 @@ final class Fingerprints {
                 return false;
             }
             table[at] = fingerprint;
-            if (++size > table.length / 4 * 3) {
+            if (++size > most) {
                 long[] old = table;
-                table = new long[2 * old.length];
+                table = new long[old.length < LARGE ? 2 * old.length : old.length + old.length / 4];
+                most = (int) (table.length * (table.length < LARGE ? 0.7 : 0.85));
+                bytes.addAndGet((long) Long.BYTES * (table.length - old.length));
                 for (long known : old) {
                     if (known != 0) {
                         table[slot(known)] = known;
@@ -42,14 +54,23 @@ final class Fingerprints {
         }
     }
 
+    private static int home(long fingerprint, long[] table) {
+        return (int) ((fingerprint >>> 1 & 0xFFFFFFFFL) * table.length >>> Integer.SIZE);
+    }
+
     /** Loads the place of a fingerprint into the processor's cache. Several such loads overlap, where several additions would wait. */
     long prefetch(long fingerprint) {
         long[] table = shards[(int) (fingerprint >>> Long.SIZE - SHARD_BITS)].table;
-        return table[(int) (fingerprint >>> 1) & table.length - 1];
+        return table[home(fingerprint, table)];
     }
 
     /** Returns whether the fingerprint is new. */
     boolean add(long fingerprint) {
-        return shards[(int) (fingerprint >>> Long.SIZE - SHARD_BITS)].add(fingerprint | 1);
+        return shards[(int) (fingerprint >>> Long.SIZE - SHARD_BITS)].add(fingerprint);
+    }
+
+    /** Returns about how much memory the set takes. */
+    long bytes() {
+        return bytes.get();
     }
 }

@@ -1,90 +1,97 @@
 package dev.synod.engine.search;
 
-import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
-import dev.synod.engine.TemporalFormula.When;
+import dev.synod.engine.liveness.Liveness;
+import dev.synod.engine.liveness.StateGraph;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
+import dev.synod.engine.model.Plan;
+import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Position;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** One breadth-first search of a model. States are told apart by 64-bit fingerprints, as in TLC. */
+/** One breadth-first search of a model, level by level. States are told apart by fingerprints, as in TLC. */
 @NullMarked
 public final class ModelSearch {
     private static final long STACK_BYTES = 64L << 20;
-    private static final int BATCH = 64;
+    private static final long POLL_MILLIS = 100;
+    private static final int POLLS_BETWEEN_REPORTS = 10;
+    /** After this time, the part of the graph that is known is checked for liveness whenever it has doubled. */
+    private static final Duration EARLY_LIVENESS = Duration.ofSeconds(20);
 
-    /** How a search ended. */
-    public enum Verdict {
-        /** All states were enumerated, and none violates anything. */
-        SAFE,
-        ASSUMPTION, VIOLATION, DEADLOCK,
-        /** Something could not be evaluated, or a limit was reached. */
-        UNKNOWN
-    }
-
-    /**
-     * The end of a search.
-     *
-     * @param reason   the violated property or what could not be done; empty if safe
-     * @param state    where it went wrong, if there is such a state
-     * @param distinct the number of distinct states so far
-     * @param depth    the number of states on the longest shortest path so far
-     */
-    public record Result(Verdict verdict, String reason, @Nullable State state, long distinct, int depth) {
-    }
-
+    private final SearchState search;
     private final Model model;
-    private final Engine engine;
-    private final Consumer<State> listener;
-    private final @Nullable Duration limit;
-    private final long start = System.nanoTime();
-    private final Fingerprints seen = new Fingerprints();
-    private final AtomicReference<@Nullable Result> failure = new AtomicReference<>();
+    private final ExecutorService pool;
+    private final List<SearchWorker> workers = new ArrayList<>();
+    private final List<StateGraph.Node> graph = new ArrayList<>();
+    private int initial;
+    private int checkedNodes;
 
-    private ModelSearch(Model model, @Nullable Duration limit, Consumer<State> listener) {
-        this.model = model;
-        this.engine = model.engine();
-        this.limit = limit;
-        this.listener = listener;
+    private ModelSearch(SearchState search, ExecutorService pool) {
+        this.search = search;
+        this.model = search.model;
+        this.pool = pool;
     }
 
-    /**
-     * Searches a model.
-     *
-     * @param limit    the longest time; null for none
-     * @param listener receives each distinct state, from any worker
-     */
-    public static Result run(Model model, int workers, @Nullable Duration limit, Consumer<State> listener) throws InterruptedException {
-        ExecutorService pool = threads(workers);
-        try {
-            return new ModelSearch(model, limit, listener).run(pool, workers);
+    /** Searches a model for violations of safety, with the whole heap. The listener receives each distinct state, from any worker. */
+    public static SearchResult run(Model model, int workers, @Nullable Duration limit, Consumer<State> listener)
+            throws InterruptedException {
+        return run(model, SearchOptions.of(workers, limit, false, listener));
+    }
+
+    /** Searches a model. */
+    public static SearchResult run(Model model, SearchOptions options) throws InterruptedException {
+        return supervise(model, options, (search, pool) -> new ModelSearch(search, pool).search());
+    }
+
+    /** Runs a search in a thread with a large stack, while this thread reports its progress and keeps its time limit. */
+    static SearchResult supervise(Model model, SearchOptions options, BiFunction<SearchState, ExecutorService, SearchResult> task)
+            throws InterruptedException {
+        ExecutorService pool = threads(options.workers());
+        SearchState search = new SearchState(model, options);
+        try (search) {
+            Future<SearchResult> result = pool.submit(() -> task.apply(search, pool));
+            for (int polls = 1; true; polls++) {
+                try {
+                    return result.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    if (search.isLate()) {
+                        search.stop.compareAndSet(null, outOfTime());
+                    } else if (polls % POLLS_BETWEEN_REPORTS == 0) {
+                        options.progress().accept(search.counts());
+                    }
+                }
+            }
         } catch (ExecutionException e) {
             if (e.getCause() instanceof OutOfMemoryError) {
-                return new Result(Verdict.UNKNOWN, "the search ran out of memory", null, 0, 0);
+                return new SearchResult(Verdict.OUT_OF_MEMORY, "the search ran out of memory", List.of(), -1, search.counts(), Map.of());
             }
             throw new IllegalStateException(e.getCause());
         } finally {
+            search.stop.compareAndSet(null, outOfTime());
             pool.shutdownNow();
         }
+    }
+
+    static Stop outOfTime() {
+        return new Stop(Verdict.OUT_OF_TIME, "the search takes too long", List.of());
     }
 
     /** Returns threads whose stacks allow deeply recursive definitions. */
@@ -96,162 +103,126 @@ public final class ModelSearch {
         });
     }
 
-    private Result run(ExecutorService pool, int count) throws InterruptedException, ExecutionException {
-        List<Worker> workers = Stream.generate(Worker::new).limit(count).toList();
-        pool.submit(() -> workers.get(0).guarded(null, workers.get(0)::begin)).get();
-        long distinct = 0;
-        int depth = 0;
-        while (true) {
-            Queue<List<State>> level = new java.util.concurrent.ConcurrentLinkedQueue<>();
-            for (Worker worker : workers) {
-                distinct += worker.found.stream().mapToLong(List::size).sum();
-                level.addAll(worker.found);
-                worker.found.clear();
-            }
-            depth += level.isEmpty() ? 0 : 1;
-            Result failed = failure.get();
-            if (failed != null || level.isEmpty()) {
-                return failed == null ? new Result(Verdict.SAFE, "", null, distinct, depth)
-                        : new Result(failed.verdict(), failed.reason(), failed.state(), distinct, depth);
-            }
-            for (Worker worker : workers) {
-                worker.depth = depth;
-            }
-            List<Future<?>> running = workers.stream().limit(level.size()).<Future<?>>map(w -> pool.submit(() -> w.expand(level))).toList();
-            for (Future<?> task : running) {
-                task.get();
-            }
+    private SearchResult search() {
+        Stop stop;
+        try {
+            Optional<Liveness.Lasso> lasso = explore();
+            return lasso.isEmpty() ? result(Verdict.SAFE, "", List.of(), -1)
+                    : result(Verdict.LIVENESS, lasso.get().property(), lasso.get().states(), lasso.get().loop());
+        } catch (Stop e) {
+            stop = e;
+        } catch (EvalException | LimitException e) {
+            stop = Stop.of(e, List.of());
+        }
+        stop = stop.verdict == Verdict.UNKNOWN && search.isLate() ? outOfTime() : stop;
+        search.depth += Math.max(0, stop.last.size() - 1);
+        try {
+            return result(stop.verdict, stop.reason, stop.last.isEmpty() ? List.of() : behaviour(stop.last), -1);
+        } catch (Stop | EvalException | LimitException e) {
+            return result(Verdict.UNKNOWN, "the path to a violation cannot be found again: " + e.getMessage(), List.of(), -1);
         }
     }
 
-    private final class Worker {
-        private final Evaluator evaluator = new Evaluator(engine);
-        private final ModelEvaluator steps = new ModelEvaluator(model, evaluator);
-        private final List<List<State>> found = new ArrayList<>();
-        private final Model.Check[] onStates = checks(When.ALWAYS);
-        private final Model.Check[] onSteps = checks(When.STEP);
-        /** Generated states that have not been looked up yet. */
-        private final State[] pending = new State[BATCH];
-        private final long[] fingerprints = new long[BATCH];
-        private final long[] stored = new long[BATCH];
-        private int waiting;
-        private @Nullable StateIdentity identity;
-        private boolean moved;
-        /** The level of the states that are being expanded; 0 while the initial states are found. */
-        private int depth;
-
-        Worker() {
-            if (limit != null) {
-                evaluator.watch().limit(limit.toNanos());
+    private Optional<Liveness.Lasso> explore() {
+        Evaluator evaluator = search.evaluator();
+        new ModelEvaluator(model, evaluator).falseAssumption().ifPresent(position -> {
+            throw new Stop(Verdict.ASSUMPTION, "the assumption at " + position, List.of());
+        });
+        Liveness liveness = search.options.liveness() && !model.liveness().isEmpty() ? new Liveness(model, evaluator) : null;
+        if (liveness != null && (model.view() != null || !model.symmetry().isEmpty() || model.asksForLevel())) {
+            throw new EvalException("the engine does not check temporal properties with SYMMETRY, VIEW or TLCGet");
+        }
+        LevelQueue level = search.newLevel();
+        try {
+            for (int i = 0; i < search.options.workers(); i++) {
+                workers.add(new SearchWorker(search, level, liveness != null));
             }
-        }
-
-        private Model.Check[] checks(When when) {
-            return model.checks().stream().filter(check -> check.part().when() == when).toArray(Model.Check[]::new);
-        }
-
-        void guarded(@Nullable State state, Runnable work) {
-            try {
-                work.run();
-            } catch (EvalException.FailedAssertion e) {
-                fail(Verdict.VIOLATION, e.getMessage(), state);
-            } catch (EvalException | LimitException e) {
-                fail(Verdict.UNKNOWN, Objects.requireNonNull(e.getMessage()), state);
-            }
-        }
-
-        private boolean fail(Verdict verdict, String reason, @Nullable State state) {
-            failure.compareAndSet(null, new Result(verdict, reason, state, 0, 0));
-            return true;
-        }
-
-        void begin() {
-            Optional<Position> assumption = steps.falseAssumption();
-            if (assumption.isPresent()) {
-                fail(Verdict.ASSUMPTION, "the assumption at " + assumption.get(), null);
-                return;
-            }
-            Model.Check[] initially = checks(When.INITIAL);
-            steps.initialStates(engine.unknown(), state -> reach(null, state) || violates(initially, state, state));
-            settle();
-        }
-
-        void expand(Queue<List<State>> level) {
-            for (List<State> batch = level.poll(); batch != null && failure.get() == null; batch = level.poll()) {
-                if (Thread.currentThread().isInterrupted() || limit != null && System.nanoTime() - start > limit.toNanos()) {
-                    fail(Verdict.UNKNOWN, "the search takes too long", null);
+            workers.get(0).begin();
+            initial = (int) Math.min(Integer.MAX_VALUE, search.distinct.get());
+            while (level.batches() > 0) {
+                search.depth++;
+                try (LevelQueue current = level) {
+                    level = search.newLevel();
+                    expand(current, level);
                 }
-                for (State state : batch) {
-                    guarded(state, () -> {
-                        moved = false;
-                        evaluator.watch().level(depth);
-                        steps.successors(state, next -> reach(state, next));
-                        if (!moved && model.deadlock()) {
-                            fail(Verdict.DEADLOCK, "deadlock", state);
-                        }
-                    });
-                }
-                settle();
-            }
-        }
-
-        /** Takes a generated state, and returns whether the search ends. One outside of the constraints is checked but not kept. */
-        private boolean reach(@Nullable State from, State to) {
-            moved = true;
-            model.requireComplete(to);
-            boolean inModel = allHold(model.constraints(), to, engine.unknown(), depth + 1)
-                    && (from == null || allHold(model.actionConstraints(), from, to, depth));
-            if (identity == null) {
-                identity = new StateIdentity(model, evaluator);
-            }
-            if (inModel) {
-                evaluator.watch().level(depth + 1);
-                fingerprints[waiting] = identity.of(to);
-                pending[waiting++] = to;
-            }
-            evaluator.watch().level(depth);
-            return !inModel && violates(onStates, to, to) || from != null && violates(onSteps, from, to) || waiting == BATCH && settle();
-        }
-
-        /** Keeps and checks those of the pending states that are new, and returns whether the search ends. */
-        private boolean settle() {
-            int count = waiting;
-            waiting = 0;
-            for (int i = 0; i < count; i++) {
-                stored[i] = seen.prefetch(fingerprints[i]);
-            }
-            for (int i = 0; i < count; i++) {
-                State state = pending[i];
-                if (stored[i] != (fingerprints[i] | 1) && seen.add(fingerprints[i])) {
-                    if (found.isEmpty() || found.get(found.size() - 1).size() == BATCH) {
-                        found.add(new ArrayList<>(BATCH));
-                    }
-                    found.get(found.size() - 1).add(state);
-                    listener.accept(state);
-                    guarded(state, () -> violates(onStates, state, state));
-                    if (failure.get() != null) {
-                        return true;
+                boolean due = level.batches() == 0 || graph.size() > 2 * checkedNodes && search.elapsed().compareTo(EARLY_LIVENESS) > 0;
+                if (liveness != null && due) {
+                    checkedNodes = graph.size();
+                    Optional<Liveness.Lasso> lasso = liveness.violation(new StateGraph(graph, initial), search::checkpoint);
+                    if (lasso.isPresent()) {
+                        return lasso;
                     }
                 }
             }
-            return false;
+            return Optional.empty();
+        } finally {
+            level.close();
         }
+    }
 
-        private boolean violates(Model.Check[] checks, State from, State to) {
-            for (Model.Check check : checks) {
-                evaluator.watch().level(check.part().when() == When.STEP ? depth : depth + 1);
-                boolean holds = check.part().holds(evaluator, from, to, engine.unknown());
-                evaluator.watch().level(depth);
-                if (!holds) {
-                    return fail(Verdict.VIOLATION, check.name(), to);
-                }
+    private void expand(LevelQueue level, LevelQueue next) {
+        List<Future<?>> others = workers.stream().limit(level.batches()).skip(1)
+                .<Future<?>>map(worker -> pool.submit(() -> expand(worker, level, next))).toList();
+        expand(workers.get(0), level, next);
+        try {
+            for (Future<?> other : others) {
+                other.get();
             }
-            return false;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof OutOfMemoryError full) {
+                throw full;
+            }
+            throw new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw outOfTime();
         }
+        search.checkpoint();
+        for (SearchWorker worker : workers) {
+            graph.addAll(worker.nodes);
+            worker.nodes.clear();
+        }
+    }
 
-        private boolean allHold(List<Expr> formulas, State from, State to, int level) {
-            evaluator.watch().level(level);
-            return steps.allHold(formulas, from, to);
+    private void expand(SearchWorker worker, LevelQueue level, LevelQueue next) {
+        try {
+            worker.expand(level, next);
+        } catch (Stop stop) {
+            search.stop.compareAndSet(null, stop);
         }
+    }
+
+    /** Takes the steps to a state again, by the fingerprints on its path. */
+    private List<State> behaviour(List<State> last) {
+        ModelEvaluator steps = new ModelEvaluator(model);
+        StateIdentity identity = new StateIdentity(model, steps.evaluator());
+        List<State> states = new ArrayList<>();
+        steps.evaluator().watch().level(search.depth - last.size() + 1);
+        for (long fingerprint : search.paths.before(identity.of(last.get(0)) | 1)) {
+            int level = states.size();
+            Evaluator.Sink matching = state -> {
+                steps.evaluator().watch().level(level + 1);
+                boolean found = (identity.of(state) | 1) == fingerprint && steps.allHold(model.constraints(), state, model.engine().unknown());
+                steps.evaluator().watch().level(level);
+                return found && (level == 0 || steps.allHold(model.actionConstraints(), states.get(level - 1), state)) && states.add(state);
+            };
+            steps.evaluator().watch().level(level);
+            if (!(level == 0 ? steps.initialStates(model.engine().unknown(), matching) : steps.successors(states.get(level - 1), matching))) {
+                throw new EvalException("a step gives another state when it is taken again");
+            }
+        }
+        states.addAll(last);
+        return states;
+    }
+
+    private SearchResult result(Verdict verdict, String reason, List<State> behaviour, int loop) {
+        Map<Plan, SearchResult.Counts> coverage = new LinkedHashMap<>();
+        for (int i = 0; !workers.isEmpty() && i < workers.get(0).coverage.length; i++) {
+            int at = i;
+            coverage.put(model.actions().plans().get(i), new SearchResult.Counts(
+                    workers.stream().mapToLong(worker -> worker.coverage[at][0]).sum(),
+                    workers.stream().mapToLong(worker -> worker.coverage[at][1]).sum(), 0, 0));
+        }
+        return new SearchResult(verdict, reason, behaviour, loop, search.counts(), coverage);
     }
 }

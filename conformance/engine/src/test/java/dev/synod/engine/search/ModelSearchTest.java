@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.engine.model.ModelLoader;
-import dev.synod.engine.search.ModelSearch.Result;
-import dev.synod.engine.search.ModelSearch.Verdict;
+import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.tlc.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +19,7 @@ class ModelSearchTest {
     @TempDir
     private Path folder;
 
-    private Result search(String configuration, int workers) throws IOException, InterruptedException {
+    private SearchResult search(String configuration, int workers) throws IOException, InterruptedException {
         Path module = Files.writeString(folder.resolve("M.tla"), """
                 ---- MODULE M ----
                 EXTENDS Naturals, TLC
@@ -58,15 +57,15 @@ class ModelSearchTest {
     @ParameterizedTest
     @CsvSource({"SPECIFICATION Spec, 1", "SPECIFICATION Spec, 2", "SPECIFICATION Passed, 1", "SPECIFICATION Spec INVARIANT Binomial, 1"})
     void allStatesAreFound(String configuration, int workers) throws IOException, InterruptedException {
-        assertThat(search(configuration, workers)).extracting(Result::verdict, Result::distinct).containsExactly(Verdict.SAFE, 1000L);
+        assertThat(search(configuration, workers)).extracting(SearchResult::verdict, SearchResult::distinct).containsExactly(Verdict.SAFE, 1000L);
     }
 
     @ParameterizedTest
     @CsvSource({"NotFirst, [0]", "NotLastInitial, [99]", "NotLate, [997]"})
     void everyStateIsChecked(String invariant, String state) throws IOException, InterruptedException {
-        Result result = search("SPECIFICATION Spec INVARIANT " + invariant, 1);
+        SearchResult result = search("SPECIFICATION Spec INVARIANT " + invariant, 1);
 
-        assertThat(result.verdict()).isEqualTo(Verdict.VIOLATION);
+        assertThat(result.verdict()).isEqualTo(Verdict.INVARIANT);
         assertThat(result.state()).hasToString(state);
     }
 
@@ -75,7 +74,7 @@ class ModelSearchTest {
         "INIT Init NEXT Counting ACTION_CONSTRAINT Early, 102", "INIT Init NEXT Stepping CONSTANT Step(1) = 500, 101",
         "SPECIFICATION Spec CONSTRAINT Bounded CONSTANT Limit = [M] 50, 50"})
     void levelsAndConfiguredValuesDecideTheStates(String configuration, long states) throws IOException, InterruptedException {
-        assertThat(search(configuration, 2)).extracting(Result::verdict, Result::distinct).containsExactly(Verdict.SAFE, states);
+        assertThat(search(configuration, 2)).extracting(SearchResult::verdict, SearchResult::distinct).containsExactly(Verdict.SAFE, states);
     }
 
     @ParameterizedTest

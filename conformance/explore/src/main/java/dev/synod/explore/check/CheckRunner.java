@@ -6,6 +6,7 @@ import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.StopOnShutdown;
 import dev.synod.tlc.check.TlcOptions;
@@ -18,15 +19,17 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a check for any front end: TLC, then the second opinion, then the names of the steps in counterexamples and their files.
+ * Runs a check for any front end: the search, then the second opinion, then the names of the steps in counterexamples and their files.
  *
  * @param settings        how to check
+ * @param engine          the program that searches the models
  * @param options         TLC's own options
  * @param secondOpinion   whether the engine searches each model again
  * @param counterexamples the folder to write counterexamples to, as traces; null for none
  */
 @NullMarked
-public record CheckRunner(CheckSettings settings, TlcOptions options, boolean secondOpinion, @Nullable Path counterexamples) {
+public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOptions options, boolean secondOpinion,
+        @Nullable Path counterexamples) {
 
     /** Presents a report in the way of one front end. */
     public interface Presenter<T> {
@@ -43,7 +46,7 @@ public record CheckRunner(CheckSettings settings, TlcOptions options, boolean se
     public <T> T run(List<Model> first, Checker.Later later, CheckListener listener, Presenter<T> presenter)
             throws IOException, InterruptedException {
         List<Model> models = new ArrayList<>(first);
-        Checker checker = new Checker(settings, listener).with(options);
+        Checker checker = new Checker(settings, listener).with(engine).with(options);
         StopOnShutdown watch = StopOnShutdown.of(checker);
         try {
             CheckReport checked = checker.check(first, () -> {

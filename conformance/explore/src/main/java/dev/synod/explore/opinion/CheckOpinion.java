@@ -4,8 +4,9 @@ import dev.synod.engine.State;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.search.ModelSearch;
-import dev.synod.engine.search.ModelSearch.Result;
-import dev.synod.engine.search.ModelSearch.Verdict;
+import dev.synod.engine.search.SearchOptions;
+import dev.synod.engine.search.SearchResult;
+import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.spec.resolved.ResolutionException;
@@ -23,6 +24,7 @@ import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.ResultKind;
 import dev.synod.tlc.check.RunOptions;
+import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.graph.StateGraph;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class CheckOpinion {
     private static final Set<ResultKind> COMPARABLE = Set.of(ResultKind.SUCCESS, ResultKind.SAFETY_FAILURE, ResultKind.DEADLOCK_FAILURE,
-            ResultKind.ASSUMPTION_FAILURE);
+            ResultKind.ASSUMPTION_FAILURE, ResultKind.LIVENESS_FAILURE);
 
     /** The greatest number of states that TLC is asked to write out, to find one that only one side has. */
     private static final int MOST_COMPARED = 200_000;
@@ -69,7 +71,9 @@ public final class CheckOpinion {
     }
 
     private ModelReport of(ModelReport report, Outcome tlc) throws InterruptedException {
-        if (!COMPARABLE.contains(tlc.kind())) {
+        if (EngineRunner.TOOL.equals(tlc.toolVersion())) {
+            return noted(report, "no second opinion: the result is the engine's own; check with TLC to get both");
+        } else if (!COMPARABLE.contains(tlc.kind())) {
             return noted(report, "no second opinion on the result \"" + tlc.kind().label() + "\"");
         }
         try {
@@ -79,10 +83,17 @@ public final class CheckOpinion {
                 return noted(report, "no second opinion: postconditions are not evaluated");
             }
             Model model = ModelLoader.load(report.model().module(), configuration, library);
-            ModelSearch.Result own = ModelSearch.run(model, Math.max(1, tlc.workers()), limit, state -> { });
-            ModelReport compared = compared(report, tlc, model, own);
+            boolean liveness = !model.liveness().isEmpty() && (tlc.kind() == ResultKind.SUCCESS || tlc.kind() == ResultKind.LIVENESS_FAILURE);
+            SearchResult own = ModelSearch.run(model, SearchOptions.of(Math.max(1, tlc.workers()), limit, liveness, state -> { }));
+            if (liveness && tlc.kind() == ResultKind.SUCCESS && own.verdict() == Verdict.UNKNOWN) {
+                SearchResult safety = ModelSearch.run(model, Math.max(1, tlc.workers()), limit, state -> { });
+                if (!safety.verdict().isUndecided()) {
+                    return noted(compared(report, tlc, model, safety, false), "no second opinion on liveness: " + own.reason());
+                }
+            }
+            ModelReport compared = compared(report, tlc, model, own, liveness);
             // Several workers of TLC may reach a state first on a path that is not the shortest. An error that they miss so still counts.
-            return compared.verdict() == ModelVerdict.UNDECIDED && own.verdict() == ModelSearch.Verdict.SAFE && tlc.workers() > 1
+            return compared.verdict() == ModelVerdict.UNDECIDED && own.verdict() == SearchResult.Verdict.SAFE && tlc.workers() > 1
                     && model.asksForLevel()
                     ? noted(report, "no second opinion: the results differ, but TLCGet(\"level\") is exact only if TLC has one worker")
                     : compared;
@@ -91,9 +102,11 @@ public final class CheckOpinion {
         }
     }
 
-    private ModelReport compared(ModelReport report, Outcome tlc, Model model, Result ours) throws InterruptedException {
+    private ModelReport compared(ModelReport report, Outcome tlc, Model model, SearchResult ours, boolean liveness)
+            throws InterruptedException {
+        String agreed = "second opinion: no " + (liveness ? "" : "safety ") + "violation in ";
         String states = Words.count(ours.distinct()) + " distinct states";
-        if (ours.verdict() == Verdict.UNKNOWN) {
+        if (ours.verdict().isUndecided()) {
             return noted(report, "no second opinion: " + ours.reason());
         } else if (tlc.kind() != ResultKind.SUCCESS) {
             return ours.verdict() != Verdict.SAFE ? noted(report, "second opinion: also " + failure(ours))
@@ -103,10 +116,10 @@ public final class CheckOpinion {
             return undecided(report, "TLC finds no violation, but the engine finds " + failure(ours) + (state == null ? ""
                     : " in the state " + model.shown(state)));
         } else if (tlc.distinct() == null || tlc.distinct() == ours.distinct()) {
-            return noted(report, "second opinion: no safety violation in " + states);
+            return noted(report, agreed + states);
         }
         // Which of the states with one view is kept depends on the order of the search.
-        return model.view() != null ? noted(report, "second opinion: no safety violation in " + states + "; counts under a VIEW may differ")
+        return model.view() != null ? noted(report, agreed + states + "; counts under a VIEW may differ")
                 : undecided(report, "TLC finds " + Words.count(tlc.distinct()) + " distinct states, but the engine finds "
                         + Words.count(ours.distinct()) + differing(report, tlc, model).map(state -> "; " + state).orElse("")
                         + (model.symmetry().isEmpty() ? "" : "; is the specification symmetric?"));
@@ -135,7 +148,7 @@ public final class CheckOpinion {
         }
     }
 
-    private static String failure(Result result) {
+    private static String failure(SearchResult result) {
         return result.verdict() == Verdict.DEADLOCK ? "a deadlock" : "a violation of " + result.reason();
     }
 

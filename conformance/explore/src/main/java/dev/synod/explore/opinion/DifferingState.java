@@ -6,6 +6,7 @@ import dev.synod.engine.State;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.search.StateIdentity;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.Value;
@@ -38,13 +39,13 @@ public final class DifferingState {
             theirs.putIfAbsent(identity.of(state), state);
         }
         List<State> onlyOurs = new ArrayList<>();
-        ModelSearch.Result searched = ModelSearch.run(model, 1, limit, state -> {
+        SearchResult searched = ModelSearch.run(model, 1, limit, state -> {
             if (theirs.remove(identity.of(state)) == null && onlyOurs.isEmpty()) {
                 onlyOurs.add(state);
             }
         });
         return onlyOurs.stream().findFirst().map(state -> "only the engine reaches " + model.shown(state))
-                .or(() -> theirs.values().stream().findFirst().filter(state -> searched.verdict() == ModelSearch.Verdict.SAFE)
+                .or(() -> theirs.values().stream().findFirst().filter(state -> searched.verdict() == SearchResult.Verdict.SAFE)
                         .map(state -> "only TLC reaches " + model.shown(state)));
     }
 

@@ -10,6 +10,7 @@ import dev.synod.tlc.Search;
 import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.graph.StateGraph;
 import dev.synod.tlc.graph.SvgDrawing;
 import dev.synod.tlc.manifest.ExpectedResult;
@@ -74,7 +75,8 @@ public final class Checker {
     private final CheckSettings settings;
     private final CheckListener listener;
     private final Tlc tlc;
-    private final ResultCache cache;
+    private ResultCache cache;
+    private Optional<EngineRunner> engine = Optional.empty();
     private final Semaphore cores;
     private final Map<Model, Progress> lastProgress = new ConcurrentHashMap<>();
     private volatile Optional<Path> classData = Optional.empty();
@@ -98,6 +100,19 @@ public final class Checker {
         this.tlc = new Tlc(settings.tools());
         this.cache = new ResultCache(settings.work().resolve("results"));
         this.cores = new Semaphore(settings.cores(), true);
+    }
+
+    /**
+     * Chooses the model checker. A model that Synod's engine cannot check goes to TLC, with a note.
+     *
+     * @param checker the model checker; TLC if this is not called
+     * @return this checker
+     */
+    public Checker with(ModelChecker checker) {
+        engine = checker == ModelChecker.SYNOD ? Optional.of(EngineRunner.load()) : Optional.empty();
+        cache = new ResultCache(settings.work().resolve(
+                engine.map(runner -> "results-" + runner.fingerprint().replaceFirst("(?<=.{12}).*", "")).orElse("results")));
+        return this;
     }
 
     /**
@@ -452,7 +467,7 @@ public final class Checker {
         cores.acquire(permits);
         try {
             tell(() -> listener.running(model));
-            return attempts(run, log, new ProgressListener() {
+            return byEngineOrTlc(run, log, new ProgressListener() {
                 @Override
                 public void progress(Progress progress) {
                     lastProgress.put(model, progress);
@@ -461,6 +476,16 @@ public final class Checker {
             });
         } finally {
             cores.release(permits);
+        }
+    }
+
+    private Attempts byEngineOrTlc(ModelRun run, Path log, ProgressListener progress) throws IOException, InterruptedException {
+        try {
+            return engine.isEmpty() ? attempts(run, log, progress) : new Attempts(engine.get().run(run, log, progress), Optional.empty());
+        } catch (EngineRunner.Declined e) {
+            Attempts byTlc = attempts(run, log, progress);
+            return new Attempts(byTlc.result(), Optional.of("checked by TLC, because " + e.getMessage()
+                    + byTlc.note().map(note -> "; " + note).orElse("")));
         }
     }
 
@@ -594,7 +619,7 @@ public final class Checker {
 
     /** Returns an archive costs as much to make as it saves on a handful of brief models; those that share need none. */
     private Optional<Path> classData(List<Model> models) throws InterruptedException {
-        if (!settings.options().classData()) {
+        if (!settings.options().classData() || engine.isPresent()) {
             return Optional.empty();
         }
         Path shared = WorkFiles.cache().resolve("classes");

@@ -3,6 +3,7 @@ package dev.synod.tlc.check;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
@@ -90,7 +91,15 @@ final class Comparison {
         return new Comparison(model, outcome, figures).compare();
     }
 
+    private boolean byEngine() {
+        return EngineRunner.TOOL.equals(outcome.toolVersion());
+    }
+
     private Finding compare() {
+        if (byEngine()) {
+            notes.add("checked by " + EngineRunner.TOOL);
+            outcome.warnings().stream().filter(warning -> warning.endsWith(EngineRunner.TOOL)).forEach(notes::add);
+        }
         outcome.warnings().stream().filter(warning -> warning.startsWith(ParserOutput.WARNING) || warning.startsWith("ALIAS "))
                 .forEach(notes::add);
         switch (outcome.kind()) {
@@ -193,6 +202,10 @@ final class Comparison {
             notes.add("of a distributed search only distinctStates is compared, and only if it was complete");
             return;
         }
+        if (byEngine()) {
+            compareEngineCounts(complete);
+            return;
+        }
         boolean deterministic = outcome.workers() == 1;
         if (complete || deterministic) {
             compareCount("distinctStates", expected.distinctStates(), outcome.distinct());
@@ -206,6 +219,17 @@ final class Comparison {
         } else if (expected.stateDepth().isPresent()) {
             notes.add("stateDepth is compared only when the manifest says \"workers\": 1 and one worker searches");
         }
+    }
+
+    /** The other counts depend on the order and the repetitions in which TLC generates successors. */
+    private void compareEngineCounts(boolean complete) {
+        if (complete) {
+            compareCount("distinctStates", expected.distinctStates(), outcome.distinct());
+        }
+        if (complete && depthIsPinned && expected.stateDepth().isPresent()) {
+            compareCount("stateDepth", OptionalLong.of(expected.stateDepth().getAsInt()), Long.valueOf(outcome.depth()));
+        }
+        notes.add("totalStates, and the counts of a search that ends at a violation, are TLC's own and were not compared");
     }
 
     private void compareCount(String name, OptionalLong pinned, Long found) {

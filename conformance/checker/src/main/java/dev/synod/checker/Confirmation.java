@@ -1,0 +1,106 @@
+package dev.synod.checker;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.model.PlainValues;
+import dev.synod.engine.search.SearchResult;
+import dev.synod.engine.search.SearchResult.Verdict;
+import dev.synod.evaluate.Evaluator;
+import dev.synod.evaluate.Truth;
+import dev.synod.evaluate.Value;
+import dev.synod.evaluate.trace.ReferenceValues;
+import dev.synod.spec.Specification;
+import dev.synod.spec.sany.SpecificationReader;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.engine.EngineRunner.Declined;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Has the reference evaluator judge a counterexample. It reads the syntax tree, and shares no names or values with the engine. */
+@NullMarked
+final class Confirmation {
+    private static final long STEPS = 200_000_000;
+
+    private final Configuration configuration;
+    private final Evaluator evaluator;
+    private final PlainValues values;
+    private final List<Variable> variables;
+
+    Confirmation(Path module, List<Path> library, Configuration configuration, Engine engine) {
+        this.configuration = configuration;
+        variables = engine.variables();
+        values = new PlainValues(engine.atoms());
+        Specification syntax = SpecificationReader.read(module, library);
+        Map<String, Value> constants = new LinkedHashMap<>();
+        configuration.values().forEach((name, value) -> constants.put(name, reference(values.of(value))));
+        evaluator = new Evaluator(syntax, constants);
+        evaluator.limit(STEPS);
+        configuration.substitutions().forEach((name, definition) -> evaluator.replace(syntax.root(), name, definition));
+        for (Configuration.Within within : configuration.within()) {
+            if (within.value() == null) {
+                evaluator.replace(within.module(), within.name(), within.definition());
+            } else {
+                evaluator.assign(within.module(), within.name(), reference(values.of(within.value())));
+            }
+        }
+    }
+
+    private Value reference(dev.synod.engine.value.Value value) {
+        return ReferenceValues.of(values.plain(value), null);
+    }
+
+    private Map<String, Value> reference(State state) {
+        Map<String, Value> all = new LinkedHashMap<>();
+        variables.forEach(variable -> all.put(variable.name(), reference(state.get(variable))));
+        return all;
+    }
+
+    /** Declines unless the behaviour is one of the specification, and is wrong in the way that the engine says. */
+    void confirm(SearchResult found) throws Declined {
+        List<Map<String, Value>> states = found.behaviour().stream().map(this::reference).toList();
+        boolean infinite = found.verdict() == Verdict.LIVENESS;
+        int loop = infinite ? found.loop() : states.size() - 1;
+        Map<String, Value> last = states.get(states.size() - 1);
+        String specification = configuration.name(Keyword.SPECIFICATION);
+        if (specification != null) {
+            expect(true, evaluator.truth(specification, states, loop, !infinite), specification);
+        } else {
+            confirmSteps(states, loop);
+        }
+        if (found.verdict() == Verdict.DEADLOCK) {
+            expect(false, evaluator.enabled(specification != null ? specification : configuration.name(Keyword.NEXT), last),
+                    "that a step is possible");
+        } else if (found.verdict() == Verdict.INVARIANT && configuration.names(Keyword.INVARIANT).contains(found.reason())) {
+            expect(false, evaluator.truth(found.reason(), last, null), found.reason());
+        } else {
+            expect(false, evaluator.truth(found.reason(), states, loop, false), found.reason());
+            if (!infinite) {
+                expect(false, evaluator.truth(found.reason(), states, loop, true), found.reason());
+            }
+        }
+    }
+
+    private void confirmSteps(List<Map<String, Value>> states, int loop) throws Declined {
+        String next = configuration.name(Keyword.NEXT);
+        expect(true, evaluator.truth(configuration.name(Keyword.INIT), states.get(0), null), configuration.name(Keyword.INIT));
+        for (int i = 0; i < states.size(); i++) {
+            int after = i + 1 < states.size() ? i + 1 : loop;
+            if (after != i) {
+                expect(true, evaluator.truth(next, states.get(i), states.get(after)), next);
+            }
+        }
+    }
+
+    private static void expect(boolean expected, Truth truth, String what) throws Declined {
+        if (truth.open() != null) {
+            throw new Declined("the reference evaluator cannot confirm the engine's counterexample: " + truth.open());
+        } else if (truth.isTrue() != expected) {
+            throw new Declined("the reference evaluator rejects the engine's counterexample: it finds " + what + " " + truth);
+        }
+    }
+}

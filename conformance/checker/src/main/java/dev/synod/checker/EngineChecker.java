@@ -1,0 +1,122 @@
+package dev.synod.checker;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Variable;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.RandomSearch;
+import dev.synod.engine.search.SearchOptions;
+import dev.synod.engine.search.SearchResult;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.files.OutputFile;
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.SourceText;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.KitFingerprint;
+import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.Search;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.engine.EngineRunner;
+import dev.synod.tlc.result.CheckResult;
+import dev.synod.tlc.result.Progress;
+import dev.synod.tlc.result.ProgressListener;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks a model with the engine. */
+@NullMarked
+public final class EngineChecker implements EngineRunner {
+    private static final int MIB_BITS = 20;
+
+    /** Creates the service. */
+    public EngineChecker() {
+    }
+
+    @Override
+    public String fingerprint() {
+        return KitFingerprint.of(EngineChecker.class, Engine.class, dev.synod.evaluate.Evaluator.class);
+    }
+
+    @Override
+    public CheckResult run(ModelRun run, Path log, ProgressListener progress) throws Declined, IOException, InterruptedException {
+        // Loading and confirming recurse as deeply as the search does.
+        ExecutorService thread = ModelSearch.threads(1);
+        try {
+            return thread.submit(() -> check(run, log.toAbsolutePath(), progress)).get();
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause();
+            if (cause instanceof IOException failure) {
+                throw failure;
+            }
+            boolean expected = cause instanceof Declined || cause instanceof EvalException || cause instanceof LimitException
+                    || cause instanceof ResolutionException || cause instanceof UnusableInputException;
+            throw new Declined(expected ? Evaluation.message(Objects.requireNonNull(cause)) : "the engine failed with " + cause);
+        } finally {
+            thread.shutdownNow();
+        }
+    }
+
+    private static CheckResult check(ModelRun run, Path log, ProgressListener progress) throws Declined, IOException, InterruptedException {
+        long start = System.nanoTime();
+        String text = SourceText.read(run.config());
+        Support.require(run, text);
+        Configuration configuration = Configuration.parse(run.config().toString(),
+                run.deadlock() ? text : ConfigParser.parse(text).without("CHECK_DEADLOCK").text() + "CHECK_DEADLOCK FALSE\n");
+        ModuleSource source = ModuleSource.of(run.module(), run.library());
+        Model model = ModelLoader.load(source, configuration);
+        Support.require(run, source, model, configuration);
+        SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), progress);
+        SearchResult found = run.search() instanceof Search.Simulation random
+                ? RandomSearch.run(model, options, random.behaviours(), random.depth(), random.seed()) : ModelSearch.run(model, options);
+        switch (found.verdict()) {
+            case UNKNOWN, ASSERTION -> throw new Declined(found.reason());
+            case ASSUMPTION -> throw new Declined(found.reason() + " is false");
+            case INVARIANT, INITIAL, STEP, DEADLOCK, LIVENESS ->
+                    new Confirmation(run.module(), run.library(), configuration, model.engine()).confirm(found);
+            case SAFE, OUT_OF_TIME, OUT_OF_MEMORY, OUT_OF_DISK -> { }
+        }
+        CheckResult result = new Results(model, configuration, found).of(run, Duration.ofNanos(System.nanoTime() - start), log);
+        OutputFile.writeString(log, log(run, model, found));
+        return result;
+    }
+
+    private static SearchOptions options(ModelRun run, Path folder, ProgressListener progress) {
+        long heap = Runtime.getRuntime().maxMemory();
+        return new SearchOptions(run.workers(), run.timeLimit().orElse(null),
+                run.heapMegabytes().isPresent() ? Math.min(heap, (long) run.heapMegabytes().getAsInt() << MIB_BITS) : heap, folder,
+                run.diskReserve(), true, run.coverage(), state -> { },
+                counts -> progress.progress(new Progress(counts.depth(), counts.generated(), counts.distinct(), counts.queued())));
+    }
+
+    private static String log(ModelRun run, Model model, SearchResult found) {
+        SearchResult.Counts counts = found.counts();
+        StringBuilder text = new StringBuilder(TOOL + " checked " + run.module() + " with " + run.config() + "\n");
+        if (run.search() instanceof Search.Simulation random) {
+            text.append(String.format(Locale.ROOT, "%,d states in random behaviours with the seed %d\n", counts.generated(), random.seed()));
+        } else {
+            text.append(String.format(Locale.ROOT, "%,d states generated, %,d distinct, %,d left on the queue; depth %d\n",
+                    counts.generated(), counts.distinct(), counts.queued(), counts.depth()));
+            text.append(String.format(Locale.ROOT, "Probability of a fingerprint collision: %.1e\n", counts.collision()));
+        }
+        text.append("Result: ").append(found.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                .append(found.reason().isEmpty() ? "" : ", " + found.reason()).append('\n');
+        for (int i = 0; i < found.behaviour().size(); i++) {
+            text.append("State ").append(i + 1).append(":\n");
+            for (Variable variable : model.engine().variables()) {
+                text.append("/\\ ").append(variable.name()).append(" = ").append(found.behaviour().get(i).get(variable)).append('\n');
+            }
+        }
+        return text.append(found.loop() < 0 ? "" : "Back to state " + (found.loop() + 1) + "\n").toString();
+    }
+}

@@ -1,0 +1,123 @@
+package dev.synod.checker;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.library.Operator;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.Value;
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.Statements;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.Search;
+import dev.synod.tlc.engine.EngineRunner.Declined;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Decides whether the engine can do all that a run asks for. */
+@NullMarked
+final class Support {
+    private Support() {
+    }
+
+    /** Declines a run for its options or its configuration. */
+    static void require(ModelRun run, String configuration) throws Declined {
+        decline(run.distribution().isPresent(), "a distributed search");
+        decline(run.checkpoints().isPresent(), "checkpoints");
+        decline(run.graph().isPresent(), "a state graph");
+        decline(run.search() instanceof Search.Generation, "the mode generate");
+        decline(run.folder().isPresent(), "a model that reads or writes files");
+        List<String> options = run.options().stream().filter(option -> !option.startsWith("-Xss")).toList();
+        decline(!options.isEmpty(), "the option " + String.join(" ", options));
+        Statements statements = ConfigParser.parse(configuration);
+        for (String keyword : List.of("POSTCONDITION", "_PERIODIC", "_POSSIBLE", "_RL_REWARD")) {
+            decline(!statements.names(keyword).isEmpty(), keyword);
+        }
+    }
+
+    /** Declines a loaded model that uses what only TLC has, or for which TLC has an error message. */
+    static void require(ModelRun run, ModuleSource source, Model model, Configuration configuration) throws Declined {
+        ResolvedSpec spec = model.engine().spec();
+        decline(source.libraries().hasOperators(spec.sources().keySet()), "operators in Java");
+        decline(!(run.search() instanceof Search.Exhaustive) && !model.liveness().isEmpty(), "temporal properties in a simulation");
+        decline(assumes(model, "TLCSet"), "TLCSet");
+        if (assumes(model, "TLCGet")) {
+            requireSettings(run, source, model, configuration);
+        }
+        for (Symbol constant : spec.constants()) {
+            if (!configuration.values().containsKey(constant.name())
+                    && configuration.within().stream().noneMatch(within -> constant.name().endsWith(within.name()))) {
+                throw new Declined("the constant " + constant.name() + " has no value");
+            }
+        }
+        for (Keyword keyword : List.of(Keyword.INIT, Keyword.INVARIANT, Keyword.CONSTRAINT, Keyword.VIEW)) {
+            for (String name : configuration.names(keyword)) {
+                if (!Model.formula(model.engine(), name).level().atMost(Level.STATE)) {
+                    throw new Declined(keyword + " " + name + " is an action or a temporal formula");
+                }
+            }
+        }
+    }
+
+    /** Evaluates the assumptions with the settings of this run for TLCGet. The search itself skips the conjuncts that ask for them. */
+    private static void requireSettings(ModelRun run, ModuleSource source, Model model, Configuration configuration) throws Declined {
+        Atoms atoms = model.engine().atoms();
+        Value mode = atoms.string(run.search() instanceof Search.Exhaustive ? "bfs" : "simulate");
+        Map<Value, Value> settings = Map.of(atoms.string("-Dtlc2.tool.impl.Tool.cdot"), atoms.string("true"), atoms.string("config"),
+                FunctionValue.of(Map.of(atoms.string("mode"), mode, atoms.string("worker"), IntValue.of(run.workers()),
+                        atoms.string("deadlock"), BoolValue.of(model.deadlock()))));
+        Operator get = arguments -> FunctionValue.of(settings).apply(arguments.get(0));
+        Engine engine = ModelLoader.of(source, configuration)
+                .with(definition -> definition.module().equals("TLC") && definition.name().equals("TLCGet") ? get : null).engine();
+        for (Step statement : engine.spec().statements()) {
+            if (statement.claim() instanceof Step.Assume assumed
+                    && !new Evaluator(engine).holds(assumed.statement(), engine.top(), engine.unknown(), engine.unknown())) {
+                throw new Declined("the assumption at " + statement.position() + " is false");
+            }
+        }
+    }
+
+    /** Returns what a user should know about a run with the engine. */
+    static List<String> warnings(Model model) {
+        boolean prints = Stream.of("Print", "PrintT").anyMatch(name -> assumes(model, name) || model.uses(call -> is(call, name)));
+        return prints ? List.of("Print and PrintT print nothing with Synod's engine") : List.of();
+    }
+
+    private static boolean assumes(Model model, String operator) {
+        Set<Definition> used = new HashSet<>();
+        for (Step statement : model.engine().spec().statements()) {
+            if (statement.claim() instanceof Step.Assume assumed) {
+                Exprs.reach(assumed.statement(), used, part -> { });
+            }
+        }
+        return used.stream().anyMatch(definition -> definition.is("TLC", operator));
+    }
+
+    private static boolean is(Expr.Call call, String operator) {
+        return call.symbol() instanceof Definition definition && definition.is("TLC", operator);
+    }
+
+    private static void decline(boolean needed, String what) throws Declined {
+        if (needed) {
+            throw new Declined("the engine does not support " + what);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package dev.synod.engine.liveness;
+
+import java.util.Arrays;
+import org.jspecify.annotations.NullMarked;
+
+/** A list of ints that grows. */
+@NullMarked
+final class Ints {
+    private int[] items = new int[16];
+    private int size;
+
+    void add(int item) {
+        if (size == items.length) {
+            items = Arrays.copyOf(items, Math.addExact(size, size / 2));
+        }
+        items[size++] = item;
+    }
+
+    int get(int index) {
+        return items[index];
+    }
+
+    int size() {
+        return size;
+    }
+
+    int removeLast() {
+        return items[--size];
+    }
+
+    /** Removes the items from an index on, and returns them. */
+    int[] removeFrom(int index) {
+        int[] removed = Arrays.copyOfRange(items, index, size);
+        size = index;
+        return removed;
+    }
+}

@@ -1,0 +1,69 @@
+package dev.synod.engine.search;
+
+import dev.synod.engine.State;
+import dev.synod.engine.model.Plan;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The end of a search.
+ *
+ * @param reason    the violated property, or what could not be done; empty if nothing is violated
+ * @param behaviour the states up to the violation or the error; a shortest such behaviour, unless the search was random
+ * @param loop      for a lasso, the index of the state that follows the last one; else -1
+ * @param coverage  the counts of each disjunct, if they were asked for
+ */
+@NullMarked
+public record SearchResult(Verdict verdict, String reason, List<State> behaviour, int loop, Counts counts, Map<Plan, Counts> coverage) {
+    /** How a search ended. */
+    public enum Verdict {
+        /** All states were enumerated, and nothing is violated. */
+        SAFE,
+        ASSUMPTION,
+        /** An invariant, or the part {@code []P} of a property, is violated. */
+        INVARIANT,
+        /** The initial predicate of a property is violated. */
+        INITIAL,
+        /** The part {@code [][A]_v} of a property is violated. */
+        STEP,
+        ASSERTION, DEADLOCK, LIVENESS,
+        /** Something could not be evaluated. */
+        UNKNOWN,
+        OUT_OF_TIME, OUT_OF_MEMORY, OUT_OF_DISK;
+
+        /** Returns whether the search gave no answer. */
+        public boolean isUndecided() {
+            return this == UNKNOWN || this == OUT_OF_TIME || this == OUT_OF_MEMORY || this == OUT_OF_DISK;
+        }
+    }
+
+    /**
+     * The extent of a search.
+     *
+     * @param generated the states that were generated, each as often as it was
+     * @param depth     the number of states on the longest shortest path
+     */
+    public record Counts(long generated, long distinct, long queued, int depth) {
+        /** Returns the probability that a state was missed because it had the fingerprint of another, which has 63 bits. */
+        public double collision() {
+            return Math.min(1, distinct * (distinct - 1.0) / 2 / 0x1p63);
+        }
+    }
+
+    /** Returns the number of distinct states. */
+    public long distinct() {
+        return counts.distinct();
+    }
+
+    /** Returns the depth of the search. */
+    public int depth() {
+        return counts.depth();
+    }
+
+    /** Returns the state in which something went wrong; null if there is none. */
+    public @Nullable State state() {
+        return behaviour.isEmpty() ? null : behaviour.get(behaviour.size() - 1);
+    }
+}

@@ -1,0 +1,79 @@
+package dev.synod.engine.search;
+
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.model.Model;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What the workers of one search share. */
+@NullMarked
+final class SearchState implements AutoCloseable {
+    /** The fingerprints may take this share of the memory, and each of the two levels that exist at a time that share. */
+    private static final double FOR_FINGERPRINTS = 0.62;
+    private static final double FOR_A_LEVEL = 0.05;
+
+    final Model model;
+    final SearchOptions options;
+    final Fingerprints seen = new Fingerprints();
+    final PathLog paths;
+    final AtomicLong generated = new AtomicLong();
+    final AtomicLong distinct = new AtomicLong();
+    final AtomicLong expanded = new AtomicLong();
+    final AtomicReference<@Nullable Stop> stop = new AtomicReference<>();
+    /** The level of the states that are being expanded; 0 while the initial states are found. */
+    volatile int depth;
+    private final long start = System.nanoTime();
+    private final StateCodec codec;
+
+    SearchState(Model model, SearchOptions options) {
+        this.model = model;
+        this.options = options;
+        paths = new PathLog(options);
+        codec = new StateCodec(model.engine().variables().size());
+    }
+
+    LevelQueue newLevel() {
+        return new LevelQueue(options, codec, (long) (options.memoryBytes() * FOR_A_LEVEL));
+    }
+
+    /** Returns an evaluator that keeps the time limit. */
+    Evaluator evaluator() {
+        Evaluator evaluator = new Evaluator(model.engine());
+        if (options.limit() != null) {
+            evaluator.watch().limit(options.limit().toNanos());
+        }
+        return evaluator;
+    }
+
+    Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    boolean isLate() {
+        return options.limit() != null && elapsed().compareTo(options.limit()) >= 0;
+    }
+
+    /** Throws a {@link Stop} if the search must end. */
+    void checkpoint() {
+        Stop known = stop.get();
+        if (known != null) {
+            throw known;
+        } else if (seen.bytes() > options.memoryBytes() * FOR_FINGERPRINTS) {
+            throw new Stop(SearchResult.Verdict.OUT_OF_MEMORY, "the fingerprints of the states fill the memory", List.of());
+        }
+    }
+
+    SearchResult.Counts counts() {
+        long found = distinct.get();
+        return new SearchResult.Counts(generated.get(), found, Math.max(0, found - expanded.get()), depth);
+    }
+
+    @Override
+    public void close() {
+        paths.close();
+    }
+}
