@@ -103,7 +103,8 @@ public final class EngineChecker implements EngineRunner {
         SearchResult.Counts counts = found.counts();
         StringBuilder text = new StringBuilder(TOOL + " checked " + run.module() + " with " + run.config() + "\n");
         if (run.search() instanceof Search.Simulation random) {
-            text.append(String.format(Locale.ROOT, "%,d states in random behaviours with the seed %d\n", counts.generated(), random.seed()));
+            text.append(String.format(Locale.ROOT, "%,d states in random behaviours with the seed %d\n", counts.generated(),
+                    random.seed()));
         } else {
             text.append(String.format(Locale.ROOT, "%,d states generated, %,d distinct, %,d left on the queue; depth %d\n",
                     counts.generated(), counts.distinct(), counts.queued(), counts.depth()));

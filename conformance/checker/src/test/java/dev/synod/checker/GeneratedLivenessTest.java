@@ -92,7 +92,8 @@ class GeneratedLivenessTest {
                 String verdict = confirm && found.verdict() == Verdict.LIVENESS ? confirmed(module, configuration, model, found)
                         : found.verdict().name();
                 if (!right || verdict.contains("rejects")) {
-                    return "seed " + seed + ", P" + i + ": " + verdict + " " + found.reason() + " " + lasso + "\n" + Files.readString(module);
+                    return "seed " + seed + ", P" + i + ": " + verdict + " " + found.reason() + " " + lasso + "\n"
+                            + Files.readString(module);
                 }
                 counts.merge(verdict, 1, Integer::sum);
             }
@@ -125,7 +126,8 @@ class GeneratedLivenessTest {
             Path module = new RandomSystem(seed).write(folder.resolve("seed" + seed));
             for (int i = 0; i < RandomSystem.PROPERTIES; i++) {
                 models.add(new dev.synod.tlc.manifest.Model("seed" + seed + "/P" + i, module,
-                        Files.writeString(module.resolveSibling("P" + i + ".cfg"), RandomSystem.configuration(i)), new SearchMode.Exhaustive(),
+                        Files.writeString(module.resolveSibling("P" + i + ".cfg"), RandomSystem.configuration(i)),
+                        new SearchMode.Exhaustive(),
                         Expectation.success(), Optional.of(Duration.ofSeconds(1)), Optional.empty(), false, Optional.empty()));
             }
         }

@@ -82,7 +82,8 @@ final class RandomSystem {
     }
 
     private String edges(boolean[][] action) {
-        return IntStream.range(0, size * size).filter(i -> action[i / size][i % size]).mapToObj(i -> "<<" + i / size + ", " + i % size + ">>")
+        return IntStream.range(0, size * size).filter(i -> action[i / size][i % size]).mapToObj(i -> "<<" + i / size + ", " + i % size
+                + ">>")
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 

@@ -149,7 +149,8 @@ public final class Libraries {
 
     /** Returns whether the named folders and jars may have Java operators for one of some modules. */
     public boolean hasOperators(Collection<String> modules) {
-        return Stream.concat(Stream.of(OVERRIDES + "TLCOverrides"), modules.stream().flatMap(name -> Stream.of(name, "tlc2/module/" + name)))
+        return Stream.concat(Stream.of(OVERRIDES + "TLCOverrides"),
+                modules.stream().flatMap(name -> Stream.of(name, "tlc2/module/" + name)))
                 .anyMatch(name -> read(name + CLASS) != null);
     }
 

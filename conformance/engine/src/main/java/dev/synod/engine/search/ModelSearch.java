@@ -202,12 +202,14 @@ public final class ModelSearch {
             int level = states.size();
             Evaluator.Sink matching = state -> {
                 steps.evaluator().watch().level(level + 1);
-                boolean found = (identity.of(state) | 1) == fingerprint && steps.allHold(model.constraints(), state, model.engine().unknown());
+                boolean found = (identity.of(state) | 1) == fingerprint
+                        && steps.allHold(model.constraints(), state, model.engine().unknown());
                 steps.evaluator().watch().level(level);
                 return found && (level == 0 || steps.allHold(model.actionConstraints(), states.get(level - 1), state)) && states.add(state);
             };
             steps.evaluator().watch().level(level);
-            if (!(level == 0 ? steps.initialStates(model.engine().unknown(), matching) : steps.successors(states.get(level - 1), matching))) {
+            if (!(level == 0 ? steps.initialStates(model.engine().unknown(), matching)
+                    : steps.successors(states.get(level - 1), matching))) {
                 throw new EvalException("a step gives another state when it is taken again");
             }
         }

@@ -71,7 +71,8 @@ final class SafetyChecks {
         Definition definition = engine.definition(expr);
         if (expr.is(Builtin.AND)) {
             expr.parts().forEach(part -> split(part, engine, found));
-        } else if (definition != null && definition.arity() == 0 && definition.kind() == Definition.Kind.OPERATOR && !definition.isNested()) {
+        } else if (definition != null && definition.arity() == 0 && definition.kind() == Definition.Kind.OPERATOR
+                && !definition.isNested()) {
             split(definition.body(), engine, found);
         } else {
             found.add(expr);

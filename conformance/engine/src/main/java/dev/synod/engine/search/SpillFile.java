@@ -66,7 +66,8 @@ final class SpillFile implements AutoCloseable {
     }
 
     private Stop failed(IOException e) {
-        return new Stop(SearchResult.Verdict.OUT_OF_DISK, "the search cannot keep its states in " + options.folder() + ": " + e.getMessage(),
+        return new Stop(SearchResult.Verdict.OUT_OF_DISK, "the search cannot keep its states in " + options.folder() + ": "
+                + e.getMessage(),
                 List.of());
     }
 

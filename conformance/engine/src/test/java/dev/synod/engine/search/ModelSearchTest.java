@@ -57,7 +57,8 @@ class ModelSearchTest {
     @ParameterizedTest
     @CsvSource({"SPECIFICATION Spec, 1", "SPECIFICATION Spec, 2", "SPECIFICATION Passed, 1", "SPECIFICATION Spec INVARIANT Binomial, 1"})
     void allStatesAreFound(String configuration, int workers) throws IOException, InterruptedException {
-        assertThat(search(configuration, workers)).extracting(SearchResult::verdict, SearchResult::distinct).containsExactly(Verdict.SAFE, 1000L);
+        assertThat(search(configuration, workers)).extracting(SearchResult::verdict, SearchResult::distinct)
+                .containsExactly(Verdict.SAFE, 1000L);
     }
 
     @ParameterizedTest
@@ -74,7 +75,8 @@ class ModelSearchTest {
         "INIT Init NEXT Counting ACTION_CONSTRAINT Early, 102", "INIT Init NEXT Stepping CONSTANT Step(1) = 500, 101",
         "SPECIFICATION Spec CONSTRAINT Bounded CONSTANT Limit = [M] 50, 50"})
     void levelsAndConfiguredValuesDecideTheStates(String configuration, long states) throws IOException, InterruptedException {
-        assertThat(search(configuration, 2)).extracting(SearchResult::verdict, SearchResult::distinct).containsExactly(Verdict.SAFE, states);
+        assertThat(search(configuration, 2)).extracting(SearchResult::verdict, SearchResult::distinct)
+                .containsExactly(Verdict.SAFE, states);
     }
 
     @ParameterizedTest

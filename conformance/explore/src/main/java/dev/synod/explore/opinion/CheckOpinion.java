@@ -79,11 +79,13 @@ public final class CheckOpinion {
         try {
             Configuration configuration = Configuration.parse(report.model().config().place(), report.model().config().text());
             if (tlc.kind() != ResultKind.SUCCESS && (configuration.name(Keyword.POSTCONDITION) != null
-                    || tlc.kind() == ResultKind.ASSUMPTION_FAILURE && report.model().config().text().matches("(?s).*\\b_P(OSSIBLE|ERIODIC)\\b.*"))) {
+                    || tlc.kind() == ResultKind.ASSUMPTION_FAILURE && report.model().config().text()
+                    .matches("(?s).*\\b_P(OSSIBLE|ERIODIC)\\b.*"))) {
                 return noted(report, "no second opinion: postconditions are not evaluated");
             }
             Model model = ModelLoader.load(report.model().module(), configuration, library);
-            boolean liveness = !model.liveness().isEmpty() && (tlc.kind() == ResultKind.SUCCESS || tlc.kind() == ResultKind.LIVENESS_FAILURE);
+            boolean liveness = !model.liveness().isEmpty() && (tlc.kind() == ResultKind.SUCCESS
+                    || tlc.kind() == ResultKind.LIVENESS_FAILURE);
             SearchResult own = ModelSearch.run(model, SearchOptions.of(Math.max(1, tlc.workers()), limit, liveness, state -> { }));
             if (liveness && tlc.kind() == ResultKind.SUCCESS && own.verdict() == Verdict.UNKNOWN) {
                 SearchResult safety = ModelSearch.run(model, Math.max(1, tlc.workers()), limit, state -> { });
