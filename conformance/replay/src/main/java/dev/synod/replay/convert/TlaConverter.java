@@ -11,7 +11,7 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import dev.synod.trace.reader.StepGroup;
+import dev.synod.trace.reader.mapping.StepGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -6,6 +6,10 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.mapping.MappingUse;
+import dev.synod.trace.reader.merging.CausalOrder;
+import dev.synod.trace.reader.merging.TimeSpan;
+import dev.synod.trace.reader.syntax.ClockEntries;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -153,7 +157,7 @@ public class CausalMerge implements Closeable {
                     + doubted + " than its log has, but skipped lines without a clock may be these. Log the clock in every line "
                     + "that it counts", lines.ending());
         }
-        return mapped.isEmpty() ? lines : use().suspecting(lines, isRead());
+        return mapped.isEmpty() ? lines : SkippedLines.of(use().suspecting(lines.skips(), isRead()));
     }
 
     /** Returns why the order within one of the logs may be wrong, so that a divergence shows nothing; null if there is no reason. */

@@ -5,6 +5,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.mapping.LoadedMapping;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -13,14 +14,14 @@ import java.util.Map;
  * or of the initial state; so each event waits for the next one.
  */
 final class EarlierValues extends ForwardingTrace {
-    private final Mapping mapping;
+    private final LoadedMapping mapping;
     private final TraceHeader header;
     private TraceEvent next;
     private long nextLine;
     private long line;
 
     /** @throws TraceFormatException if the first line is no event, or contradicts what the mapping says of the beginning */
-    EarlierValues(TraceSource events, Mapping mapping) {
+    EarlierValues(TraceSource events, LoadedMapping mapping) {
         super(events);
         this.mapping = mapping;
         try {

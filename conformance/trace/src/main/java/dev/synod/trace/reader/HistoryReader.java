@@ -7,6 +7,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.syntax.Records;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -8,6 +8,17 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.mapping.EventMapper;
+import dev.synod.trace.reader.mapping.LoadedMapping;
+import dev.synod.trace.reader.mapping.MappingUse;
+import dev.synod.trace.reader.mapping.SkipWatch;
+import dev.synod.trace.reader.mapping.ValueRewriter;
+import dev.synod.trace.reader.syntax.InputLimits;
+import dev.synod.trace.reader.syntax.JsonTrees;
+import dev.synod.trace.reader.syntax.Mismatch;
+import dev.synod.trace.reader.syntax.TlcCounterexample;
+import dev.synod.trace.reader.syntax.ValueType;
+import dev.synod.trace.reader.syntax.WholeFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -36,7 +47,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
 
     private final String name;
     /** The mapping by which the file is read; null if there is none. */
-    private final Mapping given;
+    private final LoadedMapping given;
     private final JsonNode root;
     private final Map<String, Value> constants;
     private final TraceHeader header;
@@ -48,11 +59,11 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
     private final List<String> notes = new ArrayList<>();
     private int next = 1;
 
-    ItfReader(InputStream in, String name, Mapping given, Map<String, Value> constants) {
-        this(root(WholeFile.bytes(in, name, given == null ? null : given.encoding()), name), name, given, constants);
+    ItfReader(InputStream in, String name, LoadedMapping given, Map<String, Value> constants) {
+        this(root(WholeFile.bytes(in, name, given == null ? null : given.keys().syntax.encoding()), name), name, given, constants);
     }
 
-    private ItfReader(JsonNode root, String name, Mapping given, Map<String, Value> constants) {
+    private ItfReader(JsonNode root, String name, LoadedMapping given, Map<String, Value> constants) {
         this.root = root;
         this.constants = constants;
         this.name = name;
@@ -89,7 +100,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
         }
         List<String> variables = names(root, "vars").stream().filter(v -> !v.startsWith(METADATA) && !params.contains(v)).toList();
         List<String> metadata = names(root, "vars").stream().filter(v -> v.startsWith(METADATA)).toList();
-        Mapping mapping = given != null ? given : Mapping.ofStates(name, variables, metadata);
+        LoadedMapping mapping = given != null ? given : LoadedMapping.ofStates(name, variables, metadata);
         if (given == null && variables.isEmpty()) {
             throw error(1, "no variable of a specification under \"vars\"", "at least one", "Write the file again");
         } else if (given == null && !metadata.isEmpty()) {
@@ -162,7 +173,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
             return TlcCounterexample.isDump(root) ? TlcCounterexample.ofDump(root, name) : root;
         } catch (JsonProcessingException e) {
             throw new TraceFormatException(name, e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNr()), 0,
-                    TraceLimits.problem(e), "a behaviour in the Informal Trace Format", "Correct the file, or write it again");
+                    InputLimits.problem(e), "a behaviour in the Informal Trace Format", "Correct the file, or write it again");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -251,7 +262,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
 
     @Override
     public List<MappedName> names() {
-        return given == null ? List.of() : given.names();
+        return given == null ? List.of() : new MappingNames(given.keys()).names();
     }
 
     @Override
@@ -282,7 +293,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
 
     @Override
     public SkippedLines skipped() {
-        return use.suspecting(SkippedLines.NONE, complete());
+        return SkippedLines.of(use.suspecting(SkippedLines.NONE.skips(), complete()));
     }
 
     @Override

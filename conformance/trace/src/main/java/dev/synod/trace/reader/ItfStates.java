@@ -4,6 +4,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.mapping.ValueRewriter;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,6 +5,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.ListedTrace.Entry;
+import dev.synod.trace.reader.merging.TimeSpan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

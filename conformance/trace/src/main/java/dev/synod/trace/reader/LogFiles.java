@@ -2,6 +2,16 @@ package dev.synod.trace.reader;
 
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.syntax.DamagedInput;
+import dev.synod.trace.reader.syntax.EdnRecords;
+import dev.synod.trace.reader.syntax.InputLimits;
+import dev.synod.trace.reader.syntax.JepsenLines;
+import dev.synod.trace.reader.syntax.LineRecords;
+import dev.synod.trace.reader.syntax.LogSyntax;
+import dev.synod.trace.reader.syntax.ShiVizRecords;
+import dev.synod.trace.reader.syntax.TlcCounterexample;
+import dev.synod.trace.reader.syntax.Utf8Input;
+import dev.synod.trace.reader.syntax.WholeFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -41,7 +51,7 @@ public final class LogFiles {
 
     /** Opens a file as it is, and refuses a folder, a pipe or a device. */
     public static InputStream bytes(Path file) throws IOException {
-        return TraceLimits.openBytes(file);
+        return InputLimits.openBytes(file);
     }
 
     /** Returns the format of a file; {@link Format#TRACE} if it has none of the others or cannot be read. */

@@ -1,5 +1,8 @@
 package dev.synod.trace.reader;
 
+import dev.synod.trace.reader.mapping.MappingUse;
+import dev.synod.trace.reader.merging.SkippedClocks;
+import dev.synod.trace.reader.merging.TimeSpan;
 import java.util.Collection;
 import org.jspecify.annotations.NullMarked;
 

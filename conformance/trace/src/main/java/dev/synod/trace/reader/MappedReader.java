@@ -6,6 +6,19 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.mapping.Condition;
+import dev.synod.trace.reader.mapping.EventMapper;
+import dev.synod.trace.reader.mapping.LoadedMapping;
+import dev.synod.trace.reader.mapping.MappingUse;
+import dev.synod.trace.reader.mapping.Rule;
+import dev.synod.trace.reader.mapping.SkipWatch;
+import dev.synod.trace.reader.merging.CausalOrder;
+import dev.synod.trace.reader.merging.SkippedClocks;
+import dev.synod.trace.reader.merging.TimeSpan;
+import dev.synod.trace.reader.syntax.LineRecords;
+import dev.synod.trace.reader.syntax.LogRecords;
+import dev.synod.trace.reader.syntax.Mismatch;
+import dev.synod.trace.reader.syntax.Records;
 import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -20,7 +33,7 @@ import java.util.stream.Stream;
 public final class MappedReader extends MappedLog implements TraceSource {
     private final Records records;
     private final String name;
-    private final Mapping mapping;
+    private final LoadedMapping mapping;
     private final EventMapper mapper;
     private final TraceHeader header;
     private final CausalOrder order;
@@ -36,7 +49,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
     private boolean endSeen;
     private boolean exhausted;
 
-    private MappedReader(InputStream in, String name, Mapping mapping, Map<String, Value> constants, boolean part,
+    private MappedReader(InputStream in, String name, LoadedMapping mapping, Map<String, Value> constants, boolean part,
             boolean live) {
         this.records = LogRecords.of(in, name, mapping.keys().syntax);
         this.name = name;
@@ -49,7 +62,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
         this.span = new TimeSpan(name, mapping.keys().shuffled);
         this.part = part;
         this.live = live;
-        this.order = part || mapping.isUnordered() ? null : new CausalOrder(name);
+        this.order = part || mapping.keys().unordered ? null : new CausalOrder(name);
     }
 
     /**
@@ -65,22 +78,27 @@ public final class MappedReader extends MappedLog implements TraceSource {
      */
     public static TraceSource open(Mapping mapping, InputStream in, String trace, Map<String, Value> constants, boolean part,
             boolean live) {
-        if (mapping.hasStates() && live) {
+        return open(mapping.loaded(), in, trace, constants, part, live);
+    }
+
+    private static TraceSource open(LoadedMapping mapping, InputStream in, String trace, Map<String, Value> constants, boolean part,
+            boolean live) {
+        if (mapping.keys().states && live) {
             throw mapping.error("/log", "states, which are not written line by line", "a log of events",
                     "Replay the file when it is written");
         }
-        if (live && (mapping.isUnordered() || !LogRecords.isStreamed(mapping.keys().syntax))) {
-            throw mapping.error(mapping.isUnordered() ? "/order" : "/log", "a log that is read whole", "one that is read line by line",
+        if (live && (mapping.keys().unordered || !LogRecords.isStreamed(mapping.keys().syntax))) {
+            throw mapping.error(mapping.keys().unordered ? "/order" : "/log", "a log that is read whole", "one that is read line by line",
                     "Replay the file when it is written");
         }
         Map<String, Value> all = mapping.constants(constants);
-        if (mapping.hasStates()) {
+        if (mapping.keys().states) {
             return new ItfReader(in, trace, mapping, all);
         }
         TraceSource events = new MappedReader(in, trace, mapping, all, part, live);
         if (!mapping.logsEarlierValues()) {
-            return mapping.isUnordered() && !part ? sorted(events) : events;
-        } else if (part || mapping.isUnordered()) {
+            return mapping.keys().unordered && !part ? sorted(events) : events;
+        } else if (part || mapping.keys().unordered) {
             events.close();
             throw mapping.error("/before", "values before an action in one of several logs", "values after it, since other "
                     + "processes may have changed them", "Log the values after the action");
@@ -151,14 +169,14 @@ public final class MappedReader extends MappedLog implements TraceSource {
             skips.ended(json, line);
             clocks.skipped(json, line);
             // In a log without order, the line that ends it need not be the last.
-            complete = !mapping.isUnordered();
+            complete = !mapping.keys().unordered;
             if (complete) {
                 requireEnd();
             }
             return;
         }
         Rule rule = mapping.rule(json);
-        Mapping.Skipped skipped = mapping.skipped(json, rule);
+        LoadedMapping.Skipped skipped = mapping.skipped(json, rule);
         if (skipped != null) {
             skips.skipped(skipped, json, line);
             clocks.skipped(json, line);
@@ -222,7 +240,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
 
     @Override
     public List<MappedName> names() {
-        return mapping.names();
+        return new MappingNames(mapping.keys()).names();
     }
 
     @Override
@@ -252,13 +270,13 @@ public final class MappedReader extends MappedLog implements TraceSource {
 
     @Override
     public SkippedLines skipped() {
-        return part ? skips.lines() : use.suspecting(skips.lines(), isRead());
+        return SkippedLines.of(part ? skips.lines() : use.suspecting(skips.lines(), isRead()));
     }
 
     /** The clocks of lines that are skipped count them, too. */
     @Override
     public String gap() {
-        return order == null || skips.lines().lines() > 0 ? null : order.gap();
+        return order == null || SkippedLines.of(skips.lines()).lines() > 0 ? null : order.gap();
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.synod.trace.reader;
 
-import static dev.synod.trace.reader.DraftText.quoted;
+import static dev.synod.trace.reader.mapping.DraftText.quoted;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +8,9 @@ import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.SpecShape.Kind;
 import dev.synod.trace.reader.SpecShape.Parameter;
 import dev.synod.trace.reader.SpecShape.Shape;
+import dev.synod.trace.reader.mapping.DraftText;
+import dev.synod.trace.reader.mapping.NameMatch;
+import dev.synod.trace.reader.syntax.LogSample;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;

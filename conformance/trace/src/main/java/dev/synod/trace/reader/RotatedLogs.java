@@ -1,6 +1,8 @@
 package dev.synod.trace.reader;
 
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.reader.syntax.InputLimits;
+import dev.synod.trace.reader.syntax.Utf8Input;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -131,7 +133,7 @@ public final class RotatedLogs {
                     current.close();
                     Path part = parts.next();
                     starts.add(part.getFileName() + " (from line " + (lines + 1) + ")");
-                    current = Utf8Input.of(TraceLimits.openBytes(part), encoding);
+                    current = Utf8Input.of(InputLimits.openBytes(part), encoding);
                     count = current.read(bytes, offset, length);
                 }
             }

@@ -1,5 +1,7 @@
 package dev.synod.trace.reader;
 
+import dev.synod.trace.reader.mapping.SimilarNames;
+import dev.synod.trace.reader.mapping.Skips;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -24,7 +26,6 @@ public record SkippedLines(Map<String, Long> kinds, Set<String> unmet, String st
     public static final SkippedLines NONE = new SkippedLines(Map.of(), Set.of(), null, null);
 
     /** What to do where the last step of a run is taken for the line that ends its log. */
-    static final String OWN_END = "Let a line of its own end the log (\"end\"); or, if it is not a step, list it under \"skip\", too";
     private static final int MOST_TOLD = 8;
 
     /** Copies the counts and the names. */
@@ -59,7 +60,7 @@ public record SkippedLines(Map<String, Long> kinds, Set<String> unmet, String st
 
     /** Returns whether lines are skipped only since the mapping does not name this action of theirs. */
     public boolean include(String action) {
-        return kinds.containsKey(named(action));
+        return kinds.containsKey(Skips.named(action));
     }
 
     /**
@@ -68,12 +69,12 @@ public record SkippedLines(Map<String, Long> kinds, Set<String> unmet, String st
      * @param actions the actions that the program logs, with how often each explained an event
      */
     public String hiddenStep(Map<String, Long> actions) {
-        return actions.keySet().stream().filter(action -> kinds.containsKey(named(action))).findFirst()
+        return actions.keySet().stream().filter(action -> kinds.containsKey(Skips.named(action))).findFirst()
                 .map(action -> "the mapping skips the lines of " + action + ", which is an action of the specification. Name it "
                         + "(\"names\"); or, if it is not a step, list its lines under \"skip\"")
                 .or(() -> Optional.ofNullable(step))
                 .or(() -> Optional.ofNullable(ending).filter(actions::containsKey).map(action -> "the line that ends the log is "
-                        + named(action) + ", which is an action of the specification, and no event records it. " + OWN_END))
+                        + Skips.named(action) + ", which is an action of the specification, and no event records it. " + Skips.OWN_END))
                 .or(() -> misspelt(unmet.stream(), "no line is %s, which it names"))
                 .or(() -> misspelt(actions.keySet().stream().filter(action -> actions.get(action) == 0), "no event is the action %s"))
                 .orElse(null);
@@ -82,8 +83,8 @@ public record SkippedLines(Map<String, Long> kinds, Set<String> unmet, String st
     /** Returns what to say of the first of these names that is almost the name of lines that are skipped. */
     private Optional<String> misspelt(Stream<String> names, String whatIsMissing) {
         return names.flatMap(name -> kinds.keySet().stream()
-                .filter(kind -> kind.equals(named(unnamed(kind))) && SimilarNames.areSimilar(unnamed(kind), name))
-                .map(kind -> "the mapping skips the lines that are " + kind + ", and " + String.format(whatIsMissing, named(name))
+                .filter(kind -> kind.equals(Skips.named(unnamed(kind))) && SimilarNames.areSimilar(unnamed(kind), name))
+                .map(kind -> "the mapping skips the lines that are " + kind + ", and " + String.format(whatIsMissing, Skips.named(name))
                         + ": they may be steps. Correct the name (\"names\"); or, if it is not a step, list its lines under \"skip\"")).findFirst();
     }
 
@@ -91,9 +92,12 @@ public record SkippedLines(Map<String, Long> kinds, Set<String> unmet, String st
         return kind.startsWith("\"") && kind.length() > 1 ? kind.substring(1, kind.length() - 1) : kind;
     }
 
-    /** Returns the kind of the lines whose action the mapping does not name. */
-    static String named(String action) {
-        return '"' + action + '"';
+    static SkippedLines of(Skips skips) {
+        return new SkippedLines(skips.kinds(), skips.unmet(), skips.step(), skips.ending());
+    }
+
+    Skips skips() {
+        return new Skips(kinds, unmet, step, ending);
     }
 
     /** Returns what is skipped as a person would say it, the most frequent first: {@code 12 lines: 10 "heartbeat", 2 "stats"}. */
@@ -103,7 +107,7 @@ public record SkippedLines(Map<String, Long> kinds, Set<String> unmet, String st
                         .thenComparing(Map.Entry.comparingByKey()))
                 .map(e -> e.getValue() + " " + e.getKey()).toList());
         return lines() + (lines() == 1 ? " line: " : " lines: ") + most + (unmet.isEmpty() ? ""
-                : "; no line is " + listed(unmet.stream().map(SkippedLines::named).toList()) + ", which the mapping names");
+                : "; no line is " + listed(unmet.stream().map(Skips::named).toList()) + ", which the mapping names");
     }
 
     private static String listed(Collection<String> all) {

@@ -5,6 +5,9 @@
  *
  * <p>This package knows nothing of TLC, of specifications or of any algorithm.
  *
+ * <p>Here are the public types and the implementations of {@code TraceSource}. They rest on three packages, each of which knows only
+ * those before it: {@code syntax} turns bytes into records, {@code mapping} records into events, and {@code merging} keeps their clocks.
+ *
  * <p>A new format is a {@link dev.synod.trace.reader.TraceSource}; for one that has a JSON object on each line, write a
  * mapping instead. A reader never guesses: the types of the mapping decide what JSON leaves open, and a key that nobody
  * reads is an error.

@@ -6,6 +6,7 @@ import dev.synod.trace.Fields;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.syntax.PlainEvents;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

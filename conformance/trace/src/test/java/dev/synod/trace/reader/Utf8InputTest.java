@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.syntax.Utf8Input;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -3,7 +3,7 @@ package dev.synod.replay.engine.search;
 import dev.synod.engine.State;
 import dev.synod.engine.value.Value;
 import dev.synod.trace.TraceEvent;
-import dev.synod.trace.reader.StepGroup;
+import dev.synod.trace.reader.mapping.StepGroup;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;

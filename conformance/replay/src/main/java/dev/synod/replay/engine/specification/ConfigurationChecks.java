@@ -6,7 +6,7 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol.Declared;
 import dev.synod.trace.TraceHeader;
-import dev.synod.trace.reader.SimilarNames;
+import dev.synod.trace.reader.mapping.SimilarNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,124 @@
+package dev.synod.trace.reader.mapping;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.reader.syntax.BareWord;
+import dev.synod.trace.reader.syntax.Mismatch;
+import dev.synod.trace.reader.syntax.NamedGroups;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A condition on a record of a log. Its text says what such a record is. */
+@NullMarked
+public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, String text) {
+    static final Condition ALWAYS = new Condition(record -> true, List.of(), "any line");
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,100}(\\.\\d{1,100})?");
+
+    /** Thrown where a regular expression is too expensive on a record. */
+    public static final class Undecided extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Undecided(Mismatch cause) {
+            super(cause.found(), cause);
+        }
+    }
+
+    boolean holds(JsonNode record) {
+        return test.test(record);
+    }
+
+    static Condition missing(JsonPointer at, boolean missing) {
+        return new Condition(record -> record.at(at).isMissingNode() == missing, List.of(at), (missing ? "no " : "a ") + at);
+    }
+
+    static Condition oneOf(JsonPointer at, List<JsonNode> values) {
+        return new Condition(record -> {
+            JsonNode found = record.at(at);
+            for (JsonNode value : values) {
+                if (same(found, value)) {
+                    return true;
+                }
+            }
+            return false;
+        }, List.of(at), at + (values.size() == 1 ? " = " + values.get(0) : " in " + values));
+    }
+
+    static Condition matches(JsonPointer at, NamedGroups pattern) {
+        return new Condition(record -> {
+            try {
+                return record.at(at).isValueNode() && pattern.find(record.at(at).asText(), 0) != null;
+            } catch (Mismatch e) {
+                throw new Undecided(e);
+            }
+        }, List.of(at), at + " matches " + pattern);
+    }
+
+    static Condition sameAs(JsonPointer at, JsonPointer other) {
+        return new Condition(record -> !record.at(at).isMissingNode() && same(record.at(at), record.at(other)), List.of(at, other),
+                at + " = " + other);
+    }
+
+    /** Returns the condition that a field is a number above (sign 1) or below (sign -1) another field, or else a fixed number. */
+    static Condition compares(JsonPointer at, int sign, @Nullable JsonPointer other, JsonNode fixed) {
+        return new Condition(record -> {
+            BigDecimal left = number(record.at(at));
+            BigDecimal right = number(other == null ? fixed : record.at(other));
+            return left != null && right != null && Integer.signum(left.compareTo(right)) == sign;
+        }, other == null ? List.of(at) : List.of(at, other), at + (sign > 0 ? " > " : " < ") + (other == null ? fixed : other));
+    }
+
+    /** Returns the number that a field is or spells; null if there is none. */
+    static @Nullable BigDecimal number(JsonNode field) {
+        if (field.isTextual()) {
+            return NUMBER.matcher(field.textValue()).matches() ? new BigDecimal(field.textValue()) : null;
+        }
+        return field.isNumber() && Double.isFinite(field.doubleValue()) ? field.decimalValue() : null;
+    }
+
+    static Condition all(List<Condition> parts) {
+        return new Condition(record -> {
+            for (Condition part : parts) {
+                if (!part.holds(record)) {
+                    return false;
+                }
+            }
+            return true;
+        }, places(parts), joined(parts, " and "));
+    }
+
+    static Condition any(List<Condition> parts) {
+        return new Condition(record -> parts.stream().anyMatch(part -> part.holds(record)), places(parts),
+                "(" + joined(parts, " or ") + ")");
+    }
+
+    Condition negated() {
+        return new Condition(test.negate(), places, "not (" + text + ")");
+    }
+
+    private static boolean same(JsonNode one, JsonNode other) {
+        if (one instanceof BareWord || other instanceof BareWord) {
+            return one.isValueNode() && other.isValueNode() && one.asText().equals(other.asText());
+        }
+        return one.isNumber() && other.isNumber() && !(one.isIntegralNumber() && other.isIntegralNumber())
+                ? one.doubleValue() == other.doubleValue() : one.equals(other);
+    }
+
+    private static List<JsonPointer> places(List<Condition> parts) {
+        return parts.stream().flatMap(part -> part.places.stream()).toList();
+    }
+
+    private static String joined(List<Condition> parts, String word) {
+        return parts.stream().map(Condition::text).collect(Collectors.joining(word));
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}

@@ -1,0 +1,61 @@
+package dev.synod.trace.reader.mapping;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the conditions of a mapping that hold for no line. A misspelt one leaves a check or a step out without any error. */
+@NullMarked
+final class ConditionWatch {
+    private final MappingKeys keys;
+    private final Set<Condition> held = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Condition> failed = new LinkedHashSet<>();
+
+    ConditionWatch(MappingKeys keys) {
+        this.keys = keys;
+    }
+
+    /** Notes which conditions an event's line satisfies; the rule is null for a line that none matches. */
+    void met(@Nullable Rule rule, JsonNode line) {
+        // A rule counts only where it is chosen, since an earlier one may take all of its lines.
+        if (failed.isEmpty()) {
+            keys.rules.forEach(other -> failed.add(other.when()));
+        }
+        keys.expressions.checks().forEach(check -> look(check.when(), line));
+        if (rule == null) {
+            return;
+        }
+        held.add(rule.when());
+        for (Rule.Step step : rule.steps()) {
+            look(step.when(), line);
+            step.expressions().checks().forEach(check -> look(check.when(), line));
+        }
+    }
+
+    /** Adds what was noted of another log. */
+    void add(ConditionWatch other) {
+        held.addAll(other.held);
+        failed.addAll(other.failed);
+    }
+
+    private void look(Condition condition, JsonNode line) {
+        if (!held.contains(condition)) {
+            (condition.holds(line) ? held : failed).add(condition);
+        }
+    }
+
+    /** Returns a warning that lists them, or none. Rules that skip lines do not count. */
+    List<String> notes() {
+        String never = failed.stream().filter(condition -> !held.contains(condition)
+                && keys.rules.stream().noneMatch(rule -> rule.steps().isEmpty() && rule.when().equals(condition)))
+                .map(Condition::toString).distinct().collect(Collectors.joining("; "));
+        return never.isEmpty() ? List.of() : List.of("these conditions of the mapping held for no event, so what they guard was not "
+                + "checked: " + never);
+    }
+}

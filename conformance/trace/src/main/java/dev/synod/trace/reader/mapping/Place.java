@@ -1,0 +1,17 @@
+package dev.synod.trace.reader.mapping;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.synod.trace.reader.syntax.ValueType;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Where something stands in a record: at a pointer, or else it is the same fixed value in all records. */
+@NullMarked
+public record Place(@Nullable JsonPointer at, @Nullable JsonNode is, ValueType type, boolean optional) {
+    /** Returns what a record has at this place; a missing node if it has nothing. */
+    JsonNode in(JsonNode record) {
+        return at != null ? record.at(at) : is != null ? is : MissingNode.getInstance();
+    }
+}

@@ -1,0 +1,134 @@
+package dev.synod.trace.reader.mapping;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.EventDetails;
+import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.Value;
+import dev.synod.trace.reader.mapping.Rule.Check;
+import dev.synod.trace.reader.mapping.Rule.Step;
+import dev.synod.trace.reader.syntax.Mismatch;
+import dev.synod.trace.reader.syntax.ValueType;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the arguments and the logged expressions of a step from a record. */
+@NullMarked
+final class StepMapper {
+    private static final int SHOWN = 120;
+
+    private final MappingKeys keys;
+    private final String trace;
+
+    StepMapper(MappingKeys keys, String trace) {
+        this.keys = keys;
+        this.trace = trace;
+    }
+
+    /** Returns the arguments of a step; null if the record gives none. */
+    @Nullable Map<String, Value> arguments(Map<String, Place> places, JsonNode json, long line) {
+        Map<String, Value> args = new LinkedHashMap<>();
+        places.forEach((name, place) -> {
+            Value value = value(place, json, line, "argument ", name);
+            int dot = name.indexOf('.');
+            if (value != null && dot < 0) {
+                args.put(name, value);
+            } else if (value != null) {
+                args.compute(name.substring(0, dot), (root, known) -> with(known, name.substring(dot + 1), value));
+            }
+        });
+        return args.isEmpty() ? null : Collections.unmodifiableMap(args);
+    }
+
+    /** Returns a partial value with one more entry, at a path of fields and indices separated by dots. */
+    private static Value with(@Nullable Value known, String path, Value value) {
+        int dot = path.indexOf('.');
+        String first = dot < 0 ? path : path.substring(0, dot);
+        Value key = first.matches("\\d{1,9}") ? Value.of(Long.parseLong(first)) : Value.of(first);
+        List<Value.Entry> entries = new ArrayList<>(known instanceof Value.Partial partial ? partial.entries() : List.of());
+        Value inner = entries.stream().filter(e -> e.key().equals(key)).map(Value.Entry::value).findFirst().orElse(null);
+        entries.removeIf(e -> e.key().equals(key));
+        entries.add(new Value.Entry(key, dot < 0 ? value : with(inner, path.substring(dot + 1), value)));
+        return new Value.Partial(entries);
+    }
+
+    /**
+     * Returns the details of a step. Of the mapping's own checks, those before the step apply to the first step of a record and the
+     * others to the last.
+     */
+    EventDetails details(Step step, boolean first, boolean last, JsonNode json, long line) {
+        if (keys.expressions.checks().isEmpty() && keys.time == null && step.expressions().checks().isEmpty() && !step.stutter()
+                && !step.optional() && !step.othersOpen()) {
+            return EventDetails.NONE;
+        }
+        List<EventDetails.Check> checks = new ArrayList<>();
+        Map<String, Value> bindings = new LinkedHashMap<>();
+        for (Check check : step.expressions().checks()) {
+            add(check, step, json, line, checks, bindings);
+        }
+        for (Check check : keys.expressions.checks()) {
+            if (check.before() ? first : last) {
+                add(check, step, json, line, checks, bindings);
+            }
+        }
+        try {
+            return new EventDetails(checks, bindings, step.othersOpen(), step.stutter(), keys.time == null ? null : keys.time.of(json),
+                    step.optional(), step.ifEnabled());
+        } catch (Mismatch e) {
+            throw new TraceFormatException(trace, line, 0, e.found(), e.expected(), "Correct the mapping's \"time\"");
+        }
+    }
+
+    /** Adds a check, unless the record lacks an optional field that it needs. */
+    private void add(Check check, Step step, JsonNode json, long line, List<EventDetails.Check> checks, Map<String, Value> bindings) {
+        Value expected = check.when().holds(json) ? value(check.value(), json, line, "value of ", check.expression()) : null;
+        if (expected == null) {
+            return;
+        }
+        Map<String, Value> used = new LinkedHashMap<>();
+        for (String word : check.words()) {
+            Place place = step.expressions().names().getOrDefault(word, keys.expressions.names().get(word));
+            if (place != null) {
+                Value value = value(place, json, line, "value of ", word);
+                if (value == null) {
+                    return;
+                }
+                used.put(word, value);
+            }
+        }
+        bindings.putAll(used);
+        checks.add(new EventDetails.Check(check.expression(), expected, check.before()));
+    }
+
+    private @Nullable Value value(Place place, JsonNode json, long line, String kind, String name) {
+        JsonNode found = place.in(json);
+        if (place.optional() && found.isNull() && keys.nullConstant == null && !(place.type() instanceof ValueType.Adapted)) {
+            return null;
+        } else if (found.isMissingNode() && !place.optional()) {
+            throw missing(place, line, kind + name);
+        }
+        return found.isMissingNode() ? null : read(place, found, line);
+    }
+
+    Value read(Place place, JsonNode json, long line) {
+        try {
+            return place.type().read(json);
+        } catch (Mismatch e) {
+            throw error(line, place, e.found(), e.expected() + " (type " + place.type() + ")");
+        }
+    }
+
+    TraceFormatException missing(Place place, long line, String what) {
+        return new TraceFormatException(trace, line, 0, "nothing at " + place.at(), "the " + what,
+                "Correct the mapping; if not all lines give it, say \"optional\":true, or skip such lines");
+    }
+
+    TraceFormatException error(long line, Place place, String found, String expected) {
+        return new TraceFormatException(trace, line, 0, (found.length() > SHOWN ? found.substring(0, SHOWN) + "..." : found)
+                + (place.at() == null ? "" : " at " + place.at()), expected, "Correct the mapping, or record the log again");
+    }
+}

@@ -1,0 +1,83 @@
+package dev.synod.trace.reader.syntax;
+
+import dev.synod.trace.EventDetails;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Interprets the optional keys of an event in a trace: those of {@link EventDetails}, and the list of unlogged variables. */
+@NullMarked
+final class DetailKeys {
+    private DetailKeys() {}
+
+    /**
+     * Returns an event with what these keys say.
+     *
+     * @param loggable the variables that the header lists
+     */
+    static TraceEvent applied(TraceEvent event, Map<String, Value> keys, Set<String> loggable) throws Mismatch {
+        boolean stutter = flag(keys, "stutter", Value.of(true));
+        if (stutter && (event.action() != null || event.args() != null)) {
+            throw new Mismatch("a stuttering step with an action or arguments", "either \"stutter\" or \"action\"");
+        }
+        Value let = keys.getOrDefault("let", Value.rec(Map.of()));
+        if (!(let instanceof Value.Rec bindings)) {
+            throw new Mismatch("\"let\": " + let, "an object from names to values");
+        }
+        Map<String, Value> state = new LinkedHashMap<>(event.state());
+        for (Value name : elements(keys, "unlogged")) {
+            if (!(name instanceof Value.Str text) || !loggable.contains(text.value()) || state.put(text.value(), Value.UNLOGGED) != null) {
+                throw new Mismatch(name + " in \"unlogged\"", "a variable that the header lists and the event does not give");
+            }
+        }
+        List<EventDetails.Check> checks = new ArrayList<>();
+        for (Value check : elements(keys, "checks")) {
+            checks.add(check(check));
+        }
+        return event.withState(state).withDetails(new EventDetails(checks, bindings.fields(), flag(keys, "others", Value.of("any")),
+                stutter, time(keys.get("time")), flag(keys, "optional", Value.of(true)), flag(keys, "ifEnabled", Value.of(true))));
+    }
+
+    private static boolean flag(Map<String, Value> keys, String key, Value set) throws Mismatch {
+        Value found = keys.get(key);
+        if (found != null && !found.equals(set)) {
+            throw new Mismatch('"' + key + "\": " + found, set + ", or no such key");
+        }
+        return found != null;
+    }
+
+    private static List<Value> elements(Map<String, Value> keys, String key) throws Mismatch {
+        Value found = keys.getOrDefault(key, Value.tup(List.of()));
+        if (found instanceof Value.Tup array) {
+            return array.elements();
+        }
+        throw new Mismatch('"' + key + "\": " + found, "an array");
+    }
+
+    private static EventDetails.Check check(Value check) throws Mismatch {
+        if (check instanceof Value.Rec record && Set.of("expr", "value", "before").containsAll(record.fields().keySet())
+                && record.fields().get("expr") instanceof Value.Str expression
+                && record.fields().getOrDefault("before", Value.of(false)) instanceof Value.Bool before) {
+            return new EventDetails.Check(expression.value(), record.fields().getOrDefault("value", Value.of(true)), before.value());
+        }
+        throw new Mismatch(check + " in \"checks\"", "{\"expr\":\"TLA+ expression\",\"value\":...,\"before\":true or false}");
+    }
+
+    private static EventDetails.@Nullable Time time(@Nullable Value time) throws Mismatch {
+        if (time == null) {
+            return null;
+        } else if (time instanceof Value.Int instant) {
+            return new EventDetails.Time(instant.value(), instant.value());
+        } else if (time instanceof Value.Tup pair && pair.elements().size() == 2 && pair.elements().get(0) instanceof Value.Int start
+                && pair.elements().get(1) instanceof Value.Int end && start.value() <= end.value()) {
+            return new EventDetails.Time(start.value(), end.value());
+        }
+        throw new Mismatch("\"time\": " + time, "an integer, or [start, end] with start <= end");
+    }
+}

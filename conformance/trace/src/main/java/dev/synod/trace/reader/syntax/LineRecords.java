@@ -1,0 +1,190 @@
+package dev.synod.trace.reader.syntax;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.synod.trace.Printable;
+import dev.synod.trace.TraceFormatException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a log that has one record a line: JSON, logfmt, a TLA+ record, or the named groups of a regular expression. */
+@NullMarked
+public final class LineRecords implements Records {
+    private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*+m");
+    private static final Pattern JSON_START = Pattern.compile("\\{\\s*+\"");
+    private static final Pattern TLA_START = Pattern.compile("\\[\\s*+\\w++\\s*+\\|->");
+    private static final String SKIP_TEXT = "To skip lines of other text, such as stack traces, add \"text\":\"skip\" to the mapping";
+    private static final int SHOWN = 60;
+
+    private final Lines lines;
+    private final String name;
+    private final LogSyntax syntax;
+    private final List<JsonPointer> repeated = new ArrayList<>();
+    private boolean cutShort;
+    private boolean western;
+
+    public LineRecords(InputStream in, String name, LogSyntax syntax) {
+        this.lines = new Lines(Utf8Input.of(in, syntax.encoding()), name, syntax.isJson() && !syntax.prefixed());
+        this.name = name;
+        this.syntax = syntax;
+    }
+
+    @Override
+    public @Nullable JsonNode next() {
+        if (cutShort || !lines.next()) {
+            return null;
+        }
+        repeated.clear();
+        try {
+            JsonNode record = record();
+            syntax.requireUnambiguous(repeated);
+            return record;
+        } catch (Mismatch e) {
+            throw error(0, e.found(), e.expected(), "Look at the line, or correct the mapping");
+        }
+    }
+
+    private @Nullable JsonNode record() throws Mismatch {
+        byte[] bytes = lines.buffer;
+        // Files that were joined may each have had a byte order mark.
+        int mark = InputLimits.hasByteOrderMark(bytes, lines.start, lines.length) ? 3 : 0;
+        int start = lines.start + mark;
+        int length = lines.length - mark;
+        TraceFormatException encoding = InputLimits.encoding(name, lines.number, bytes, start, length);
+        if (encoding != null) {
+            cutShort = !lines.ended && TruncatedLine.is(bytes, start, length);
+            if (cutShort) {
+                return null;
+            }
+            bytes = WesternText.toUtf8(bytes, start, length);
+            if (bytes == null) {
+                throw encoding;
+            }
+            western = true;
+            start = 0;
+            length = bytes.length;
+        }
+        if (syntax.isJson() && syntax.prefix() == null && length > 1 && bytes[start] == '{'
+                && (!syntax.prefixed() && !syntax.skipText() || bytes[start + 1] == '"')) {
+            return json(bytes, start, length);
+        }
+        return parsed(COLOUR.matcher(new String(bytes, start, length, StandardCharsets.UTF_8)).replaceAll(""));
+    }
+
+    private @Nullable JsonNode parsed(String line) throws Mismatch {
+        NamedGroups pattern = syntax.pattern() != null ? syntax.pattern() : syntax.prefix();
+        NamedGroups.Match match = pattern == null ? null : pattern.find(line, 0);
+        if (pattern != null && (match == null || syntax.prefix() != null && match.start() > 0)) {
+            return text(line, "a line that matches " + pattern);
+        } else if (match != null && syntax.pattern() != null) {
+            return match.fields();
+        }
+        String rest = (match == null ? line : line.substring(match.end())).strip();
+        int start = start(rest);
+        if (start < 0 || start > 0 && !syntax.prefixed()) {
+            return text(line, syntax.isJson() ? "one JSON object a line" : syntax.log().equals("tla") ? "one TLA+ record a line"
+                    : "key=value pairs");
+        }
+        JsonNode record = body(rest.substring(start));
+        if (match != null && record instanceof ObjectNode object) {
+            for (Map.Entry<String, JsonNode> field : match.fields().properties()) {
+                if (object.replace(field.getKey(), field.getValue()) != null) {
+                    throw new Mismatch("the field " + field.getKey() + " both in the prefix and after it", "another name of the group");
+                }
+            }
+        }
+        return record;
+    }
+
+    /** Returns where the record of a line starts; -1 if it has none. */
+    private int start(String line) {
+        if (syntax.log().equals("logfmt")) {
+            return Logfmt.start(line);
+        }
+        Matcher start = (syntax.isJson() ? JSON_START : TLA_START).matcher(line);
+        return start.find() ? start.start() : -1;
+    }
+
+    private @Nullable JsonNode body(String text) throws Mismatch {
+        if (syntax.isJson()) {
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            return json(bytes, 0, bytes.length);
+        }
+        return syntax.log().equals("logfmt") ? Logfmt.pairs(text, repeated::add)
+                : TlaLiterals.value(text.endsWith(",") ? text.substring(0, text.length() - 1) : text);
+    }
+
+    private JsonNode text(String line, String expected) {
+        if (syntax.skipText()) {
+            return new TextNode(line);
+        }
+        String remedy = syntax.pattern() != null || syntax.prefix() != null ? SKIP_TEXT
+                : start(line) > 0 ? "If text precedes each record, add \"prefix\":true to the mapping"
+                : syntax.isJson() && Logfmt.start(line) == 0 ? "For key=value pairs, add \"log\":\"logfmt\" to the mapping" : SKIP_TEXT;
+        throw error(0, (syntax.isJson() ? "no JSON object (" : "other text (") + Printable.line(line, SHOWN) + ")", expected, remedy);
+    }
+
+    private @Nullable JsonNode json(byte[] text, int start, int length) {
+        try {
+            return JsonTrees.read(text, start, length, repeated::add);
+        } catch (StreamConstraintsException e) {
+            throw error(0, InputLimits.problem(e), "no more than that", "Look at the line, or log less in it");
+        } catch (JsonProcessingException e) {
+            cutShort = !lines.ended && TruncatedLine.is(text, start, length);
+            if (cutShort) {
+                return null;
+            }
+            throw error(e.getLocation() == null ? 0 : e.getLocation().getColumnNr(), InputLimits.problem(e), "one JSON object a line",
+                    "Look at the line, or record the log again");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the record that a skipped line of text holds behind other text; null if it holds none. */
+    public @Nullable JsonNode recordIn(String text) {
+        int start = syntax.pattern() == null ? start(text) : -1;
+        try {
+            return start < 0 ? null : body(text.substring(start).strip());
+        } catch (Mismatch | TraceFormatException e) {
+            return null;
+        }
+    }
+
+    private TraceFormatException error(int column, String found, String expected, String remedy) {
+        return new TraceFormatException(name, lines.number, column, found, expected, remedy);
+    }
+
+    @Override
+    public long line() {
+        return lines.number;
+    }
+
+    @Override
+    public boolean cutShort() {
+        return cutShort;
+    }
+
+    @Override
+    public List<String> notes() {
+        return western ? List.of(WesternText.NOTE + "; if that is wrong, name the mapping's \"encoding\"") : List.of();
+    }
+
+    @Override
+    public void close() {
+        lines.close();
+    }
+}
