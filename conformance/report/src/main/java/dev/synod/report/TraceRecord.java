@@ -24,6 +24,8 @@ import java.util.Map;
  * happens in it; they are compressed part by part, and the page reads the parts that it needs.
  */
 final class TraceRecord extends ForwardingTrace {
+    /** The most events of a trace that are shown, unless chosen otherwise. */
+    static final long MOST_EVENTS = 200_000;
     /** How many events a part of the page's data holds. */
     static final int PART = 1_000;
     /** The number of events that are shown behind the last one that was looked at. */

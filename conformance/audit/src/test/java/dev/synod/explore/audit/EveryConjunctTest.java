@@ -10,7 +10,6 @@ import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +35,10 @@ class EveryConjunctTest {
         Map<Path, Long> recorded = new LinkedHashMap<>();
         try (Replayer replayer = Replayer.of(folders)) {
             RecordedTraces.check(RecordedTraces.folder(Path.of("../../traces"), SPECS, module.getParent()), replayer).stream()
-                    .filter(Audit::isFollowed).forEach(outcome -> recorded.put(outcome.trace(), outcome.result().events()));
+                    .filter(StepChecks::isFollowed).forEach(outcome -> recorded.put(outcome.trace(), outcome.result().events()));
         }
-        StepCheck<?, ?> check = Audit.stepCheck(algorithm, module, recorded, Audit.compared(algorithm, 1_000, 1, 500, true), 1, true);
+        StepCheck<?, ?> check = StepChecks.stepCheck(algorithm, module, recorded,
+                StepChecks.compared(algorithm, 1_000, 1, 500, true), 1, true);
         System.out.println(name + ": " + check.conjuncts().summary() + "; " + check.largeNumbers());
 
         assertThat(check.result().difference()).isEmpty();
@@ -49,13 +49,12 @@ class EveryConjunctTest {
 
     @Test
     void aStaleReasonFailsTheAuditAndAnOpenConjunctIsShown() {
-        List<Audit.Row> rows = new ArrayList<>();
-        List<String> stories = new ArrayList<>();
+        Findings findings = new Findings();
 
-        Audit.conjuncts(new Conjuncts(3, List.of("A: x (y)"), List.of("B: z"), List.of("C: stale")), rows, stories);
+        StepChecks.conjuncts(new Conjuncts(3, List.of("A: x (y)"), List.of("B: z"), List.of("C: stale")), findings);
 
-        assertThat(rows).extracting(Audit.Row::standing).containsExactly(Audit.Standing.WRONG, Audit.Standing.GOOD, Audit.Standing.NOT_RUN);
-        assertThat(rows.get(2).verdict()).isEqualTo("NEITHER REACHED NOR EXPLAINED: B: z");
-        assertThat(stories).containsExactly("C: stale");
+        assertThat(findings.all()).extracting(Finding::grade).containsExactly(Grade.WRONG, Grade.GOOD, Grade.NOT_RUN);
+        assertThat(findings.all().get(2).verdict()).isEqualTo("NEITHER REACHED NOR EXPLAINED: B: z");
+        assertThat(findings.explanations()).containsExactly("C: stale");
     }
 }

@@ -62,12 +62,12 @@ final class MutantChecks implements Closeable {
         Sizes.spread(all, VALIDATED).stream().filter(schedule -> schedule.steps() <= STEPS).sorted((a, b) -> a.nodes() - b.nodes())
                 .forEach(schedule -> checks.add(new Check("trace validation", subject -> conforms(subject.algorithm(), schedule))));
         RecordedTraces.check(RecordedTraces.folder(Path.of("../../traces"), SPECS, module.getParent()), replayer).stream()
-                .filter(Audit::isFollowed).forEach(outcome -> checks.add(new Check("enabled steps",
+                .filter(StepChecks::isFollowed).forEach(outcome -> checks.add(new Check("enabled steps",
                         subject -> subject.steps().recorded(outcome.trace(), outcome.result().events(), 0))));
         Sizes.spread(all, COMPARED).stream().sorted((a, b) -> a.nodes() - b.nodes())
                 .forEach(schedule -> checks.add(new Check("enabled steps", subject -> subject.steps().simulated(schedule, 1))));
-        checks.add(new Check("guided search", subject -> subject.steps().guided(Audit.GUIDED_STEPS, 1)));
-        checks.add(new Check("deep states", subject -> subject.steps().deep(Audit.DEEP_STATES, 1)));
+        checks.add(new Check("guided search", subject -> subject.steps().guided(StepChecks.GUIDED_STEPS, 1)));
+        checks.add(new Check("deep states", subject -> subject.steps().deep(StepChecks.DEEP_STATES, 1)));
         checks.add(new Check("large numbers", subject -> subject.steps().large(1)));
         checks.add(new Check("progress", subject -> ProgressCheck.of(subject.algorithm(), 1, 1).stuck().isEmpty()));
         original = subject(MutantLoader.load(algorithm, null));

@@ -1,0 +1,63 @@
+package dev.synod.explore.audit;
+
+import dev.synod.files.OutputFile;
+import dev.synod.runtime.FailedMachineException;
+import dev.synod.runtime.values.InvalidMachineException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Collects the results of an audit's checks, and the explanations of those that failed. */
+@NullMarked
+final class Findings {
+    interface Check {
+        void run() throws InterruptedException;
+    }
+
+    private final List<Finding> all = new ArrayList<>();
+    private final List<String> explanations = new ArrayList<>();
+
+    void add(Finding finding) {
+        all.add(finding);
+    }
+
+    void explain(String line) {
+        explanations.add(line);
+    }
+
+    void explain(List<String> lines) {
+        explanations.addAll(lines);
+    }
+
+    /** Runs a check. If the machine fails in it, that is its result, and the audit goes on. */
+    void check(String what, Check check) throws InterruptedException {
+        try {
+            check.run();
+        } catch (FailedMachineException | InvalidMachineException e) {
+            add(new Finding(what, "FAILED: the machine failed", Grade.WRONG));
+            explain(what + ": " + e.getMessage());
+        }
+    }
+
+    List<Finding> all() {
+        return all;
+    }
+
+    List<String> explanations() {
+        return explanations;
+    }
+
+    /** Writes the trace of a failure. */
+    static void write(Path file, byte[] bytes) {
+        try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            OutputFile.write(file, bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

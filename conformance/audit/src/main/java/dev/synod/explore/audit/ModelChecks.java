@@ -1,0 +1,95 @@
+package dev.synod.explore.audit;
+
+import dev.synod.explore.RecordedTraces.Outcome;
+import dev.synod.explore.mutation.LivenessRecord;
+import dev.synod.replay.StepNames;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
+import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.report.ModelStory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** The part of an audit that concerns the specification: its models, and what they leave unchecked. */
+@NullMarked
+final class ModelChecks {
+    private ModelChecks() {
+    }
+
+    /** Returns the models of a folder. If they cannot be used, that is a finding, and there are none. */
+    static List<Model> found(Path folder, boolean oneModel, Findings findings) {
+        try {
+            List<Model> all = ModelFinder.models(folder);
+            List<Model> chosen = oneModel ? ModelSample.of(all) : all;
+            if (chosen.size() < all.size()) {
+                findings.add(new Finding(Words.of(all.size() - chosen.size(), "other model"), "not run: one model was asked for", Grade.NOT_RUN));
+            }
+            return new ArrayList<>(chosen);
+        } catch (UnusableInputException e) {
+            findings.add(new Finding("models", "FAILED: they cannot be used", Grade.WRONG));
+            findings.explain(e.getMessage());
+            return new ArrayList<>();
+        }
+    }
+
+    /** Adds the results of models, and returns the processor time that they took, now or when they were last run. */
+    static Duration checked(CheckReport checked, Findings findings) {
+        CheckReport report = StepNames.named(checked, List.of());
+        long leftOut = report.models().stream().filter(ModelReport::leftOut).count();
+        if (leftOut > 0) {
+            findings.add(new Finding(leftOut + " models that are expected to fail", "not run: " + report.models().stream()
+                    .filter(ModelReport::leftOut).findFirst().orElseThrow().reasons().get(0), Grade.NOT_RUN));
+        }
+        for (ModelReport model : report.models().stream().filter(m -> !m.leftOut()).toList()) {
+            Grade grade = grade(model.verdict());
+            String result = model.outcome()
+                    .map(o -> o.properties().isEmpty() ? o.kind().label() : "violates " + String.join(", ", o.properties()))
+                    .orElse(String.join("; ", model.reasons()));
+            findings.add(new Finding("model " + model.model().shortName(),
+                    grade == Grade.NOT_RUN ? "not run" : model.verdict().label() + ": " + result + (model.upToDate() ? " (up to date)" : ""),
+                    grade, model.outcome().map(o -> o.distinct()).orElse(null), null, null, null));
+        }
+        for (ModelReport failure : report.failures()) {
+            findings.explain(ModelStory.lines(failure,
+                    "synod check " + failure.model().manifest().map(Words::shell).orElse("") + " --rerun"));
+        }
+        return Duration.ofMillis(report.models().stream().flatMap(model -> model.outcome().stream())
+                .mapToLong(dev.synod.tlc.check.Outcome::processorMillis).sum());
+    }
+
+    static void passedOver(List<String> found, Findings findings) {
+        findings.add(new Finding("names and properties", found.isEmpty() ? "ok: every configuration and property is checked"
+                : "FAILED: " + found.size() + " passed over", Grade.of(found.isEmpty())));
+        found.forEach(line -> findings.explain("passed over: " + line));
+    }
+
+    /** Checks that the recorded results for mutants of the liveness are up to date. Only {@code synod mutate} computes them. */
+    static void liveness(Path folder, String name, Findings findings) {
+        List<String> found = LivenessRecord.passedOver(folder, name);
+        Optional<LivenessRecord> record = LivenessRecord.read(folder);
+        if (record.isEmpty() && !found.isEmpty()) {
+            findings.add(new Finding("liveness mutants", "not run: " + found.get(0), Grade.NOT_RUN));
+        } else if (record.isPresent()) {
+            findings.add(new Finding("liveness mutants", found.isEmpty() ? "ok: " + record.orElseThrow().summary()
+                    : "FAILED: " + found.size() + " passed over", Grade.of(found.isEmpty())));
+            found.forEach(line -> findings.explain("passed over: " + line));
+        }
+    }
+
+    private static Grade grade(ModelVerdict verdict) {
+        return switch (verdict) {
+            case AS_EXPECTED -> Grade.GOOD;
+            case UNEXPECTED, UNUSABLE -> Grade.WRONG;
+            case UNDECIDED, UNSUPPORTED -> Grade.UNDECIDED;
+            case SKIPPED -> Grade.NOT_RUN;
+        };
+    }
+}

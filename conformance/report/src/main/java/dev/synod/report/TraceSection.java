@@ -1,0 +1,234 @@
+package dev.synod.report;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.explore.RecordedTraces;
+import dev.synod.explore.explorer.Explorer;
+import dev.synod.replay.Replayer;
+import dev.synod.replay.TraceFormats;
+import dev.synod.replay.result.Coverage;
+import dev.synod.replay.result.ReplayJson;
+import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.result.ReplayStory;
+import dev.synod.replay.result.Verdict;
+import dev.synod.replay.source.SpecConfiguration;
+import dev.synod.replay.source.SpecException;
+import dev.synod.replay.source.SpecFolders;
+import dev.synod.runtime.Algorithms;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
+import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
+import dev.synod.trace.reader.TraceSource;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Replays traces and shows them, with what they cover of their specifications. */
+@NullMarked
+final class TraceSection implements AutoCloseable {
+    /**
+     * How traces are read, and which of their events are shown.
+     *
+     * @param configuration the specification of the traces that are read in these formats
+     * @param replayOptions the options of {@code synod replay} that say the same
+     */
+    record Options(TraceFormats formats, SpecConfiguration configuration, Set<String> java, String replayOptions, long first, long most) {}
+
+    /** For traces that look for their specifications in the same folders; what they load they load once. */
+    private record Replayers(Replayer plain, Replayer counting) {}
+
+    /** Where specifications are looked for, and what of their modules they are. */
+    private record Places(List<Path> folders, SpecConfiguration what) {}
+
+    private final Page page;
+    private final Path specs;
+    private final List<Path> library;
+    private final Options options;
+    private final List<ReplayResult> accepted = new ArrayList<>();
+    private final Map<Places, Replayers> replayers = new HashMap<>();
+
+    TraceSection(Page page, Path specs, List<Path> library, Options options) {
+        this.page = page;
+        this.specs = specs;
+        this.library = library;
+        this.options = options;
+    }
+
+    /** Returns whether a folder has recorded traces with expected verdicts. */
+    static boolean hasExpectations(Path folder) {
+        return Files.isRegularFile(folder.resolve(RecordedTraces.EXPECTATIONS));
+    }
+
+    /**
+     * Replays a trace and adds it to the page.
+     *
+     * @param algorithm the algorithm to which it belongs; null for a trace that was given
+     * @param expected  what must come of it, or null
+     * @param explored  whether an exploration left it, which tells of it
+     * @return its name on the page
+     */
+    String trace(Path file, TraceFormats how, @Nullable String algorithm, RecordedTraces.@Nullable Expectation expected,
+            boolean explored) {
+        TraceRecord.Recorded recorded;
+        Replayers replayers = replayers(file, how.equals(options.formats()) ? options.configuration() : SpecConfiguration.NONE);
+        try (TraceSource source = how.open(file)) {
+            recorded = TraceRecord.of(source, replayers.plain(), options.first(), options.most());
+        } catch (TraceFormatException e) {
+            recorded = TraceRecord.unusable(file.toString(), e.getMessage());
+        } catch (UncheckedIOException e) {
+            throw new UnusableInputException(file.toString(), "a file that cannot be read ("
+                    + e.getCause().getClass().getSimpleName() + ")", "a trace", "check that you may read it");
+        }
+        String id = add(file, recorded, algorithm, expected, explored);
+        if (recorded.result().verdict() instanceof Verdict.Ok) {
+            // Not in the same pass: what counts the places follows every state for itself, and may have to give up earlier.
+            accepted.add(replayers.counting().replay(file, how));
+        }
+        return id;
+    }
+
+    private Replayers replayers(Path trace, SpecConfiguration what) {
+        SpecFolders folders = folders(trace);
+        return replayers.computeIfAbsent(new Places(folders.folders(), what), f -> {
+            Replayer plain = Replayer.of(folders).withLibrary(library).withJava(options.java()).withConfiguration(what);
+            return new Replayers(plain, plain.withCoverage());
+        });
+    }
+
+    private SpecFolders folders(Path trace) {
+        List<Path> all = new ArrayList<>();
+        if (Files.isDirectory(specs)) {
+            all.add(specs);
+        }
+        all.addAll(SpecFolders.near(trace).folders());
+        return new SpecFolders(all);
+    }
+
+    private String add(Path file, TraceRecord.Recorded recorded, @Nullable String algorithm,
+            RecordedTraces.@Nullable Expectation expected, boolean explored) {
+        ReplayResult result = recorded.result();
+        ObjectNode node = recorded.summary();
+        String name = file.getFileName().toString();
+        String id = page.unique((algorithm == null ? "" : algorithm + ".") + name.replaceFirst("(\\.itf)?\\.[a-z]+$", "")
+                .replaceAll("[^A-Za-z0-9._-]", "-"));
+        node.put("id", id);
+        node.put("name", name);
+        node.put("path", Words.path(file));
+        node.put("given", algorithm == null);
+        node.put("explored", explored);
+        TraceHeader header = result.header();
+        node.put("algorithm", algorithm == null && header != null ? header.spec().replaceFirst("/.*", "") : algorithm);
+        if (header != null) {
+            node.put("spec", header.spec());
+            header(node.putObject("header"), header);
+            try {
+                node.put("module", page.modules().add(folders(file).moduleFor(header), library));
+            } catch (SpecException e) {
+                // The verdict says so.
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            crashes(node.putArray("crashes"), header);
+        }
+        String again = again(file, algorithm == null, result);
+        node.set("result", page.modules().relative(ReplayJson.of(result)));
+        node.withObject("/result").remove("coverage");
+        node.put("again", again);
+        ReplayStory.of(result, again).forEach(node.putArray("story")::add);
+        if (expected != null) {
+            String difference = RecordedTraces.difference(expected, result);
+            ObjectNode expectation = node.putObject("expected");
+            expectation.put("verdict", expected.verdict());
+            expectation.put("about", expected.about());
+            expectation.put("difference", difference);
+            page.status(difference == null ? 0 : 1);
+        } else if (!explored) {
+            page.status(result.exitCode());
+        }
+        if (recorded.index() != null) {
+            page.keep(id, recorded);
+        }
+        JsonNode timeline = timeline(file);
+        if (timeline != null) {
+            node.set("timeline", timeline);
+        }
+        page.data().withArray("traces").add(node);
+        return id;
+    }
+
+    /** Returns the command that validates a trace as the report did. */
+    private String again(Path file, boolean isGiven, ReplayResult result) {
+        StringBuilder command = new StringBuilder("synod replay " + Words.shell(Words.path(file)) + (isGiven ? options.replayOptions() : ""));
+        library.forEach(entry -> command.append(" --library ").append(Words.shell(entry)));
+        new TreeSet<>(options.java()).forEach(module -> command.append(" --allow-java ").append(module));
+        return command + (result.exitCode() == 0 && !result.complete() ? " --incomplete" : "");
+    }
+
+    /** Returns what clients saw over time, where somebody has noted it beside their history; null if nobody has. */
+    private static @Nullable JsonNode timeline(Path history) {
+        Path file = history.resolveSibling("timeline.json");
+        if (!history.getFileName().toString().startsWith("history.") || !Files.isRegularFile(file)) {
+            return null;
+        }
+        try {
+            return new ObjectMapper().readTree(file.toFile());
+        } catch (IOException e) {
+            // The page does without.
+            return null;
+        }
+    }
+
+    private static void header(ObjectNode node, TraceHeader header) {
+        ObjectNode constants = node.putObject("constants");
+        header.constants().forEach((k, v) -> constants.put(k, v.toString()));
+        node.put("null", header.nullConstant());
+        header.observed().forEach(node.putArray("observed")::add);
+        header.shared().forEach(node.putArray("shared")::add);
+        header.hidden().forEach(node.putArray("hidden")::add);
+        ObjectNode source = node.putObject("source");
+        header.source().forEach((k, v) -> source.put(k, v.toString()));
+    }
+
+    /** Finds the actions by which the environment makes a node forget, if the machine is available. */
+    private static void crashes(ArrayNode node, TraceHeader header) {
+        Algorithms.all().stream().filter(a -> a.spec().equals(header.spec())).findFirst().ifPresent(provider -> {
+            try {
+                node.add(Explorer.crash(provider, provider.smallModel()));
+            } catch (UnusableInputException e) {
+                // Its processes do not crash.
+            }
+        });
+    }
+
+    /** Adds what the accepted traces cover together. */
+    void addCoverage() {
+        ArrayNode coverage = page.data().putArray("coverage");
+        for (Coverage c : ReplayResult.coverages(accepted)) {
+            // Places without a file are in modules that are no part of the specification's text, such as the values of constants.
+            ObjectNode node = ReplayJson.of(new Coverage(c.module(),
+                    c.places().stream().filter(p -> p.location().file() != null).toList()));
+            node.put("module", page.modules().key(Path.of(c.module())));
+            coverage.add(page.modules().relative(node));
+        }
+    }
+
+    @Override
+    public void close() {
+        replayers.values().forEach(both -> {
+            both.plain().close();
+            both.counting().close();
+        });
+    }
+}
