@@ -357,7 +357,6 @@ class EveryAlgorithmTest {
     /** Whatever the network is, the machines perform what TLC simulates of the small model. */
     @Test
     @Execution(SAME_THREAD)
-    @Tag("deep")
     void theMachinesPerformWhatTlcSimulates() throws Exception {
         AlgorithmProvider<?, ?> algorithm = subject.algorithm;
         Model model = ExplorerModel.of(algorithm, SPECS.folders().get(0), folder, subject.loaded).orElseThrow();
@@ -381,7 +380,6 @@ class EveryAlgorithmTest {
     /** {@code OracleTest} compares thousands of traces of a few algorithms. */
     @Test
     @Execution(SAME_THREAD)
-    @Tag("deep")
     void theReplaySaysOfAFewTracesWhatTlcSays() {
         Path specs = SPECS.folders().get(0);
         OracleTest.agreeOnAFew(subject.algorithm, RecordedTraces.folder(TRACES, specs,

@@ -16,14 +16,22 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The packages of all modules beneath the command line stand on floors, and so do the files in them: none uses, in a circle, what
@@ -73,6 +81,72 @@ class FloorsTest {
     @ArchTest
     static final ArchRule THE_RESOLVED_FORM_STANDS_ALONE = noClasses().that().resideInAPackage("dev.synod.spec.resolved")
             .should().dependOnClassesThat().resideInAnyPackage("dev.synod.tlc..", "dev.synod.spec.sany", "tlc2..", "tla2sany..");
+
+    @ArchTest
+    static final ArchRule THE_REPLAY_CALLS_ITS_ENGINE_DIRECTLY = noClasses().that().resideInAPackage("dev.synod.replay..")
+            .should().dependOnClassesThat().belongToAnyOf(ServiceLoader.class);
+
+    /** Modules and the modules that they must not use. Some packages are divided over two modules, so these rules go by source files. */
+    private static final Map<String, List<String>> UNKNOWN_TO = Map.of(
+            "spec", List.of("tlc", "engine", "evaluate"),
+            "engine", List.of("tlc", "evaluate", "replay"),
+            "evaluate", List.of("tlc", "engine", "replay"),
+            "prove", List.of("tlc", "replay"),
+            "explore", List.of("audit"),
+            "junit", List.of("audit"));
+
+    @ArchTest
+    static void modulesUseOnlyWhatIsBelowThem(JavaClasses classes) throws IOException {
+        Map<String, Path> sources = sources();
+        Map<String, Set<String>> used = new TreeMap<>();
+        for (JavaClass type : classes) {
+            for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                Path from = sources.get(file(type));
+                Path to = sources.get(file(dependency.getTargetClass().getBaseComponentType()));
+                if (from != null && to != null && from.startsWith("conformance") && to.startsWith("conformance")) {
+                    used.computeIfAbsent(from.getName(1).toString(), k -> new TreeSet<>()).add(to.getName(1).toString());
+                }
+            }
+        }
+        UNKNOWN_TO.forEach((module, others) -> assertThat(used.get(module)).as(module).contains("spec").doesNotContainAnyElementsOf(others));
+        assertThat(used.keySet().stream().filter(module -> used.get(module).contains("bench"))).containsExactly("bench", "cli");
+    }
+
+    @ArchTest
+    static void deprecatedClassesHaveASourceFolderOfTheirOwn(JavaClasses classes) throws IOException {
+        Map<String, Path> sources = sources();
+        Set<String> deprecated = new TreeSet<>();
+        Set<String> inFolder = new TreeSet<>();
+        for (JavaClass type : classes) {
+            if (type.isTopLevelClass() && sources.containsKey(file(type))) {
+                if (type.isAnnotatedWith(Deprecated.class)) {
+                    deprecated.add(type.getName());
+                }
+                if (sources.get(file(type)).getName(4).toString().equals("deprecated")) {
+                    inFolder.add(type.getName());
+                }
+            }
+        }
+        assertThat(inFolder).contains("dev.synod.replay.ClassPool").containsExactlyInAnyOrderElementsOf(deprecated);
+    }
+
+    /** Returns the path of each main source file from the project's root, by the name that {@link #file} gives it. */
+    private static Map<String, Path> sources() throws IOException {
+        Path root = Path.of("../..");
+        Pattern main = Pattern.compile("[^/]+/[^/]+/src/main/(?:java|deprecated)/(.*[.]java)");
+        Map<String, Path> sources = new TreeMap<>();
+        for (String half : List.of("conformance", "impl")) {
+            try (Stream<Path> files = Files.walk(root.resolve(half))) {
+                files.map(root::relativize).forEach(file -> {
+                    Matcher name = main.matcher(file.toString().replace(File.separatorChar, '/'));
+                    if (name.matches()) {
+                        sources.put(name.group(1).replace('/', '.'), file);
+                    }
+                });
+            }
+        }
+        return sources;
+    }
 
     /** What a written proof rests on. The page on structured proofs has the same list. */
     private static final String[] KERNEL = prover("logic", "obligations", "encoding", "temporal", "solver", "kernel");

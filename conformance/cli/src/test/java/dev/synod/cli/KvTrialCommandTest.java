@@ -68,7 +68,7 @@ class KvTrialCommandTest {
 
     /** The others refuse it as long as it takes itself for a new one; then it comes back as one that has lost its ledger. */
     @Test
-    @Tag("deep")
+    @Tag("sweep")
     void aNodeThatLosesItsLedgerIsRefusedAndComesBack() throws IOException {
         assertThat(trial("--nodes 3 --for 3s --seed 1 --nemesis wipe=300ms --clients 2 --keys 2 --pause 20ms")).as(() -> out + err)
                 .isZero();

@@ -2,15 +2,12 @@ package dev.synod.explore.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.explore.RecordedTraces;
 import dev.synod.explore.steps.Conjuncts;
 import dev.synod.explore.steps.StepCheck;
-import dev.synod.replay.Replayer;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -32,11 +29,7 @@ class EveryConjunctTest {
         AlgorithmProvider<?, ?> algorithm = Algorithms.named(name);
         SpecFolders folders = new SpecFolders(List.of(SPECS));
         Path module = folders.module(algorithm.spec());
-        Map<Path, Long> recorded = new LinkedHashMap<>();
-        try (Replayer replayer = Replayer.of(folders)) {
-            RecordedTraces.check(RecordedTraces.folder(Path.of("../../traces"), SPECS, module.getParent()), replayer).stream()
-                    .filter(StepChecks::isFollowed).forEach(outcome -> recorded.put(outcome.trace(), outcome.result().events()));
-        }
+        Map<Path, Long> recorded = EnabledStepsTest.recorded(folders, module);
         StepCheck<?, ?> check = StepChecks.stepCheck(algorithm, module, recorded,
                 StepChecks.compared(algorithm, 1_000, 1, 500, true), 1, true);
         System.out.println(name + ": " + check.conjuncts().summary() + "; " + check.largeNumbers());

@@ -1,0 +1,56 @@
+package dev.synod.explore.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.explore.RecordedTraces;
+import dev.synod.replay.Replayer;
+import dev.synod.replay.source.SpecFolders;
+import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.runtime.Algorithms;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The two checks that the short audit of {@code mvn verify} leaves out, with the defaults of {@code synod audit}. */
+@NullMarked
+@Tag("sweep")
+class EnabledStepsTest {
+    private static final Path SPECS = Path.of("../../specs");
+
+    static List<String> algorithms() {
+        return Algorithms.all().stream().map(AlgorithmProvider::name).toList();
+    }
+
+    /** Returns the recorded traces of a specification, each with the number of its events that are steps. */
+    static Map<Path, Long> recorded(SpecFolders folders, Path module) {
+        Map<Path, Long> recorded = new LinkedHashMap<>();
+        try (Replayer replayer = Replayer.of(folders)) {
+            RecordedTraces.check(RecordedTraces.folder(Path.of("../../traces"), SPECS, module.getParent()), replayer).stream()
+                    .filter(StepChecks::isFollowed).forEach(outcome -> recorded.put(outcome.trace(), outcome.result().events()));
+        }
+        return recorded;
+    }
+
+    @ParameterizedTest
+    @MethodSource("algorithms")
+    void theMachinesEnableTheStepsOfTheSpecificationAndMakeProgress(String name, @TempDir Path failures) {
+        AlgorithmProvider<?, ?> algorithm = Algorithms.named(name);
+        SpecFolders folders = new SpecFolders(List.of(SPECS));
+        Path module = folders.module(algorithm.spec());
+        Findings findings = new Findings();
+
+        StepChecks.enabledSteps(algorithm, module, recorded(folders, module), StepChecks.compared(algorithm, 1_000, 1, 500, false), 1, false,
+                findings);
+        StepChecks.progress(algorithm, 1, false, failures, findings);
+
+        assertThat(findings.explanations()).isEmpty();
+        assertThat(findings.all()).allMatch(finding -> finding.grade() == Grade.GOOD);
+        assertThat(findings.all().get(0).states()).isPositive();
+    }
+}
