@@ -36,7 +36,6 @@
         <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId><version>4.2.22.Final</version></dependency>
         <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><version>52</version></dependency>
         <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-processor</artifactId><version>52</version></dependency>
-        <dependency><groupId>io.vavr</groupId><artifactId>vavr</artifactId><version>0.10.7</version></dependency>
         <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.17</version></dependency>
         <dependency><groupId>net.jqwik</groupId><artifactId>jqwik-api</artifactId><version>1.9.3</version></dependency>
         <dependency><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId><version>1.1.2</version></dependency>

@@ -52,6 +52,7 @@ final class ReplaySettings {
 
     /** Returns the argument by which the events of a trace are partitioned: the chosen one, or that of a history. */
     @Nullable String partition(TraceHeader header) {
-        return by == null && !needsAllBehaviours() && header.source().get("partition") instanceof Value.Str argument ? argument.value() : by;
+        return by == null && !needsAllBehaviours() && header.source().get("partition") instanceof Value.Str argument ? argument.value()
+                : by;
     }
 }

@@ -95,7 +95,8 @@ final class Validation {
             listener.explained(events, session);
         };
         return watchdog.run(() -> mapAndSearch(reader, counting, again), () -> timedOut(reader.name(), reader.header(),
-                Math.max(0, explained.get()), explained.get() < 0 ? "loading the specification" : "the step after event " + explained.get()));
+                Math.max(0, explained.get()), explained.get() < 0 ? "loading the specification" : "the step after event "
+                + explained.get()));
     }
 
     private Outcome mapAndSearch(TraceSource given, ReplayListener listener, @Nullable Supplier<TraceSource> again) {

@@ -170,7 +170,8 @@ final class TraceSection implements AutoCloseable {
 
     /** Returns the command that validates a trace as the report did. */
     private String again(Path file, boolean isGiven, ReplayResult result) {
-        StringBuilder command = new StringBuilder("synod replay " + Words.shell(Words.path(file)) + (isGiven ? options.replayOptions() : ""));
+        StringBuilder command = new StringBuilder("synod replay " + Words.shell(Words.path(file))
+                + (isGiven ? options.replayOptions() : ""));
         library.forEach(entry -> command.append(" --library ").append(Words.shell(entry)));
         new TreeSet<>(options.java()).forEach(module -> command.append(" --allow-java ").append(module));
         return command + (result.exitCode() == 0 && !result.complete() ? " --incomplete" : "");

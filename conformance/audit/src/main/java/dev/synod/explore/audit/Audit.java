@@ -34,12 +34,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Examines an algorithm from end to end: TLC checks its models, its machine is run through many schedules and every
  * trace is replayed, its mutants must be rejected, its recorded traces must get their verdicts, and, if asked, the
  * explorer visits every state of its small model.
  */
+@NullMarked
 public class Audit {
     private final Path specs;
     private final Path traces;
@@ -50,9 +53,9 @@ public class Audit {
     private boolean explored;
     private boolean brief;
     private boolean oneModel;
-    private List<Mutant> mutants;
+    private @Nullable List<Mutant> mutants;
     /** Resources that several examinations share one after the other; null if each has its own. */
-    private Shared shared;
+    private @Nullable Shared shared;
 
     /** The outcome of an examination. */
     public enum Standing {
@@ -92,8 +95,8 @@ public class Audit {
      * @param rate    events a second, or null
      * @param actions the specification's actions taken, {@code 14 of 14}, or null
      */
-    public record Row(String what, String verdict, Standing standing, Long states, Long events, Double rate,
-            String actions) {
+    public record Row(String what, String verdict, Standing standing, @Nullable Long states, @Nullable Long events,
+            @Nullable Double rate, @Nullable String actions) {
 
         private static Row of(Finding f) {
             return new Row(f.what(), f.verdict(), Standing.valueOf(f.grade().name()), f.states(), f.events(), f.rate(), f.actions());
@@ -215,7 +218,8 @@ public class Audit {
         Findings findings = new Findings();
         List<Model> models = ModelChecks.found(folder, oneModel, findings);
         if (!brief) {
-            findings.check("the explorer's model", () -> ExplorerModel.of(algorithm, specs, settings.work(), loaded).ifPresent(models::add));
+            findings.check("the explorer's model", () -> ExplorerModel.of(algorithm, specs, settings.work(),
+                    loaded).ifPresent(models::add));
         }
         Duration modelling = ModelChecks.checked(check(models, listener), findings);
         findings.check("names and properties", () -> ModelChecks.passedOver(Mistakes.passedOver(algorithm, specs), findings));

@@ -43,7 +43,8 @@ final class AuditTable {
     /** Returns the outcome of an examination, with its figures. */
     private static String text(Finding row) {
         return Stream.of(row.verdict(), figure(row.states(), " states"), figure(row.events(), " events"),
-                        row.rate() == null ? "" : figure(Math.round(row.rate()), " a second"), row.actions() == null ? "" : row.actions() + " actions")
+                        row.rate() == null ? "" : figure(Math.round(row.rate()), " a second"), row.actions() == null ? ""
+                        : row.actions() + " actions")
                 .filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
     }
 

@@ -1,6 +1,5 @@
 package dev.synod.explore.audit;
 
-import dev.synod.explore.RecordedTraces.Outcome;
 import dev.synod.explore.mutation.LivenessRecord;
 import dev.synod.replay.StepNames;
 import dev.synod.tlc.UnusableInputException;
@@ -8,6 +7,7 @@ import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.report.ModelStory;
@@ -30,7 +30,8 @@ final class ModelChecks {
             List<Model> all = ModelFinder.models(folder);
             List<Model> chosen = oneModel ? ModelSample.of(all) : all;
             if (chosen.size() < all.size()) {
-                findings.add(new Finding(Words.of(all.size() - chosen.size(), "other model"), "not run: one model was asked for", Grade.NOT_RUN));
+                findings.add(new Finding(Words.of(all.size() - chosen.size(), "other model"), "not run: one model was asked for",
+                        Grade.NOT_RUN));
             }
             return new ArrayList<>(chosen);
         } catch (UnusableInputException e) {
@@ -54,7 +55,8 @@ final class ModelChecks {
                     .map(o -> o.properties().isEmpty() ? o.kind().label() : "violates " + String.join(", ", o.properties()))
                     .orElse(String.join("; ", model.reasons()));
             findings.add(new Finding("model " + model.model().shortName(),
-                    grade == Grade.NOT_RUN ? "not run" : model.verdict().label() + ": " + result + (model.upToDate() ? " (up to date)" : ""),
+                    grade == Grade.NOT_RUN ? "not run" : model.verdict().label() + ": " + result
+                    + (model.upToDate() ? " (up to date)" : ""),
                     grade, model.outcome().map(o -> o.distinct()).orElse(null), null, null, null));
         }
         for (ModelReport failure : report.failures()) {
@@ -62,7 +64,7 @@ final class ModelChecks {
                     "synod check " + failure.model().manifest().map(Words::shell).orElse("") + " --rerun"));
         }
         return Duration.ofMillis(report.models().stream().flatMap(model -> model.outcome().stream())
-                .mapToLong(dev.synod.tlc.check.Outcome::processorMillis).sum());
+                .mapToLong(Outcome::processorMillis).sum());
     }
 
     static void passedOver(List<String> found, Findings findings) {

@@ -36,9 +36,10 @@ final class StepChecks {
         return outcome.asExpected() && Set.of("ok", "diverged").contains(outcome.result().verdict().word());
     }
 
-    /** Returns the runs in whose states steps are compared: some of all schedules, beginning with the last, which is of the largest size. */
+    /** Returns the runs in whose states steps are compared: some of all schedules, beginning with the last and largest. */
     static List<Schedule> compared(AlgorithmProvider<?, ?> algorithm, int schedules, long seed, long steps, boolean explored) {
-        return Stream.concat(Sizes.spread(Sizes.schedules(algorithm, schedules, seed, steps), explored ? MANY_COMPARED : FEW_COMPARED).stream(),
+        return Stream.concat(Sizes.spread(Sizes.schedules(algorithm, schedules, seed, steps), explored ? MANY_COMPARED
+                : FEW_COMPARED).stream(),
                 explored ? Sizes.more(algorithm, seed + schedules, steps).stream() : Stream.empty()).toList();
     }
 
@@ -86,11 +87,13 @@ final class StepChecks {
 
     /** A conjunct that is neither reached nor explained is a gap in the check, and no fault of the code. */
     static void conjuncts(Conjuncts conjuncts, Findings findings) {
-        findings.add(new Finding("conjuncts of guards", (conjuncts.stale().isEmpty() ? "" : "FAILED: stale reasons; ") + conjuncts.summary(),
+        findings.add(new Finding("conjuncts of guards", (conjuncts.stale().isEmpty() ? "" : "FAILED: stale reasons; ")
+                + conjuncts.summary(),
                 Grade.of(conjuncts.stale().isEmpty())));
         findings.explain(conjuncts.stale());
         conjuncts.explained().forEach(conjunct -> findings.add(new Finding("conjunct", "explained: " + conjunct, Grade.GOOD)));
-        conjuncts.open().forEach(conjunct -> findings.add(new Finding("conjunct", "NEITHER REACHED NOR EXPLAINED: " + conjunct, Grade.NOT_RUN)));
+        conjuncts.open().forEach(conjunct -> findings.add(new Finding("conjunct", "NEITHER REACHED NOR EXPLAINED: " + conjunct,
+                Grade.NOT_RUN)));
     }
 
     static void progress(AlgorithmProvider<?, ?> algorithm, long seed, boolean explored, Path failures, Findings findings) {

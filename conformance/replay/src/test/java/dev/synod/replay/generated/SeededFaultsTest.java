@@ -61,7 +61,8 @@ class SeededFaultsTest {
                             + " node, NOTHING, List.of(specification.stuttering()), new ArrayList<>());"
                             + " } else if (false) {"),
             new Bug("a divergence does not mention the times", REPLAY + "LineOrder", "latest == null || verdict.exitCode() != 1", "true"),
-            new Bug("records in a sequence are not partial", READER + "syntax/ValueType", "opened.equals(elements) ? whole", "true ? whole"),
+            new Bug("records in a sequence are not partial", READER + "syntax/ValueType", "opened.equals(elements) ? whole",
+            "true ? whole"),
             new Bug("a pattern skips the faulty line", READER + "mapping/SkipWatch", "for (JsonNode record : records) {",
                     "for (JsonNode record : List.<JsonNode>of()) {"),
             new Bug("a pattern reads 2.5 as 2", READER + "syntax/LogSyntax", "word.cutFrom() != null", "false"),

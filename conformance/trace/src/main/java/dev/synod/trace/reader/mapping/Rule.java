@@ -28,7 +28,8 @@ public record Rule(Condition when, List<Step> steps) {
      * @param ifEnabled whether it did happen unless it was impossible
      * @param here      its place in the mapping
      */
-    public record Step(Condition when, @Nullable String action, boolean stutter, @Nullable Map<String, Place> arguments, Expressions expressions,
+    public record Step(Condition when, @Nullable String action, boolean stutter, @Nullable Map<String, Place> arguments,
+            Expressions expressions,
             boolean optional, boolean ifEnabled, boolean othersOpen, String here) {
 
         static Step of(@Nullable String action, boolean stutter) {

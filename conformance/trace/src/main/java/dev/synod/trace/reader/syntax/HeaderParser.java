@@ -88,8 +88,8 @@ public final class HeaderParser {
                 case "n", "node" -> throw line.error(line.column(), "an event", "the header first",
                         "The first line must be {\"format\":\"" + TraceHeader.FORMAT + "\",\"spec\":...}. " + FOREIGN);
                 default -> throw line.error(line.column(), "the key " + JsonLine.quote(key),
-                        "one of format, spec, constants, null, self, observed, shared, hidden, optional, initial, absent, start, others, skew, "
-                                + "source",
+                        "one of format, spec, constants, null, self, observed, shared, hidden, optional, initial, absent, start, "
+                                + "others, skew, source",
                         format == null ? FOREIGN : "Correct the key; what only people read belongs under source");
             }
         }
@@ -111,7 +111,8 @@ public final class HeaderParser {
     /** Reads the only value that a key may have. */
     private boolean word(String key, String only) throws IOException {
         if (!line.string(key).equals(only)) {
-            throw line.error(line.column(), "another value of " + JsonLine.quote(key), JsonLine.quote(only), "Correct it, or leave the key out");
+            throw line.error(line.column(), "another value of " + JsonLine.quote(key), JsonLine.quote(only),
+                    "Correct it, or leave the key out");
         }
         return true;
     }

@@ -47,7 +47,8 @@ public final class InputLimits {
     public static String problem(JsonProcessingException e) {
         if (!(e instanceof StreamConstraintsException)) {
             // Newer parsers see it themselves in the names of fields.
-            return e.getOriginalMessage().contains("surrogate") ? "half a surrogate pair" : "no JSON (" + words(e.getOriginalMessage()) + ")";
+            return e.getOriginalMessage().contains("surrogate") ? "half a surrogate pair" : "no JSON (" + words(e.getOriginalMessage())
+            + ")";
         }
         String limit = e.getOriginalMessage();
         return limit.contains("nesting depth") ? "brackets nested more than " + NESTING + " deep"
