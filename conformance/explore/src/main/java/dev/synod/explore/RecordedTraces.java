@@ -9,6 +9,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.LocatedJson;
+import dev.synod.trace.json.Nodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -119,7 +120,7 @@ public final class RecordedTraces {
             if (root == null || !root.isObject()) {
                 throw unusable(file, "no object", "{\"TRACE.ndjson\":{\"verdict\":...},...}", "correct the file");
             }
-            root.properties().forEach(e -> expectations.put(e.getKey(), expectation(file, e.getKey(), e.getValue())));
+            Nodes.properties(root).forEach(e -> expectations.put(e.getKey(), expectation(file, e.getKey(), e.getValue())));
         } catch (JsonProcessingException e) {
             throw new UnusableInputException(file + ":" + e.getLocation().getLineNr() + ":" + e.getLocation().getColumnNr(),
                     "no JSON (" + LocatedJson.problem(e) + ")", "an object of expectations", "correct the file");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.OperatingSystemMXBean;
 import dev.synod.files.OutputFile;
+import dev.synod.trace.json.Nodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -102,7 +103,7 @@ public final class Costs {
         }
         Map<String, Long> tests = new TreeMap<>();
         for (Path file : files(folder().resolve("tests"))) {
-            read(file).properties().forEach(entry ->
+            Nodes.properties(read(file)).forEach(entry ->
                     tests.merge(entry.getKey().isEmpty() ? KIT : entry.getKey(), entry.getValue().asLong(), Long::sum));
         }
         List<String> names = new ArrayList<>(audits.keySet());

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.LocatedJson;
+import dev.synod.trace.json.Nodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ public record Explanation(Kind kind, String why) {
         if (root == null || !root.isObject()) {
             throw unusable(file.toString(), "no object");
         }
-        root.properties().forEach(e -> explanations.put(e.getKey(), explanation(file, e.getKey(), e.getValue())));
+        Nodes.properties(root).forEach(e -> explanations.put(e.getKey(), explanation(file, e.getKey(), e.getValue())));
         return explanations;
     }
 

@@ -10,6 +10,7 @@ import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.trace.json.Nodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -67,7 +68,7 @@ public record LivenessRecord(String of, Map<String, String> noticed, List<String
             JsonNode root = JSON.readTree(file.toFile());
             if (root.path("of").isTextual() && root.path("noticed").isObject() && root.path("survives").isArray()) {
                 Map<String, String> noticed = new LinkedHashMap<>();
-                root.get("noticed").properties().forEach(e -> noticed.put(e.getKey(), e.getValue().asText()));
+                Nodes.properties(root.get("noticed")).forEach(e -> noticed.put(e.getKey(), e.getValue().asText()));
                 List<String> survives = new ArrayList<>();
                 root.get("survives").forEach(key -> survives.add(key.asText()));
                 return Optional.of(new LivenessRecord(root.get("of").asText(), noticed, survives));

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.LocatedJson;
 import dev.synod.trace.Printable;
+import dev.synod.trace.json.Nodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ final class ConjunctReasons {
         if (root == null || !root.path("reasons").isObject()) {
             throw unusable(file.toString(), "no object \"reasons\"");
         }
-        root.path("reasons").properties().forEach(entry -> {
+        Nodes.properties(root.path("reasons")).forEach(entry -> {
             if (!entry.getValue().isTextual() || entry.getValue().asText().isBlank()) {
                 throw unusable(file.toString(), "no reason for " + Printable.line(entry.getKey()));
             }

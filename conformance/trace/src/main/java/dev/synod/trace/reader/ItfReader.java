@@ -8,6 +8,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.json.Nodes;
 import dev.synod.trace.reader.mapping.EventMapper;
 import dev.synod.trace.reader.mapping.LoadedMapping;
 import dev.synod.trace.reader.mapping.MappingUse;
@@ -68,7 +69,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
         this.constants = constants;
         this.name = name;
         this.given = given;
-        for (Map.Entry<String, JsonNode> e : root.properties()) {
+        for (Map.Entry<String, JsonNode> e : Nodes.properties(root)) {
             if (!Set.of("#meta", "params", "vars", "states", "loop").contains(e.getKey())) {
                 throw error(1, "the key \"" + e.getKey() + '"', "one of #meta, params, vars, states, loop", "Correct the key");
             }
@@ -194,7 +195,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
             return array;
         }
         ObjectNode object = JsonTrees.NODES.objectNode();
-        json.properties().forEach(e -> object.set(e.getKey(), variants(e.getValue())));
+        Nodes.properties(json).forEach(e -> object.set(e.getKey(), variants(e.getValue())));
         return json.isObject() ? object : json;
     }
 
@@ -209,7 +210,7 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
                 throw error(number, "a state without " + variable, "a value for each of vars", "Write the file again");
             }
         }
-        for (Map.Entry<String, JsonNode> e : copy.properties()) {
+        for (Map.Entry<String, JsonNode> e : Nodes.properties(copy)) {
             if (!declared.contains(e.getKey()) && !params.contains(e.getKey())) {
                 throw error(number, "a value of " + e.getKey(), "only variables that vars lists", "List it under vars");
             }

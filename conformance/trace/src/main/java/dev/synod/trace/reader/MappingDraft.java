@@ -5,6 +5,7 @@ import static dev.synod.trace.reader.mapping.DraftText.quoted;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.json.Nodes;
 import dev.synod.trace.reader.SpecShape.Kind;
 import dev.synod.trace.reader.SpecShape.Parameter;
 import dev.synod.trace.reader.SpecShape.Shape;
@@ -59,7 +60,7 @@ public final class MappingDraft {
         this.spec = spec;
         this.events = log.records;
         text.entry("format", quoted(Mapping.FORMAT), null);
-        log.syntax.properties().forEach(e -> text.entry(e.getKey(), e.getValue().toString(),
+        Nodes.properties(log.syntax).forEach(e -> text.entry(e.getKey(), e.getValue().toString(),
                 e.getKey().equals("pattern") ? "the last three words of a line; name the groups that your lines have" : null));
         if (!spec.constants().isEmpty()) {
             text.todo("give the constants " + String.join(", ", spec.constants()) + " by --cfg or under \"constants\"");
@@ -238,7 +239,7 @@ public final class MappingDraft {
     private @Nullable String type(JsonPointer field, @Nullable Kind kind) {
         List<JsonNode> values = log.values(field);
         if (values.stream().allMatch(JsonNode::isArray)) {
-            List<JsonNode> elements = values.stream().flatMap(JsonNode::valueStream).toList();
+            List<JsonNode> elements = values.stream().flatMap(Nodes::values).toList();
             String element = areModelValues(elements) ? "MODEL" : "Any";
             return kind == Kind.SET ? "Set(" + element + ")" : element.equals("Any") ? null : "Seq(MODEL)";
         }
@@ -266,8 +267,8 @@ public final class MappingDraft {
     private Use use(JsonPointer field, Shape shape) {
         List<JsonNode> values = log.values(field);
         if (shape.function() && shape.kind() != Kind.RECORD && values.stream().allMatch(value -> value.isObject()
-                && value.valueStream().allMatch(entry -> fits(entry, shape.kind())))
-                && values.stream().map(value -> value.properties().stream().map(Map.Entry::getKey).toList()).flatMap(List::stream)
+                && Nodes.values(value).allMatch(entry -> fits(entry, shape.kind())))
+                && values.stream().map(value -> Nodes.properties(value).stream().map(Map.Entry::getKey).toList()).flatMap(List::stream)
                         .allMatch(key -> node == null || log.words(node).contains(key))) {
             return Use.WHOLE_FUNCTION;
         } else if (shape.function() && node == null) {
@@ -314,7 +315,7 @@ public final class MappingDraft {
         }
         String type = type(match.field(), match.shape().kind());
         if (use == Use.WHOLE_FUNCTION) {
-            List<String> keys = log.values(match.field()).get(0).properties().stream().map(Map.Entry::getKey).toList();
+            List<String> keys = Nodes.properties(log.values(match.field()).get(0)).stream().map(Map.Entry::getKey).toList();
             type = (spec.modelValues().containsAll(keys) ? "MODEL" : keys.stream().allMatch(key -> key.matches("\\d+")) ? "Int" : "Str")
                     + (match.shape().kind() == Kind.SET ? " -> Set(Any)" : " -> Any");
         }

@@ -6,6 +6,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.ValueJson;
+import dev.synod.trace.json.Nodes;
 import dev.synod.trace.reader.syntax.Mismatch;
 import dev.synod.trace.reader.syntax.TlaLiterals;
 import dev.synod.trace.reader.syntax.ValueType;
@@ -41,7 +42,7 @@ final class ShiVizCalls extends ForwardingTrace {
             }
             Map<String, Value> args = new LinkedHashMap<>();
             if (call.group(2) != null && !call.group(2).isBlank()) {
-                for (Map.Entry<String, JsonNode> e : TlaLiterals.equations(call.group(2)).properties()) {
+                for (Map.Entry<String, JsonNode> e : Nodes.properties(TlaLiterals.equations(call.group(2)))) {
                     args.put(e.getKey(), ValueType.Any.ANY.read(e.getValue()));
                 }
             }

@@ -3,7 +3,6 @@ package dev.synod.trace.reader;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import dev.synod.trace.TraceEnding;
 import dev.synod.trace.TraceEvent;
@@ -11,6 +10,7 @@ import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.ValueJson;
+import dev.synod.trace.json.LimitedJson;
 import dev.synod.trace.reader.merging.CausalOrder;
 import dev.synod.trace.reader.syntax.EventParser;
 import dev.synod.trace.reader.syntax.HeaderParser;
@@ -45,7 +45,7 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
     /** The longest line that is read, in bytes. */
     public static final int MAX_LINE = Lines.MAX_LINE;
 
-    private static final JsonFactory JSON = JsonFactory.builder().streamReadConstraints(InputLimits.JSON).build();
+    private static final JsonFactory JSON = InputLimits.json(JsonFactory.builder());
 
     private final Lines lines;
     private final String name;
@@ -274,9 +274,10 @@ public final class TraceReader implements TraceSource, dev.synod.trace.TraceRead
                         "Write one JSON object a line");
             }
             return result;
-        } catch (StreamConstraintsException e) {
-            throw error(column(e), InputLimits.problem(e), "no more than that", "Look at the line, or record less in it");
         } catch (JsonProcessingException e) {
+            if (LimitedJson.isExceeded(e)) {
+                throw error(column(e), InputLimits.problem(e), "no more than that", "Look at the line, or record less in it");
+            }
             if (isTruncated()) {
                 throw new CutShort();
             }

@@ -11,6 +11,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.Value.Operation;
+import dev.synod.trace.json.Nodes;
 import dev.synod.trace.reader.mapping.MappingKeys.LoggedAs;
 import dev.synod.trace.reader.mapping.MappingKeys.Variable;
 import dev.synod.trace.reader.mapping.Rule.Step;
@@ -222,7 +223,7 @@ public final class EventMapper {
                 clock.put(nodes.get(i), entry(found.get(i), place, line));
             }
         } else if (found.isObject()) {
-            found.properties().forEach(e -> clock.put(e.getKey(), entry(e.getValue(), place, line)));
+            Nodes.properties(found).forEach(e -> clock.put(e.getKey(), entry(e.getValue(), place, line)));
         } else {
             throw error(line, place, found.toString(), nodes == null ? "a vector clock, {\"node\":count,...}"
                     : "an array of " + nodes.size() + " counts, or an object, as vector clock");
@@ -279,7 +280,7 @@ public final class EventMapper {
         JsonNode op = json.path("op");
         JsonNode path = json.path("path");
         JsonNode args = json.path("args");
-        for (Map.Entry<String, JsonNode> e : json.properties()) {
+        for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
             if (!List.of("op", "path", "args").contains(e.getKey())) {
                 throw new Mismatch("the key \"" + e.getKey() + "\" of an update", "op, path and args");
             }
@@ -341,7 +342,7 @@ public final class EventMapper {
                     + "is one");
         }
         ObjectNode changed = initially.deepCopy();
-        for (Map.Entry<String, JsonNode> e : args.get(0).properties()) {
+        for (Map.Entry<String, JsonNode> e : Nodes.properties(args.get(0))) {
             if (changed.has(e.getKey())) {
                 changed.set(e.getKey(), e.getValue());
             }

@@ -7,6 +7,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.json.Nodes;
 import dev.synod.trace.reader.mapping.MappingKeys.LoggedAs;
 import dev.synod.trace.reader.mapping.MappingKeys.Places;
 import dev.synod.trace.reader.mapping.MappingKeys.Variable;
@@ -63,11 +64,11 @@ public final class LoadedMapping {
         MappingKeys keys = new MappingKeys(new MappingText(name));
         keys.states = true;
         for (String variable : variables) {
-            JsonPointer at = JsonPointer.empty().appendProperty(variable);
+            JsonPointer at = Nodes.below(JsonPointer.empty(), variable);
             keys.variables.add(new Variable(variable, Places.everywhere(new Place(at, null, ValueType.Any.ANY, false)),
                     ValueType.Any.ANY, LoggedAs.VALUE, null));
         }
-        keys.ignore = ignored.stream().map(JsonPointer.empty()::appendProperty).toList();
+        keys.ignore = ignored.stream().map(key -> Nodes.below(JsonPointer.empty(), key)).toList();
         return new LoadedMapping(keys);
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.HeaderOptions;
 import dev.synod.trace.Value;
+import dev.synod.trace.json.Nodes;
 import dev.synod.trace.reader.syntax.JsonTrees;
 import dev.synod.trace.reader.syntax.LogSyntax;
 import dev.synod.trace.reader.syntax.ValueType;
@@ -320,7 +321,7 @@ public final class MappingKeys {
             };
             ValueType type = text.type(v, here, ValueType.Any.ANY);
             Places places = v.has("actions") ? byAction(v, here, (place, at) -> changed(place, at, type))
-                    : Places.everywhere(new Place(states && !v.has("at") ? JsonPointer.empty().appendProperty(e.getKey())
+                    : Places.everywhere(new Place(states && !v.has("at") ? Nodes.below(JsonPointer.empty(), e.getKey())
                             : text.pointer(v.path("at"), e.getValue().isTextual() ? here : here + "/at"), null, type, !states));
             if (v.has("initially") && loggedAs != LoggedAs.UPDATES) {
                 unusedInitially.add(e.getKey());
@@ -361,7 +362,7 @@ public final class MappingKeys {
                     + "\"actions\": {\"Action\": \"/pointer\", \"*\": \"/pointer\"}", "Say one of them");
         }
         Map<String, Place> places = new LinkedHashMap<>();
-        for (Map.Entry<String, JsonNode> e : actions.properties()) {
+        for (Map.Entry<String, JsonNode> e : Nodes.properties(actions)) {
             places.put(e.getKey(), place.apply(e.getValue(), here + "/actions/" + e.getKey()));
         }
         return new Places(places);

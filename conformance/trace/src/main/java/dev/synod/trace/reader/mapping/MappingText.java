@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
+import dev.synod.trace.json.Nodes;
 import dev.synod.trace.reader.syntax.InputLimits;
 import dev.synod.trace.reader.syntax.Mismatch;
 import dev.synod.trace.reader.syntax.NamedGroups;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class MappingText {
     /** Strict JSON, within the limits of a trace. */
-    static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder().streamReadConstraints(InputLimits.JSON).build())
+    static final JsonMapper JSON = JsonMapper.builder(InputLimits.json(JsonFactory.builder()))
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
@@ -87,7 +88,7 @@ public final class MappingText {
         if (!json.isObject()) {
             throw wrong(here, json, "an object with " + String.join(", ", known));
         }
-        for (Map.Entry<String, JsonNode> e : json.properties()) {
+        for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
             if (!Arrays.asList(known).contains(e.getKey())) {
                 throw error(here + "/" + e.getKey(), "the key \"" + e.getKey() + '"', "one of " + String.join(", ", known),
                         "Correct the key");
@@ -100,7 +101,7 @@ public final class MappingText {
         if (!json.isMissingNode() && !json.isObject()) {
             throw wrong(here, json, expected);
         }
-        return json.properties();
+        return Nodes.properties(json);
     }
 
     String text(JsonNode json, String here, String key, @Nullable String unless) {

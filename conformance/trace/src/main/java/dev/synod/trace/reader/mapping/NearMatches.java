@@ -2,6 +2,7 @@ package dev.synod.trace.reader.mapping;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.json.Nodes;
 import dev.synod.trace.reader.syntax.LogSyntax;
 import dev.synod.trace.reader.syntax.Mismatch;
 import dev.synod.trace.reader.syntax.NamedGroups;
@@ -32,7 +33,7 @@ final class NearMatches {
      */
     NearMatches(NamedGroups pattern, JsonPointer at, List<JsonPointer> kinds) {
         this.at = at;
-        List<String> keys = pattern.names().stream().filter(name -> kinds.contains(at.appendProperty(name))).toList();
+        List<String> keys = pattern.names().stream().filter(name -> kinds.contains(Nodes.below(at, name))).toList();
         try {
             for (int i = keys.size() - 1; i >= 0; i--) {
                 patterns.add(pattern.loosened(keys.get(i), name -> false));

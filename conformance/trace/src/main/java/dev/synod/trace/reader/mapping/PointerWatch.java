@@ -2,6 +2,7 @@ package dev.synod.trace.reader.mapping;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.json.Nodes;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -95,8 +96,8 @@ final class PointerWatch {
         } else if (!here.matches() && !found.contains(here) && areSimilar(name, here.last().getMatchingProperty())) {
             return here;
         }
-        for (Map.Entry<String, JsonNode> field : node.properties()) {
-            JsonPointer below = similar(name, here.appendProperty(field.getKey()), field.getValue());
+        for (Map.Entry<String, JsonNode> field : Nodes.properties(node)) {
+            JsonPointer below = similar(name, Nodes.below(here, field.getKey()), field.getValue());
             if (below != null) {
                 return below;
             }

@@ -2,6 +2,7 @@ package dev.synod.trace.reader.mapping;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.json.Nodes;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -34,7 +35,7 @@ final class ReadPlaces {
         } else if (node.isValueNode()) {
             return JsonPointer.empty();
         }
-        for (Map.Entry<String, JsonNode> e : node.properties()) {
+        for (Map.Entry<String, JsonNode> e : Nodes.properties(node)) {
             JsonPointer unused = unused(e.getKey(), e.getValue());
             if (unused != null) {
                 return unused;
@@ -52,6 +53,6 @@ final class ReadPlaces {
     private @Nullable JsonPointer unused(String key, JsonNode node) {
         ReadPlaces next = below.get(key);
         JsonPointer rest = next == null ? JsonPointer.empty() : next.unused(node);
-        return rest == null ? null : JsonPointer.empty().appendProperty(key).append(rest);
+        return rest == null ? null : Nodes.below(JsonPointer.empty(), key).append(rest);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.synod.trace.json.Nodes;
 import dev.synod.trace.reader.syntax.ValueType;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -30,7 +31,7 @@ final class RuleKeys {
         if (json.isArray() && !json.isEmpty()) {
             return Condition.all(text.each(json, here, this::condition));
         } else if (json.isObject() && !json.isEmpty() && json.fieldNames().next().startsWith("/")) {
-            return Condition.all(json.properties().stream().map(e -> Condition.oneOf(text.pointer(new TextNode(e.getKey()), here),
+            return Condition.all(Nodes.properties(json).stream().map(e -> Condition.oneOf(text.pointer(new TextNode(e.getKey()), here),
                     e.getValue().isArray() ? values(e.getValue(), here) : List.of(e.getValue()))).toList());
         } else if (json.size() == 1 && json.has("not")) {
             return condition(json.get("not"), here + "/not").negated();

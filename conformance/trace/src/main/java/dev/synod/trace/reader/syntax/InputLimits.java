@@ -1,10 +1,12 @@
 package dev.synod.trace.reader.syntax;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.TSFBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.json.LimitedJson;
+import dev.synod.trace.json.Nodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -33,10 +35,12 @@ public final class InputLimits {
     /** The largest file that is read as a whole, such as one in the Informal Trace Format, in bytes. */
     public static final int WHOLE_FILE = 256 << 20;
 
-    public static final StreamReadConstraints JSON = StreamReadConstraints.builder().maxNestingDepth(NESTING)
-            .maxNumberLength(DIGITS).build();
-
     private InputLimits() {
+    }
+
+    /** Finishes a factory of parsers that keep these limits. */
+    public static JsonFactory json(TSFBuilder<?, ?> builder) {
+        return LimitedJson.factory(builder, NESTING, DIGITS);
     }
 
     /**
@@ -45,7 +49,7 @@ public final class InputLimits {
      * @return a sentence's part, behind "found"
      */
     public static String problem(JsonProcessingException e) {
-        if (!(e instanceof StreamConstraintsException)) {
+        if (!LimitedJson.isExceeded(e)) {
             // Newer parsers see it themselves in the names of fields.
             return e.getOriginalMessage().contains("surrogate") ? "half a surrogate pair" : "no JSON (" + words(e.getOriginalMessage())
             + ")";
@@ -146,7 +150,7 @@ public final class InputLimits {
         if (json.isTextual()) {
             return hasHalfPair(json.textValue());
         }
-        for (Map.Entry<String, JsonNode> e : json.properties()) {
+        for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
             if (hasHalfPair(e.getKey()) || hasHalfPair(e.getValue())) {
                 return true;
             }

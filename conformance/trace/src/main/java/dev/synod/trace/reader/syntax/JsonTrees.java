@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonTrees {
     public static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    private static final JsonFactory JSON = JsonFactory.builder().streamReadConstraints(InputLimits.JSON)
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
+    private static final JsonFactory JSON = InputLimits.json(JsonFactory.builder().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS));
     /** Beyond this a floating-point number may have lost digits of the integer that it stands for. */
     private static final BigDecimal EXACT = BigDecimal.valueOf(1L << 53);
 

@@ -2,12 +2,13 @@ package dev.synod.trace.reader.syntax;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.json.LimitedJson;
+import dev.synod.trace.json.Nodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -100,7 +101,7 @@ public final class LineRecords implements Records {
         }
         JsonNode record = body(rest.substring(start));
         if (match != null && record instanceof ObjectNode object) {
-            for (Map.Entry<String, JsonNode> field : match.fields().properties()) {
+            for (Map.Entry<String, JsonNode> field : Nodes.properties(match.fields())) {
                 if (object.replace(field.getKey(), field.getValue()) != null) {
                     throw new Mismatch("the field " + field.getKey() + " both in the prefix and after it", "another name of the group");
                 }
@@ -140,9 +141,10 @@ public final class LineRecords implements Records {
     private @Nullable JsonNode json(byte[] text, int start, int length) {
         try {
             return JsonTrees.read(text, start, length, repeated::add);
-        } catch (StreamConstraintsException e) {
-            throw error(0, InputLimits.problem(e), "no more than that", "Look at the line, or log less in it");
         } catch (JsonProcessingException e) {
+            if (LimitedJson.isExceeded(e)) {
+                throw error(0, InputLimits.problem(e), "no more than that", "Look at the line, or log less in it");
+            }
             cutShort = !lines.ended && TruncatedLine.is(text, start, length);
             if (cutShort) {
                 return null;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.json.Nodes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -93,10 +94,11 @@ public final class LogSample {
     }
 
     private void parseEmbeddedJson() {
-        List<LogSyntax.Embedded> embedded = records.stream().flatMap(record -> record.properties().stream())
+        List<LogSyntax.Embedded> embedded = records.stream().flatMap(record -> Nodes.properties(record).stream())
                 .filter(e -> e.getValue().asText().startsWith("{\"") && !e.getKey().equals("clock")).map(Map.Entry::getKey).distinct()
-                .map(key -> new LogSyntax.Embedded(JsonPointer.empty().appendProperty(key), "json", null)).toList();
-        embedded.forEach(field -> syntax.withObjectProperty("parse").put(field.at().toString(), "json"));
+                .map(key -> new LogSyntax.Embedded(Nodes.below(JsonPointer.empty(), key), "json", null)).toList();
+        embedded.forEach(field -> (syntax.get("parse") instanceof ObjectNode parse ? parse : syntax.putObject("parse"))
+                .put(field.at().toString(), "json"));
         LogSyntax parser = new LogSyntax("ndjson", null, false, null, false, null, embedded, Set.of());
         records.removeIf(record -> {
             try {
@@ -113,7 +115,7 @@ public final class LogSample {
             fields.computeIfAbsent(at, pointer -> new ArrayList<>()).add(value instanceof BareWord word ? word.guessed() : value);
         }
         if (at.matches() || isGroup(value)) {
-            value.properties().forEach(e -> collect(at.appendProperty(e.getKey()), e.getValue()));
+            Nodes.properties(value).forEach(e -> collect(Nodes.below(at, e.getKey()), e.getValue()));
         }
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.trace.json.Nodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
@@ -110,8 +111,8 @@ public record LogSyntax(String log, @Nullable NamedGroups pattern, boolean prefi
     }
 
     private void requireWholeWords(JsonNode groups, JsonPointer at) throws Mismatch {
-        for (Map.Entry<String, JsonNode> group : groups.properties()) {
-            if (group.getValue() instanceof BareWord word && word.cutFrom() != null && reads(at.appendProperty(group.getKey()))) {
+        for (Map.Entry<String, JsonNode> group : Nodes.properties(groups)) {
+            if (group.getValue() instanceof BareWord word && word.cutFrom() != null && reads(Nodes.below(at, group.getKey()))) {
                 throw new Mismatch(word.cutFrom() + ", of which the group " + group.getKey() + " takes only " + word.textValue(),
                         "a pattern that reads whole numbers and words");
             }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.synod.trace.json.Nodes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
@@ -52,7 +53,7 @@ final class Logfmt {
             }
             JsonNode earlier = pairs.replace(key, value);
             if (earlier != null && !earlier.equals(value)) {
-                repeated.accept(JsonPointer.empty().appendProperty(key));
+                repeated.accept(Nodes.below(JsonPointer.empty(), key));
             }
             at = end;
         }

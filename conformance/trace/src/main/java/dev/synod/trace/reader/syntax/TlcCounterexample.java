@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.json.Nodes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +105,7 @@ public final class TlcCounterexample {
             throw new TraceFormatException(name, 1, 0, "no state", "a behaviour", "Name a file with a counterexample");
         }
         ArrayNode variables = root.putArray("vars");
-        root.path("states").path(0).properties().stream().map(Map.Entry::getKey).filter(key -> !key.equals("#meta"))
+        Nodes.properties(root.path("states").path(0)).stream().map(Map.Entry::getKey).filter(key -> !key.equals("#meta"))
                 .forEach(variables::add);
         return root;
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 /** Recognises a last line whose writer crashed. Only such a line may be left out: any other may hold whole events. */
 @NullMarked
 public final class TruncatedLine {
-    private static final JsonFactory JSON = JsonFactory.builder().streamReadConstraints(InputLimits.JSON).build();
+    private static final JsonFactory JSON = InputLimits.json(JsonFactory.builder());
 
     private TruncatedLine() {}
 

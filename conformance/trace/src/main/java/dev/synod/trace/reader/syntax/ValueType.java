@@ -3,6 +3,7 @@ package dev.synod.trace.reader.syntax;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.Value;
 import dev.synod.trace.Value.Operation;
+import dev.synod.trace.json.Nodes;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -257,7 +258,7 @@ public sealed interface ValueType {
                 throw mismatch(json, "an object with the fields of a record");
             }
             Map<String, Value> values = new LinkedHashMap<>();
-            for (Map.Entry<String, JsonNode> e : json.properties()) {
+            for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
                 values.put(e.getKey(), field(e.getKey()).read(e.getValue()));
             }
             return new Value.Rec(values);
@@ -303,7 +304,7 @@ public sealed interface ValueType {
             if (!json.isObject()) {
                 throw mismatch(json, "an object whose keys are a function's arguments");
             }
-            for (Map.Entry<String, JsonNode> e : json.properties()) {
+            for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
                 entries.add(new Value.Entry(from.key(e.getKey()), to.read(e.getValue())));
             }
             return new Value.Fun(entries);
@@ -359,7 +360,7 @@ public sealed interface ValueType {
                 return special(first, json);
             }
             Map<String, Value> fields = new LinkedHashMap<>();
-            for (Map.Entry<String, JsonNode> e : json.properties()) {
+            for (Map.Entry<String, JsonNode> e : Nodes.properties(json)) {
                 if (e.getKey().startsWith("#")) {
                     throw new Mismatch("the key \"" + e.getKey() + "\" among a record's fields", "a field's name");
                 }
