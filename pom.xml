@@ -290,6 +290,16 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.4.0</version>
+        <executions>
+          <execution>
+            <id>sources</id>
+            <goals><goal>jar-no-fork</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.6.0</version>
@@ -369,7 +379,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- What a release has besides: the sources and the documentation of each jar. -->
+      <!-- What a release has besides: the documentation of each jar. -->
       <id>release</id>
       <build>
         <plugins>
@@ -387,16 +397,6 @@
                     </evaluateBeanshell>
                   </rules>
                 </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <goals><goal>jar-no-fork</goal></goals>
               </execution>
             </executions>
           </plugin>

@@ -36,6 +36,7 @@
     <!-- What the tests of a project that `synod new` made are compiled against. -->
     <dependency><groupId>dev.synod</groupId><artifactId>synod-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
   </dependencies>
@@ -91,6 +92,51 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <!-- The versions that users' builds may impose, for OtherBuildsTest. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.8.1</version>
+        <executions>
+          <execution>
+            <id>other-versions</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <skip>${tests.skipCompile}</skip>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.13.0</version>
+                  <outputDirectory>${project.build.directory}/other-versions/oldest</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.13.0</version>
+                  <outputDirectory>${project.build.directory}/other-versions/oldest</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.13.0</version>
+                  <outputDirectory>${project.build.directory}/other-versions/oldest</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>1.8.2</version>
+                  <outputDirectory>${project.build.directory}/other-versions/oldest</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>6.1.3</version>
+                  <outputDirectory>${project.build.directory}/other-versions/newest</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>3.1.8</version>
+                  <outputDirectory>${project.build.directory}/other-versions/newest</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.1.8</version>
+                  <outputDirectory>${project.build.directory}/other-versions/newest</outputDirectory>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- The commit for `synod -V`; sources without their history are built all the same. -->
         <groupId>io.github.git-commit-id</groupId>

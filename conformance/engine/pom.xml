@@ -14,7 +14,6 @@
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-spec</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-tlc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-trace</artifactId></dependency>
     <!-- Reads the classes of users' Java operators before any of them is loaded. -->

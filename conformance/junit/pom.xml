@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-explorer</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-engine</artifactId></dependency>
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
     <!-- Whoever tests brings an engine: Jupiter, jqwik, or both. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik-api</artifactId><scope>provided</scope></dependency>
@@ -24,4 +25,75 @@
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <!-- One jar for the module path, on which the separate jars cannot be, because released packages span several of them. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>module</id>
+            <phase>package</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <shadedArtifactAttached>true</shadedArtifactAttached>
+              <shadedClassifierName>all</shadedClassifierName>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <excludes><exclude>dev.synod:synod-trace</exclude></excludes>
+              </artifactSet>
+              <relocations>
+                <relocation><pattern>com.fasterxml.jackson</pattern><shadedPattern>dev.synod.shaded.jackson</shadedPattern></relocation>
+                <relocation><pattern>org.objectweb.asm</pattern><shadedPattern>dev.synod.shaded.asm</shadedPattern></relocation>
+                <relocation><pattern>org.tukaani.xz</pattern><shadedPattern>dev.synod.shaded.xz</shadedPattern></relocation>
+                <relocation><pattern>io.airlift.compress</pattern><shadedPattern>dev.synod.shaded.aircompressor</shadedPattern></relocation>
+                <relocation><pattern>us.bpsm.edn</pattern><shadedPattern>dev.synod.shaded.edn</shadedPattern></relocation>
+                <relocation>
+                  <!-- The deprecated readers, whose package belongs to the module dev.synod.trace. -->
+                  <pattern>dev.synod.trace</pattern>
+                  <shadedPattern>dev.synod.shaded.trace</shadedPattern>
+                  <includes>
+                    <include>dev.synod.trace.CausalMerge*</include>
+                    <include>dev.synod.trace.GrowingFile*</include>
+                    <include>dev.synod.trace.ItfReader*</include>
+                    <include>dev.synod.trace.Mapping*</include>
+                    <include>dev.synod.trace.TraceReader*</include>
+                    <include>dev.synod.trace.TraceSource*</include>
+                  </includes>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                  <file>${project.basedir}/../../LICENSE</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
+                  <addHeader>false</addHeader>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <manifestEntries>
+                    <Automatic-Module-Name>dev.synod.junit</Automatic-Module-Name>
+                  </manifestEntries>
+                </transformer>
+              </transformers>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>module-info.class</exclude>
+                    <exclude>META-INF/versions/**</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/maven/**</exclude>
+                    <exclude>**/package-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

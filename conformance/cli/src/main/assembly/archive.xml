@@ -47,6 +47,11 @@
       <destName>synod-agent.jar</destName>
     </file>
     <file>
+      <source>../junit/target/synod-junit-${project.version}-all.jar</source>
+      <outputDirectory>lib</outputDirectory>
+      <destName>synod-junit.jar</destName>
+    </file>
+    <file>
       <source>../../impl/trace/target/synod-trace-${project.version}.jar</source>
       <outputDirectory>lib</outputDirectory>
       <destName>synod-trace.jar</destName>

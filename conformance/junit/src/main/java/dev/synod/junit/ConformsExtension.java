@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,20 +49,20 @@ final class ConformsExtension implements ParameterResolver, AfterEachCallback {
         boolean failed = context.getExecutionException().isPresent();
         if (recorder == null) {
             if (!failed && AnnotationSupport.isAnnotated(context.getTestMethod(), Conforms.class)) {
-                throw nothingRecorded("does not ask for a TraceRecorder", "Declare a parameter of type TraceRecorder and record a trace "
+                throw nothingRecorded(context, "does not ask for a TraceRecorder", "Declare a parameter of type TraceRecorder and record a trace "
                         + "with it");
             }
             return;
         }
         recorder.close();
         if (recorder.files().isEmpty() && !failed) {
-            throw nothingRecorded("records no trace with its TraceRecorder", "A program that writes its own log has to write it to the "
+            throw nothingRecorded(context, "records no trace with its TraceRecorder", "A program that writes its own log has to write it to the "
                     + "file that recorder.file() returns; record() and tracer() record other traces. Use one of them");
         }
         Conforms conforms = AnnotationSupport.findAnnotation(context.getTestMethod(), Conforms.class)
                 .or(() -> AnnotationSupport.findAnnotation(context.getTestClass(), Conforms.class))
-                .or(() -> context.getEnclosingTestClasses().stream()
-                        .flatMap(c -> AnnotationSupport.findAnnotation(c, Conforms.class).stream()).findFirst())
+                .or(() -> Stream.iterate(context, Objects::nonNull, inner -> inner.getParent().orElse(null))
+                        .flatMap(outer -> outer.getTestClass().stream()).flatMap(c -> AnnotationSupport.findAnnotation(c, Conforms.class).stream()).findFirst())
                 .orElseThrow();
         TraceReplay replay = replay(conforms, context);
         TakenActions taken = taken(conforms, replay, context);
@@ -90,7 +91,7 @@ final class ConformsExtension implements ParameterResolver, AfterEachCallback {
             taken.close();
         }
         if (!stories.isEmpty()) {
-            throw Failures.of(String.join(System.lineSeparator() + System.lineSeparator(), stories));
+            throw Failures.of(String.join(System.lineSeparator() + System.lineSeparator(), stories), context);
         }
     }
 
@@ -104,10 +105,10 @@ final class ConformsExtension implements ParameterResolver, AfterEachCallback {
      */
     private static TakenActions taken(Conforms conforms, TraceReplay replay, ExtensionContext context) {
         if (!isOneOfSeveral(context)) {
-            return new TakenActions(conforms.unseen(), replay);
+            return new TakenActions(conforms.unseen(), replay, message -> Failures.of(message, context));
         }
         return context.getParent().orElseThrow().getStore(OURS).getOrComputeIfAbsent(TakenActions.class,
-                key -> new TakenActions(conforms.unseen(), replay), TakenActions.class);
+                key -> new TakenActions(conforms.unseen(), replay, message -> Failures.of(message, context)), TakenActions.class);
     }
 
     /** Returns whether this is an invocation of a parameterized or a repeated test. */
@@ -115,9 +116,9 @@ final class ConformsExtension implements ParameterResolver, AfterEachCallback {
         return context.getParent().flatMap(ExtensionContext::getTestMethod).isPresent();
     }
 
-    private static AssertionFailedError nothingRecorded(String what, String remedy) {
+    private static AssertionFailedError nothingRecorded(ExtensionContext context, String what, String remedy) {
         return Failures.of("The test " + what + ", so there is nothing to validate. " + remedy
-                + ", or remove @Conforms.");
+                + ", or remove @Conforms.", context);
     }
 
     /**

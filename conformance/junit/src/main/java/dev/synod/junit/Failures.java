@@ -1,5 +1,8 @@
 package dev.synod.junit;
 
+import dev.synod.junit.support.BuildTool;
+import dev.synod.junit.support.FailureFrames;
+import java.lang.reflect.Method;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 
@@ -9,17 +12,18 @@ final class Failures {
     private Failures() {
     }
 
-    /** Returns a failure whose message is the whole story, without a stack trace. */
+    /** Returns a failure that points at the specification's line, and at the code that called Synod. */
     static AssertionFailedError of(String story) {
-        AssertionFailedError failure = new AssertionFailedError(story);
-        failure.setStackTrace(new StackTraceElement[0]);
-        return failure;
+        return FailureFrames.failure(story, null);
+    }
+
+    /** Returns a failure that points at the specification's line, and at a test or its class. */
+    static AssertionFailedError of(String story, ExtensionContext context) {
+        return FailureFrames.in(of(story), context.getRequiredTestClass(), context.getTestMethod().orElse(null));
     }
 
     /** Returns the command that runs a test, or a class of tests, again. */
     static String again(ExtensionContext context) {
-        String type = context.getRequiredTestClass().getName();
-        return "mvn test -Dtest=" + type.substring(type.lastIndexOf('.') + 1)
-                + context.getTestMethod().map(m -> "#" + m.getName()).orElse("");
+        return BuildTool.current().command(context.getRequiredTestClass(), context.getTestMethod().map(Method::getName).orElse(null));
     }
 }

@@ -55,7 +55,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
             }
         }
         if (!stories.isEmpty()) {
-            throw Failures.of(String.join(System.lineSeparator(), stories));
+            throw Failures.of(String.join(System.lineSeparator(), stories), context);
         } else if (run == 0) {
             throw new TestAbortedException(String.join(System.lineSeparator(), skipped));
         }
@@ -138,7 +138,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
             if (report.verdict() == ModelVerdict.SKIPPED) {
                 throw new TestAbortedException(ModelCheckExtension.skipped(report));
             } else if (report.verdict() != ModelVerdict.AS_EXPECTED) {
-                throw Failures.of(String.join(System.lineSeparator(), ModelStory.lines(report, Failures.again(context))));
+                throw Failures.of(String.join(System.lineSeparator(), ModelStory.lines(report, Failures.again(context))), context);
             }
         }
 

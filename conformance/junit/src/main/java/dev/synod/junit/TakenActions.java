@@ -11,19 +11,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.AssertionFailedError;
 
 /**
  * Collects the actions of the specification that a test's traces took, over all of its invocations. A program that does nothing
  * leaves traces that conform: every event of which is allowed, since there is none of the wrong kind. So each action must occur.
  */
-final class TakenActions implements AutoCloseable {
+@SuppressWarnings("deprecation") // Before 5.13, JUnit closes only a CloseableResource.
+final class TakenActions implements AutoCloseable, ExtensionContext.Store.CloseableResource {
 
     /** Stands for all actions: none of them need occur. */
     private static final String ANY = "*";
 
     private final Set<String> unseen;
     private final TraceReplay replay;
+    private final Function<String, AssertionFailedError> failures;
     /** How often each action occurred. Two specifications may have actions of one name. */
     private final Map<Action, Long> times = new LinkedHashMap<>();
     private final List<ReplayResult> results = new ArrayList<>();
@@ -33,7 +38,8 @@ final class TakenActions implements AutoCloseable {
     private record Action(String spec, String name) {}
 
     /** Creates a collector that expects all actions except the given ones. */
-    TakenActions(String[] unseen, TraceReplay replay) {
+    TakenActions(String[] unseen, TraceReplay replay, Function<String, AssertionFailedError> failures) {
+        this.failures = failures;
         this.replay = replay;
         this.unseen = new TreeSet<>(Arrays.asList(unseen));
     }
@@ -68,13 +74,13 @@ final class TakenActions implements AutoCloseable {
         }
         List<String> lacking = replay.lacking(results);
         if (!lacking.isEmpty()) {
-            throw Failures.of("Every step is allowed, but the traces together fail a check:" + System.lineSeparator()
+            throw failures.apply("Every step is allowed, but the traces together fail a check:" + System.lineSeparator()
                     + String.join(System.lineSeparator(), lacking));
         }
         Set<String> names = times.keySet().stream().map(Action::name).collect(Collectors.toCollection(LinkedHashSet::new));
         List<String> unknown = unseen.stream().filter(name -> !name.equals(ANY) && !names.contains(name)).toList();
         if (!unknown.isEmpty()) {
-            throw Failures.of("@Conforms lists under unseen an action that the specification does not have: "
+            throw failures.apply("@Conforms lists under unseen an action that the specification does not have: "
                     + String.join(", ", unknown) + ". Its actions are " + String.join(", ", names) + ".");
         }
         Set<Action> never = times.entrySet().stream().filter(e -> e.getValue() == 0).map(Map.Entry::getKey)
@@ -82,7 +88,7 @@ final class TakenActions implements AutoCloseable {
         Set<String> missing = never.stream().map(Action::name).collect(Collectors.toCollection(TreeSet::new));
         if (!missing.isEmpty() && !unseen.contains(ANY)) {
             boolean several = times.keySet().stream().map(Action::spec).distinct().count() > 1;
-            throw Failures.of("Every step is allowed, but " + never.size() + " of " + times.size() + " actions never occurred: "
+            throw failures.apply("Every step is allowed, but " + never.size() + " of " + times.size() + " actions never occurred: "
                     + never.stream().map(action -> action.name() + (several ? " of " + action.spec() : "")).sorted()
                             .collect(Collectors.joining(", ")) + "." + System.lineSeparator() + skipped()
                     + "A program that does nothing would pass. Run it longer, with more seeds or other faults; or name what "

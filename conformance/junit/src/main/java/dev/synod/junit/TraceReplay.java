@@ -1,5 +1,6 @@
 package dev.synod.junit;
 
+import dev.synod.junit.support.BuildTool;
 import dev.synod.replay.OptionStyle;
 import dev.synod.replay.ReplayExamination;
 import dev.synod.replay.ReplayExamination.Wanted;
@@ -41,7 +42,7 @@ public final class TraceReplay implements AutoCloseable {
     /** The system property, or the configuration parameter of JUnit's, that names the folder for traces. */
     public static final String FOLDER = "synod.traces";
 
-    private static final Path DEFAULT_FOLDER = Path.of("target", "synod", "traces");
+    private static final Path DEFAULT_FOLDER = BuildTool.current().output().resolve("traces");
 
     private final ReplayRunner runner;
     private final TraceFormats formats;
@@ -159,7 +160,7 @@ public final class TraceReplay implements AutoCloseable {
         return configuration.apply(FOLDER).map(Path::of).orElse(DEFAULT_FOLDER);
     }
 
-    /** Returns the folder for traces: {@code target/synod/traces}, unless the system property {@link #FOLDER} names another. */
+    /** Returns the folder for traces: {@code synod/traces} in the build directory, unless the system property {@link #FOLDER} is set. */
     public static Path traces() {
         return traces(name -> Optional.ofNullable(System.getProperty(name)));
     }

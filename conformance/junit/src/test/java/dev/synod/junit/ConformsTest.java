@@ -158,7 +158,7 @@ class ConformsTest {
     @Test
     void actionsOfTwoSpecificationsAreTwo() {
         try (TraceReplay replay = new TraceReplay()) {
-            TakenActions taken = new TakenActions(new String[0], replay);
+            TakenActions taken = new TakenActions(new String[0], replay, Failures::of);
             taken.add(replayed(HEADER, Map.of("Tick", 1L, "Hear", 0L)));
             taken.add(replayed(TraceHeader.of("other/Clock"), Map.of("Tick", 0L, "Hear", 1L)));
 

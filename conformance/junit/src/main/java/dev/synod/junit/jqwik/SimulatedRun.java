@@ -3,6 +3,8 @@ package dev.synod.junit.jqwik;
 import dev.synod.explore.Schedule;
 import dev.synod.files.OutputFile;
 import dev.synod.junit.TraceReplay;
+import dev.synod.junit.support.BuildTool;
+import dev.synod.junit.support.FailureFrames;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
@@ -72,7 +74,7 @@ public final class SimulatedRun {
         Optional<String> failure = replay().failure(file, false, test().orElse(null));
         if (failure.isPresent()) {
             keepOnly(file);
-            throw new AssertionFailedError(failure.get() + System.lineSeparator() + "  run       " + command(file));
+            throw FailureFrames.failure(failure.get() + System.lineSeparator() + "  run       " + command(file), null);
         }
         return result;
     }
@@ -137,10 +139,7 @@ public final class SimulatedRun {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(frames -> frames
                 .filter(SimulatedRun::isProperty)
                 .findFirst()
-                .map(frame -> {
-                    String name = frame.getDeclaringClass().getName();
-                    return "mvn test -Dtest=" + name.substring(name.lastIndexOf('.') + 1) + "#" + frame.getMethodName();
-                }));
+                .map(frame -> BuildTool.current().command(frame.getDeclaringClass(), frame.getMethodName())));
     }
 
     private static boolean isProperty(StackFrame frame) {

@@ -8,9 +8,11 @@ import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
 import dev.synod.junit.model.Transitions.Action;
 import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.UnusableInputException;
 import java.lang.reflect.Method;
@@ -21,6 +23,8 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -38,30 +42,44 @@ final class DrivenModel {
     final Set<String> actions = new LinkedHashSet<>();
 
     private final Engine engine;
+    private final Map<String, Position> positions = new HashMap<>();
     private final Map<String, Expr> functions = new HashMap<>();
 
-    DrivenModel(Model model, Class<? extends ModelDriver> type, List<String> skip, List<String> hidden, String nullIs) {
+    DrivenModel(Model model, Class<? extends ModelDriver> type, DriverSource source, Converters converters, List<String> skip,
+            List<String> hidden, String nullIs) {
         engine = model.engine();
         if (model.behaviour().next().isEmpty()) {
             throw new UnusableInputException(name(), "a configuration without a behaviour", "SPECIFICATION, or INIT and NEXT", "add it");
         }
+        model.behaviour().initial().stream().map(item -> Objects.<Expr>requireNonNullElse(body(item.expr()), item.expr()).position())
+                .filter(position -> position.line() > 0).findFirst().ifPresent(position -> positions.put(Call.INIT, position));
         ModelEvaluator evaluator = new ModelEvaluator(model);
         evaluator.falseAssumption().ifPresent(position -> {
             throw new UnusableInputException(position.toString(), "a false assumption", "constants that satisfy it",
                     "correct the configuration");
         });
-        values = new JavaValues(nullIs.isEmpty() ? null : evaluator.value(function(nullIs, "nullIs"), engine.unknown()));
-        driver = new DriverType(type, values);
+        values = new JavaValues(nullIs.isEmpty() ? null : evaluator.value(function(nullIs, "nullIs"), engine.unknown()),
+                converters, engine.atoms());
+        driver = new DriverType(type, source, values);
         transitions = new Transitions(model, bind(model, skip, hidden),
-                Arrays.stream(driver.constructor().getParameters())
-                        .map(parameter -> function(parameter.getAnnotation(From.class).value(), driver.name() + ", @From")).toList());
+                source.names().stream().map(name -> function(name, driver.name() + ", @From")).toList());
         if (transitions.enabled(List.of(), true).isEmpty()) {
             throw new UnusableInputException(name(), "no initial state", "at least one", "correct the initial predicate or the constants");
         }
     }
 
+    private @Nullable Expr body(Expr name) {
+        Definition definition = engine.definition(name);
+        return definition == null ? null : definition.body();
+    }
+
     String name() {
         return engine.spec().name();
+    }
+
+    /** Returns where the action of a call is defined, or the initial predicate for the call that creates the driver. */
+    Optional<Position> position(Call call) {
+        return Optional.ofNullable(positions.get(call.action()));
     }
 
     /** Returns the value of a variable or a definition. */
@@ -93,10 +111,11 @@ final class DrivenModel {
             } else if (skip.contains(name) || hidden.contains(name)) {
                 unused.remove(name);
                 if (hidden.contains(name)) {
-                    bound.add(new Action(path, true, List.of(), null));
+                    bound.add(new Action(path, true, List.of(), null, null));
                 }
             } else if (driver.method(name).isPresent()) {
                 actions.add(name);
+                positions.putIfAbsent(name, plan.disjunct().body().position());
                 bound.add(bind(path, driver.method(name).orElseThrow()));
             } else if (!onlyStutters(path)) {
                 missing.add(name + (path.parameters().isEmpty() ? ""
@@ -109,7 +128,7 @@ final class DrivenModel {
         } else if (!missing.isEmpty() || actions.isEmpty()) {
             throw new UnusableInputException(driver.name(), "no method for " + (missing.isEmpty() ? "any action"
                     : String.join(", ", missing)), "one for each action of " + name(),
-                    "add a method with the action's name, or list the action in skip or hidden");
+                    driver.remedy(missing));
         }
         return bound;
     }
@@ -146,7 +165,9 @@ final class DrivenModel {
             From from = parameter.getAnnotation(From.class);
             arguments.add(from == null ? Exprs.name(path.parameters().get(position++)) : argument(path, from.value(), where + ", @From"));
         }
-        return new Action(path, false, arguments, returns ? Exprs.name(path.parameters().get(position)) : null);
+        Symbol result = returns ? path.parameters().get(position) : null;
+        return result == null ? new Action(path, false, arguments, null, null)
+                : new Action(path, false, arguments, Exprs.name(result), OpenResult.of(path, arguments, result));
     }
 
     private boolean resolves(ActionPath path, List<String> names) {

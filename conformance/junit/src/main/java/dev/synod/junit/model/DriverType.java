@@ -2,12 +2,12 @@ package dev.synod.junit.model;
 
 import dev.synod.engine.value.Value;
 import dev.synod.tlc.UnusableInputException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Executable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,28 +23,31 @@ import org.junit.platform.commons.support.ReflectionSupport;
 final class DriverType {
     private final Class<? extends ModelDriver> type;
     private final JavaValues values;
-    private final Constructor<?> constructor;
+    private final DriverSource source;
     private final Map<String, Optional<Method>> methods = new HashMap<>();
 
-    DriverType(Class<? extends ModelDriver> type, JavaValues values) {
+    DriverType(Class<? extends ModelDriver> type, DriverSource source, JavaValues values) {
         this.type = type;
         this.values = values;
-        List<Constructor<?>> all = Arrays.stream(type.getDeclaredConstructors()).filter(each -> !each.isSynthetic()).toList();
-        if (all.size() != 1 || Modifier.isAbstract(type.getModifiers())
-                || !Arrays.stream(all.get(0).getParameters()).allMatch(parameter -> parameter.isAnnotationPresent(From.class))) {
-            throw new UnusableInputException(name(), "a class that cannot be instantiated",
-                    "a top-level or static class with one constructor", "annotate each parameter of the constructor with @From");
-        }
-        constructor = all.get(0);
-        constructor.setAccessible(true);
+        this.source = source;
     }
 
     String name() {
         return type.getSimpleName();
     }
 
-    Constructor<?> constructor() {
-        return constructor;
+    /** Returns the weight that the user has given an action. */
+    Optional<Double> weight(String action) {
+        return method(action).map(method -> method.getAnnotation(Weight.class)).map(Weight::value);
+    }
+
+    /** Returns what to do about actions without a method. */
+    String remedy(Collection<String> actions) {
+        if (actions.contains("Close") && AutoCloseable.class.isAssignableFrom(type)) {
+            return "close() of an AutoCloseable driver ends a run and is not an action; name the action's method Close";
+        }
+        return actions.contains("State") ? "state() reports the state and is not an action; name the action's method State"
+                : "add a method with the action's name, or list the action in skip or hidden";
     }
 
     /** Returns the method for an action, if there is one. */
@@ -60,7 +63,14 @@ final class DriverType {
             throw new UnusableInputException(name(), found.size() + " methods for the action " + action, "one",
                     "rename the others, or make them private");
         }
-        found.forEach(method -> method.setAccessible(true));
+        for (Method method : found) {
+            Weight weight = method.getAnnotation(Weight.class);
+            if (weight != null && !(weight.value() > 0 && Double.isFinite(weight.value()))) {
+                throw new UnusableInputException(name() + "." + method.getName(), "the weight " + weight.value(), "a positive number",
+                        "correct it, or list the action in skip");
+            }
+            method.setAccessible(true);
+        }
         return found.stream().findFirst();
     }
 
@@ -75,8 +85,14 @@ final class DriverType {
 
     ModelDriver create(Call call) throws InvocationTargetException {
         try {
-            return type.cast(constructor.newInstance(arguments(constructor, call)));
-        } catch (InstantiationException | IllegalAccessException e) {
+            Object driver = source.creator().create(Arrays.asList(arguments(source.types(), call)));
+            if (!type.isInstance(driver)) {
+                throw new UnusableInputException(name(), "that the factory returns " + driver, "a new " + name(), "correct the factory");
+            }
+            return type.cast(driver);
+        } catch (InvocationTargetException e) {
+            throw e;
+        } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
@@ -84,21 +100,22 @@ final class DriverType {
     @Nullable Object invoke(ModelDriver driver, Call call) throws InvocationTargetException {
         Method method = method(call.action()).orElseThrow();
         try {
-            return method.invoke(driver, arguments(method, call));
+            return method.invoke(driver, arguments(List.of(method.getGenericParameterTypes()), call));
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    private @Nullable Object[] arguments(Executable executable, Call call) {
+    private @Nullable Object[] arguments(List<Type> types, Call call) {
         List<Value> given = call.arguments();
         @Nullable Object[] arguments = new Object[given.size()];
         for (int i = 0; i < arguments.length; i++) {
             try {
-                arguments[i] = values.convert(given.get(i), executable.getGenericParameterTypes()[i]);
+                arguments[i] = values.convert(given.get(i), types.get(i));
             } catch (IllegalArgumentException e) {
                 throw new UnusableInputException(name() + ", argument " + (i + 1) + " of " + call,
-                        "that " + Objects.requireNonNull(e.getMessage()), "a type that can hold the value", "change the parameter's type");
+                        "that " + Objects.requireNonNull(e.getMessage()), "a type that can hold the value",
+                        "change the parameter's type, or add a method with @FromSpec");
             }
         }
         return arguments;

@@ -86,10 +86,12 @@ final class Execution implements AutoCloseable {
             return fail(thrown.getClass().getName(), List.of("threw     " + thrown), thrown);
         }
         try {
-            return compare(model.transitions.outcomes(states, call), result, observed);
+            Object returned = result;
+            return compare(model.transitions.outcomes(states, call, () -> model.values.value(returned)), result, observed);
         } catch (IllegalArgumentException e) {
             throw new UnusableInputException(model.driver.name() + ", after " + call, "that " + e.getMessage(),
-                    "integers, booleans, strings, enums, records, collections, arrays or maps", "convert the value in the driver");
+                    "integers, booleans, strings, enums, records, collections, arrays or maps",
+                    "convert the value in the driver, or add a method with @ToSpec");
         }
     }
 
@@ -106,8 +108,9 @@ final class Execution implements AutoCloseable {
         List<State> returned = outcomes.stream()
                 .filter(outcome -> outcome.result() == null || model.values.matches(outcome.result(), result)).map(Outcome::state).toList();
         if (returned.isEmpty()) {
-            return differs("returned  " + JavaValues.show(result),
-                    outcomes.stream().map(outcome -> ValueText.brief(Objects.requireNonNull(outcome.result()))));
+            return differs("returned  " + model.values.show(result), Stream.concat(
+                    outcomes.stream().map(outcome -> ValueText.brief(Objects.requireNonNull(outcome.result()))),
+                    states.stream().allMatch(model.transitions::isExact) ? Stream.empty() : Stream.of("any other that the action allows")));
         }
         Set<State> possible = model.transitions.withHiddenSteps(returned);
         Set<String> names = new TreeSet<>(observed.keySet());
@@ -115,7 +118,7 @@ final class Execution implements AutoCloseable {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         if (states.isEmpty()) {
             names.removeIf(name -> possible.stream().allMatch(state -> agrees(name, state, observed)));
-            return differs("observed  " + names.stream().map(name -> name + " = " + JavaValues.show(observed.get(name)))
+            return differs("observed  " + names.stream().map(name -> name + " = " + model.values.show(observed.get(name)))
                     .collect(Collectors.joining(", ")), possible.stream().map(state -> show(names, state)));
         }
         String violation = null;

@@ -1,6 +1,8 @@
 package dev.synod.junit.model;
 
+import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
@@ -9,12 +11,13 @@ import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import dev.synod.junit.model.Converters.Converter;
+import dev.synod.junit.model.RecordType.Fields;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,17 +37,36 @@ import org.jspecify.annotations.Nullable;
 /** Converts specification values to Java objects, and compares the two. A failed conversion throws IllegalArgumentException. */
 @NullMarked
 final class JavaValues {
+    final Converters converters;
     private final @Nullable Value nil;
+    private final Atoms atoms;
 
     /** Takes the value that null stands for, if there is one. */
-    JavaValues(@Nullable Value nil) {
+    JavaValues(@Nullable Value nil, Converters converters, Atoms atoms) {
         this.nil = nil;
+        this.converters = converters;
+        this.atoms = atoms;
     }
 
     /** Returns a new object of a declared type. */
     @Nullable Object convert(Value value, Type type) {
-        Class<?> declared = type instanceof ParameterizedType generic ? (Class<?>) generic.getRawType()
+        Converter converter = value.equals(nil) ? null : converters.making(erased(type)).orElse(null);
+        if (converter == null) {
+            return builtIn(value, type);
+        }
+        return converter.apply(builtIn(value, converter.method().getGenericParameterTypes()[0]));
+    }
+
+    private static Class<?> erased(Type type) {
+        if (type instanceof WildcardType wildcard) {
+            return erased(wildcard.getUpperBounds()[0]);
+        }
+        return type instanceof ParameterizedType generic ? (Class<?>) generic.getRawType()
                 : type instanceof Class<?> plain ? plain : Object.class;
+    }
+
+    private @Nullable Object builtIn(Value value, Type type) {
+        Class<?> declared = erased(type);
         Class<?> target = MethodType.methodType(declared).wrap().returnType();
         if (target == Optional.class) {
             return Optional.ofNullable(convert(value, argument(type, 0)));
@@ -70,6 +92,9 @@ final class JavaValues {
     }
 
     private static Type argument(Type type, int index) {
+        if (type instanceof WildcardType wildcard) {
+            return argument(wildcard.getUpperBounds()[0], index);
+        }
         return type instanceof ParameterizedType generic && index < generic.getActualTypeArguments().length
                 ? generic.getActualTypeArguments()[index] : Object.class;
     }
@@ -118,8 +143,9 @@ final class JavaValues {
     }
 
     private Object function(FunctionValue function, Class<?> target, Type type) {
-        if (target.isRecord()) {
-            return record(function, target);
+        Optional<RecordType> shape = RecordType.of(target);
+        if (shape.isPresent()) {
+            return record(function, shape.get());
         } else if (function instanceof TupleValue tuple && !Map.class.isAssignableFrom(target)) {
             return elements(Arrays.asList(tuple.values()), target, type, false);
         }
@@ -131,37 +157,64 @@ final class JavaValues {
     }
 
     /** Takes the components from a tuple by position, or from a record by name. */
-    private Object record(FunctionValue function, Class<?> target) {
-        RecordComponent[] components = target.getRecordComponents();
-        @Nullable Object[] arguments = new Object[components.length];
-        for (int i = 0; i < components.length; i++) {
-            String name = components[i].getName();
+    private Object record(FunctionValue function, RecordType shape) {
+        Class<?> target = shape.type();
+        List<RecordType.Component> components = shape.components();
+        @Nullable Object[] arguments = new Object[components.size()];
+        for (int i = 0; i < components.size(); i++) {
+            String name = components.get(i).name();
             Value key = function instanceof TupleValue ? IntValue.of(i + 1L)
-                    : Order.sorted(function.keys()).stream().filter(field -> matches(field, name)).findFirst().orElse(null);
+                    : Order.sorted(function.keys()).stream().filter(field -> isNamed(field, name)).findFirst().orElse(null);
             Value field = key == null ? null : function.get(key);
             if (field == null) {
                 throw new IllegalArgumentException(ValueText.brief(function) + " has no value for " + target.getSimpleName() + "." + name);
             }
-            arguments[i] = convert(field, components[i].getGenericType());
+            arguments[i] = convert(field, components.get(i).type());
         }
         try {
-            Constructor<?> canonical = target.getDeclaredConstructor(
-                    Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
-            canonical.setAccessible(true);
-            return canonical.newInstance(arguments);
+            return shape.create(arguments);
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(target.getSimpleName() + " rejects " + ValueText.brief(function) + ": " + e.getCause(), e);
         }
+    }
+
+    private static boolean isNamed(Value key, String name) {
+        return key instanceof Atom atom && atom.text().equals(name);
+    }
+
+    /** Returns the value for an object. Strings and enum constants become strings. */
+    Value value(@Nullable Object given) {
+        Object object = plain(given);
+        if (object == null) {
+            return requireNil();
+        } else if (object instanceof Boolean truth) {
+            return BoolValue.of(truth);
+        } else if (object instanceof Number number) {
+            return number instanceof BigInteger big ? IntValue.of(big) : IntValue.of(number.longValue());
+        } else if (object instanceof Collection<?> elements) {
+            List<Value> items = elements.stream().map(this::value).toList();
+            return elements instanceof Set ? ArraySet.of(items) : TupleValue.of(items);
+        } else if (object instanceof Fields || object instanceof Map) {
+            Map<Value, Value> entries = new LinkedHashMap<>();
+            (object instanceof Fields fields ? fields.values() : (Map<?, ?>) object)
+                    .forEach((key, image) -> entries.put(value(key), value(image)));
+            return FunctionValue.of(entries);
+        }
+        return atoms.string(object instanceof Enum<?> constant ? constant.name() : object.toString());
+    }
+
+    private Value requireNil() {
+        if (nil == null) {
+            throw new IllegalArgumentException("null has no value in the specification; name one with nullIs");
+        }
+        return nil;
     }
 
     /** Returns whether an object represents a value. A string represents a string or the model value with that name. */
     boolean matches(Value value, @Nullable Object given) {
         Object object = plain(given);
         if (object == null) {
-            if (nil == null) {
-                throw new IllegalArgumentException("null has no value in the specification; name one with nullIs");
-            }
-            return nil.equals(value);
+            return requireNil().equals(value);
         } else if (object instanceof Boolean truth) {
             return value instanceof BoolValue bool && bool.value() == truth;
         } else if (object instanceof Number number) {
@@ -170,10 +223,11 @@ final class JavaValues {
             return value instanceof Atom atom && names(constant, atom.text());
         } else if (object instanceof String text) {
             return value instanceof Atom atom && atom.text().equals(text);
+        } else if (object instanceof Fields fields) {
+            return value instanceof TupleValue tuple ? inOrder(tuple, fields.values().values()) : matches(value, fields.values());
         } else if (object instanceof Map<?, ?> map) {
-            return value instanceof FunctionValue function && (function instanceof TupleValue tuple && given instanceof Record
-                    ? inOrder(tuple, map.values()) : paired(function.keys(), map.entrySet(),
-                            (key, entry) -> matches(key, entry.getKey()) && matches(function.apply(key), entry.getValue())));
+            return value instanceof FunctionValue function && paired(function.keys(), map.entrySet(),
+                    (key, entry) -> matches(key, entry.getKey()) && matches(function.apply(key), entry.getValue()));
         }
         Collection<?> elements = (Collection<?>) object;
         return value instanceof SetValue set ? set.isEnumerable() && paired(set, elements, this::matches)
@@ -200,26 +254,28 @@ final class JavaValues {
     }
 
     /** Returns an object in TLA+ notation. */
-    static String show(@Nullable Object given) {
+    String show(@Nullable Object given) {
         Object object = plain(given);
-        if (object instanceof Map<?, ?> map && !map.isEmpty()) {
-            return given instanceof Record
-                    ? map.entrySet().stream().map(e -> e.getKey() + " |-> " + show(e.getValue()))
-                            .collect(Collectors.joining(", ", "[", "]"))
-                    : map.entrySet().stream().map(e -> show(e.getKey()) + " :> " + show(e.getValue())).sorted()
-                            .collect(Collectors.joining(" @@ ", "(", ")"));
+        if (object instanceof Fields fields) {
+            return fields.values().entrySet().stream().map(e -> e.getKey() + " |-> " + show(e.getValue()))
+                    .collect(Collectors.joining(", ", "[", "]"));
+        } else if (object instanceof Map<?, ?> map && !map.isEmpty()) {
+            return map.entrySet().stream().map(e -> show(e.getKey()) + " :> " + show(e.getValue())).sorted()
+                    .collect(Collectors.joining(" @@ ", "(", ")"));
         } else if (object instanceof Set<?> set) {
-            return set.stream().map(JavaValues::show).sorted().collect(Collectors.joining(", ", "{", "}"));
+            return set.stream().map(this::show).sorted().collect(Collectors.joining(", ", "{", "}"));
         } else if (object instanceof Collection<?> list) {
-            return list.stream().map(JavaValues::show).collect(Collectors.joining(", ", "<<", ">>"));
+            return list.stream().map(this::show).collect(Collectors.joining(", ", "<<", ">>"));
         } else if (object instanceof Boolean truth) {
             return truth ? "TRUE" : "FALSE";
         }
         return object instanceof Map ? "<<>>" : object instanceof String ? "\"" + object + "\"" : String.valueOf(object);
     }
 
-    /** Reduces the outermost layer of an object to null, a boolean, an integer, an enum constant, a string, a map or a collection. */
-    private static @Nullable Object plain(@Nullable Object object) {
+    /** Reduces the outermost layer of an object to null, a boolean, an integer, an enum constant, a string, fields, a map or a collection. */
+    private @Nullable Object plain(@Nullable Object given) {
+        Converter converter = converters.reading(given).orElse(null);
+        Object object = converter == null ? given : converter.apply(given);
         if (object == null || object instanceof Boolean || object instanceof Integer || object instanceof Long || object instanceof Short
                 || object instanceof Byte || object instanceof BigInteger || object instanceof Enum || object instanceof Map
                 || object instanceof Collection) {
@@ -230,18 +286,8 @@ final class JavaValues {
             return plain(optional.orElse(null));
         } else if (object.getClass().isArray()) {
             return IntStream.range(0, Array.getLength(object)).mapToObj(i -> Array.get(object, i)).toList();
-        } else if (object instanceof Record) {
-            Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-            for (RecordComponent component : object.getClass().getRecordComponents()) {
-                try {
-                    component.getAccessor().setAccessible(true);
-                    fields.put(component.getName(), component.getAccessor().invoke(object));
-                } catch (ReflectiveOperationException e) {
-                    throw new IllegalArgumentException(component + " cannot be read: " + e.getCause(), e);
-                }
-            }
-            return fields;
         }
-        throw new IllegalArgumentException("a " + object.getClass().getName() + " has no value in a specification");
+        return RecordType.of(object.getClass()).map(shape -> shape.read(object))
+                .orElseThrow(() -> new IllegalArgumentException("a " + object.getClass().getName() + " has no value in a specification"));
     }
 }

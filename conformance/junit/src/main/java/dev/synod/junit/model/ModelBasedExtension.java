@@ -1,11 +1,14 @@
 package dev.synod.junit.model;
 
+import dev.synod.junit.support.FailureFrames;
+import dev.synod.tlc.UnusableInputException;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.AssertionFailedError;
 
 /** Runs a {@link ModelBasedTest} as part of the test method, so that a timeout applies to it. */
 @NullMarked
@@ -20,16 +23,24 @@ final class ModelBasedExtension implements InvocationInterceptor {
         ModelTest test = ModelTest.of(options.spec(), options.driver()).cfg(options.cfg()).library(options.library())
                 .skip(options.skip()).hidden(options.hidden()).nullIs(options.nullIs());
         ModelTest.Summary summary;
-        if (options.everyTransition()) {
-            summary = test.everyTransition();
-        } else if (options.counterexample().isEmpty()) {
-            summary = test.walks(options.walks(), options.steps(),
-                    context.getConfigurationParameter("synod.seed", Long::valueOf).orElse(options.seed()));
-        } else {
-            summary = test.counterexample(options.counterexample());
+        try {
+            summary = run(test.testInstance(context.getRequiredTestInstances().getAllInstances().toArray()).factory(options.factory()),
+                    options, context);
+        } catch (AssertionFailedError | UnusableInputException e) {
+            throw FailureFrames.in(e, method.getTargetClass(), method.getExecutable());
         }
         // Surefire does not show report entries.
         System.out.println(summary);
         invocation.proceed();
+    }
+
+    private static ModelTest.Summary run(ModelTest test, ModelBasedTest options, ExtensionContext context) {
+        if (options.everyTransition()) {
+            return test.everyTransition();
+        } else if (options.counterexample().isEmpty()) {
+            return test.walks(options.walks(), options.steps(),
+                    context.getConfigurationParameter("synod.seed", Long::valueOf).orElse(options.seed()));
+        }
+        return test.counterexample(options.counterexample());
     }
 }

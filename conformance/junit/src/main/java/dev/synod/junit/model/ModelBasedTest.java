@@ -31,6 +31,9 @@ public @interface ModelBasedTest {
     /** The driver. */
     Class<? extends ModelDriver> driver();
 
+    /** The method of the test class that creates each run's driver; by default the driver's constructor does. */
+    String factory() default "";
+
     /** The TLC configuration; by default the one with the module's name. */
     String cfg() default "";
 

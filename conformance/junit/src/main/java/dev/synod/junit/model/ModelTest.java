@@ -4,11 +4,13 @@ import dev.synod.engine.State;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
+import dev.synod.junit.support.FailureFrames;
 import dev.synod.runtime.system.Chance;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +42,8 @@ public final class ModelTest {
     private final Class<? extends ModelDriver> driver;
     /** The options by the names of their methods, from which a failure's test is printed. */
     private final Map<String, List<String>> options;
+    private final List<Object> instances;
+    private final @Nullable Supplier<? extends ModelDriver> supplier;
     private @Nullable DrivenModel model;
 
     /**
@@ -54,15 +58,18 @@ public final class ModelTest {
         }
     }
 
-    private ModelTest(String spec, Class<? extends ModelDriver> driver, Map<String, List<String>> options) {
+    private ModelTest(String spec, Class<? extends ModelDriver> driver, Map<String, List<String>> options, List<Object> instances,
+            @Nullable Supplier<? extends ModelDriver> supplier) {
         this.spec = spec;
         this.driver = driver;
         this.options = options;
+        this.instances = instances;
+        this.supplier = supplier;
     }
 
     /** Returns a test of a driver against a module. All paths are relative to the working directory or to a directory above it. */
     public static ModelTest of(String spec, Class<? extends ModelDriver> driver) {
-        return new ModelTest(spec, driver, Map.of());
+        return new ModelTest(spec, driver, Map.of(), List.of(), null);
     }
 
     /** Returns this test with a TLC configuration other than the one with the module's name. */
@@ -90,11 +97,29 @@ public final class ModelTest {
         return with("nullIs", name);
     }
 
+    /**
+     * Returns this test with the object that has the factory and converter methods, and that a driver of an inner class belongs to. For
+     * a nested test, pass the enclosing instances first.
+     */
+    public ModelTest testInstance(Object... tests) {
+        return new ModelTest(spec, driver, options, List.of(tests), supplier);
+    }
+
+    /** Returns this test with the name of the test instance's method that creates each run's driver. Its parameters have {@link From}. */
+    public ModelTest factory(String method) {
+        return new ModelTest(spec, driver, options, instances, null).with("factory", method);
+    }
+
+    /** Returns this test with a function that creates each run's driver. */
+    public ModelTest factory(Supplier<? extends ModelDriver> factory) {
+        return new ModelTest(spec, driver, with("factory").options, instances, factory);
+    }
+
     private ModelTest with(String option, String... values) {
         Map<String, List<String>> changed = new LinkedHashMap<>(options);
         changed.put(option, Arrays.stream(values).filter(value -> !value.isEmpty()).toList());
         changed.values().removeIf(List::isEmpty);
-        return new ModelTest(spec, driver, changed);
+        return new ModelTest(spec, driver, changed, instances, supplier);
     }
 
     private List<String> option(String name) {
@@ -109,11 +134,8 @@ public final class ModelTest {
         return evaluating(() -> {
             Tally tally = new Tally();
             for (int walk = 1; walk <= walks; walk++) {
-                RandomCalls random = new RandomCalls(new Chance(seed).split("walk " + walk));
-                tally.run("walk " + walk + " of seed " + seed, true, run -> {
-                    List<Call> enabled = run.calls().size() > steps ? List.of() : run.enabled(true);
-                    return enabled.isEmpty() ? null : random.among(enabled);
-                });
+                RandomCalls random = new RandomCalls(model(), new Chance(seed).split("walk " + walk));
+                tally.run("walk " + walk + " of seed " + seed, true, run -> run.calls().size() > steps ? null : random.next(run.states()));
             }
             return tally.complete("seed " + seed);
         });
@@ -181,15 +203,14 @@ public final class ModelTest {
     public Behaviour behaviour(int steps, long seed) {
         return evaluating(() -> {
             Chance chance = new Chance(seed);
-            RandomCalls random = new RandomCalls(chance);
+            RandomCalls random = new RandomCalls(model(), chance);
             Transitions transitions = model().transitions;
             List<Call> calls = new ArrayList<>();
             List<State> state = List.of();
-            for (List<Call> enabled = transitions.enabled(state, true); !enabled.isEmpty() && calls.size() <= steps;
-                    enabled = transitions.enabled(state, true)) {
-                calls.add(random.among(enabled));
+            for (Call call = random.next(state); call != null && calls.size() <= steps; call = random.next(state)) {
+                calls.add(call);
                 List<State> outcomes = List.copyOf(transitions.withHiddenSteps(
-                        transitions.outcomes(state, calls.get(calls.size() - 1)).stream().map(Transitions.Outcome::state).toList()));
+                        transitions.outcomes(state, call).stream().map(Transitions.Outcome::state).toList()));
                 state = List.of(outcomes.get(chance.below(outcomes.size())));
             }
             return new Behaviour(calls);
@@ -284,13 +305,20 @@ public final class ModelTest {
         List<String> lines = new ArrayList<>(List.of(title() + ": failed at call " + (failure.calls().size() - 1) + ", "
                 + failure.calls().get(failure.calls().size() - 1)));
         failure.details().forEach(line -> lines.add("  " + line));
+        model().position(failure.calls().get(failure.calls().size() - 1)).ifPresent(position -> lines.add("  at        " + position));
         lines.addAll(List.of("  found by  " + origin, "", "@Test", "void reproducesTheFailure() {",
-                "    ModelTest.of(" + literals(List.of(spec)) + ", " + driver.getSimpleName() + ".class)" + options.entrySet().stream()
+                "    ModelTest.of(" + literals(List.of(spec)) + ", " + driver.getSimpleName() + ".class)" + creation()
+                        + options.entrySet().stream()
                         .map(option -> "." + option.getKey() + "(" + literals(option.getValue()) + ")").collect(Collectors.joining()),
                 "            .run(" + literals(calls) + ");", "}"));
-        AssertionFailedError error = new AssertionFailedError(String.join("\n", lines), failure.cause());
-        error.setStackTrace(new StackTraceElement[0]);
-        return error;
+        return FailureFrames.failure(String.join("\n", lines), failure.cause());
+    }
+
+    /** Returns the calls that a printed test needs to create the driver. */
+    private String creation() {
+        boolean inner = driver.isMemberClass() && !Modifier.isStatic(driver.getModifiers());
+        boolean needed = inner || options.containsKey("factory") || model().values.converters.usesTestInstance();
+        return (needed && !instances.isEmpty() ? ".testInstance(this)" : "") + (supplier == null ? "" : ".factory(factory)");
     }
 
     /** Leaves out the constructor's call if there is only one. */
@@ -323,10 +351,18 @@ public final class ModelTest {
             Path module = locate(spec);
             Path cfg = locate(option("cfg").isEmpty() ? module.toString().replaceFirst("(\\.tla)?$", ".cfg") : option("cfg").get(0));
             model = new DrivenModel(ModelLoader.load(module, Configuration.read(cfg),
-                    option("library").stream().map(ModelTest::locate).toList()), driver, option("skip"), option("hidden"),
-                    String.join("", option("nullIs")));
+                    option("library").stream().map(ModelTest::locate).toList()), driver, source(), new Converters(driver, instances),
+                    option("skip"), option("hidden"), String.join("", option("nullIs")));
         }
         return model;
+    }
+
+    private DriverSource source() {
+        if (supplier != null) {
+            return DriverSource.of(supplier);
+        }
+        return option("factory").isEmpty() ? DriverSource.ofConstructor(driver, instances)
+                : DriverSource.ofMethod(driver, option("factory").get(0), instances);
     }
 
     private static Path locate(String path) {

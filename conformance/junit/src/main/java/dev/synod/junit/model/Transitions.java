@@ -18,13 +18,16 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +41,9 @@ final class Transitions {
      * A disjunct with the expressions that label its steps.
      *
      * @param result what the method must return; null if it returns nothing
+     * @param open   the result, if it may range over an infinite set
      */
-    record Action(ActionPath path, boolean hidden, List<Expr> arguments, @Nullable Expr result) {
+    record Action(ActionPath path, boolean hidden, List<Expr> arguments, @Nullable Expr result, @Nullable OpenResult open) {
     }
 
     /**
@@ -50,8 +54,15 @@ final class Transitions {
     record Outcome(@Nullable Value result, State state, boolean inModel) {
     }
 
-    /** The steps from one state. */
-    record Steps(Map<Call, Set<Outcome>> calls, Set<State> hidden) {
+    /**
+     * The steps from one state.
+     *
+     * @param sampled the actions with a result from an infinite set, of whose outcomes there are only examples
+     */
+    record Steps(Map<Call, Set<Outcome>> calls, Set<State> hidden, Set<Action> sampled) {
+        Steps() {
+            this(new LinkedHashMap<>(), new LinkedHashSet<>(), Collections.newSetFromMap(new IdentityHashMap<>()));
+        }
     }
 
     private final Model model;
@@ -60,6 +71,7 @@ final class Transitions {
     private final ModelEvaluator questions;
     private final List<Action> actions;
     private final Map<Call, Set<Outcome>> starts = new LinkedHashMap<>();
+    private final Set<State> initial = new LinkedHashSet<>();
     private final Map<State, Steps> cache = new HashMap<>();
 
     /** Takes the arguments of the driver's constructor, which label the initial states. */
@@ -69,7 +81,6 @@ final class Transitions {
         this.evaluator = new Evaluator(engine);
         this.questions = new ModelEvaluator(model, evaluator);
         this.actions = actions;
-        Set<State> initial = new LinkedHashSet<>();
         questions.initialStates(engine.unknown(), state -> {
             add(initial, complete(state, "the initial predicate"), "initial states");
             return false;
@@ -84,6 +95,26 @@ final class Transitions {
     /** Returns the outcomes of a call in some states. No states stand for a run that has not started. */
     List<Outcome> outcomes(Collection<State> states, Call call) {
         return calls(states).flatMap(calls -> calls.getOrDefault(call, Set.of()).stream()).toList();
+    }
+
+    /** Returns the outcomes of a call that has returned, including those for its result if that is from an infinite set. */
+    List<Outcome> outcomes(Collection<State> states, Call call, Supplier<Value> result) {
+        Steps steps = new Steps();
+        for (State state : states) {
+            Set<Action> sampled = from(state).sampled();
+            actions.stream().filter(action -> sampled.contains(action) && action.path().name().equals(call.action()))
+                    .forEach(action -> new Expansion(action, state, steps, Set.of(result.get())).run());
+        }
+        return Stream.concat(steps.calls().getOrDefault(call, Set.of()).stream(), outcomes(states, call).stream()).distinct().toList();
+    }
+
+    /** Returns whether all outcomes of the calls in a state are known in advance. */
+    boolean isExact(State state) {
+        return from(state).sampled().isEmpty();
+    }
+
+    boolean isInitial(State state) {
+        return initial.contains(state);
     }
 
     /** Returns the calls that are enabled in all of some states, and, if asked, can stay within the constraints. */
@@ -132,9 +163,9 @@ final class Transitions {
     Steps from(State state) {
         Steps steps = cache.get(state);
         if (steps == null) {
-            steps = new Steps(new LinkedHashMap<>(), new LinkedHashSet<>());
+            steps = new Steps();
             for (Action action : actions) {
-                Binding.of(evaluator, action.path().plan()).walk(state, engine.unknown(), new Expansion(action, state, steps));
+                new Expansion(action, state, steps, null).run();
             }
             if (cache.size() == MAX_STATES) {
                 cache.clear();
@@ -156,11 +187,18 @@ final class Transitions {
         private final Action action;
         private final State from;
         private final Steps steps;
+        /** The values to try for a result from an infinite set; null until they are needed. */
+        private @Nullable Set<Value> results;
 
-        Expansion(Action action, State from, Steps steps) {
+        Expansion(Action action, State from, Steps steps, @Nullable Set<Value> results) {
             this.action = action;
             this.from = from;
             this.steps = steps;
+            this.results = results;
+        }
+
+        void run() {
+            Binding.of(evaluator, action.path().plan()).walk(from, engine.unknown(), this);
         }
 
         @Override
@@ -175,6 +213,12 @@ final class Transitions {
 
         @Override
         public List<Value> choices(NextRelation.Exists exists, SetValue set) {
+            OpenResult open = action.open();
+            if (open != null && open.isOpen(exists, set)) {
+                steps.sampled().add(action);
+                results = results == null ? open.witnesses(evaluator, from) : results;
+                return OpenResult.within(set, results);
+            }
             try {
                 return Order.sorted(set);
             } catch (EvalException e) {

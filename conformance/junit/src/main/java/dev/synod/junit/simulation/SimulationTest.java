@@ -4,6 +4,7 @@ import dev.synod.files.OutputFile;
 import dev.synod.junit.TraceReplay;
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Simulator.Run;
+import dev.synod.junit.support.FailureFrames;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Coverage;
@@ -299,11 +300,9 @@ public final class SimulationTest<M> implements AutoCloseable {
             kept = "not written: " + Words.why(e);
         }
         String details = finding.details().replace("replay " + TRACE, "replay " + Words.shell(Words.path(file)));
-        AssertionFailedError error = new AssertionFailedError(finding.reason() + "\n" + details
+        return FailureFrames.failure(finding.reason() + "\n" + details
                 + "\n  found by  " + origin + "\n  trace     " + kept + "\n  repeat    check(\"" + finding.schedule() + "\")",
                 finding.thrown());
-        error.setStackTrace(new StackTraceElement[0]);
-        return error;
     }
 
     /** Releases the specification. */
