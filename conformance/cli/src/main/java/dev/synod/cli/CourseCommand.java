@@ -13,11 +13,13 @@ import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.LabSkeleton;
 import dev.synod.course.lab.Labs;
 import dev.synod.course.lab.StudentProject;
+import dev.synod.files.NewFiles;
 import dev.synod.tlc.Words;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,12 +95,14 @@ final class CourseCommand implements Callable<Integer> {
         @Override
         public Integer call() throws IOException {
             Path folder = out == null ? Path.of(name) : out;
-            try (Labs labs = options.labs()) {
+            try (Labs labs = options.labs(); NewFiles files = new NewFiles(List.of(folder))) {
                 StudentProject.write(labs.named(name), options.specs(), Starter.versions(), folder);
+                ProjectRepository.provide(folder);
+                files.keep();
             }
             PrintWriter stdout = spec.commandLine().getOut();
             stdout.println("Made " + Words.path(folder) + ".");
-            ProjectRepository.provide(folder, stdout);
+            ProjectRepository.advise(stdout);
             stdout.println("Next: cd " + Words.shell(Words.path(folder)) + ", read handout.html (or handout.md), and run mvn verify, or synod watch.");
             stdout.flush();
             return ExitCode.AS_EXPECTED.status();

@@ -6,11 +6,14 @@ import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cli.terminal.SafeOutput;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.UsageStory;
+import dev.synod.files.FileNames;
 import dev.synod.files.OutputException;
 import dev.synod.spec.sany.SanyParser;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.Preloading;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,10 +21,6 @@ import picocli.CommandLine.RunLast;
 
 /** Starts the {@code synod} command line. */
 public final class Main {
-    /** What Java puts in the place of the bytes of an argument that it cannot decode. */
-    private static final char UNDECODABLE = 0xFFFD;
-
-
     private Main() {
     }
 
@@ -78,12 +77,12 @@ public final class Main {
      * of this program.
      */
     static int execute(CommandLine line, String... arguments) {
-        for (int i = 0; i < arguments.length; i++) {
-            if (arguments[i].indexOf(UNDECODABLE) >= 0) {
-                line.getErr().println("synod: argument " + (i + 1) + " is not valid text in the locale's encoding, "
-                        + System.getProperty("sun.jnu.encoding") + ". Pass UTF-8 text under a UTF-8 locale, for example with LC_ALL=C.UTF-8");
-                return ExitCode.UNUSABLE.status();
-            }
+        Optional<String> undecodable = IntStream.range(0, arguments.length).boxed()
+                .flatMap(i -> FileNames.problem(arguments[i]).map(problem -> "argument " + (i + 1) + " " + problem).stream()).findFirst()
+                .or(() -> FileNames.problem(System.getProperty("user.dir")).map(problem -> "the name of the working directory " + problem));
+        if (undecodable.isPresent()) {
+            line.getErr().println("synod: " + undecodable.get());
+            return ExitCode.UNUSABLE.status();
         }
         try {
             return line.execute(arguments);

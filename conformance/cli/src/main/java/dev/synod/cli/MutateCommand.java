@@ -18,6 +18,7 @@ import dev.synod.explore.mutation.MutationJson;
 import dev.synod.explore.mutation.MutationReport;
 import dev.synod.explore.mutation.ReplayDetector;
 import dev.synod.explore.mutation.SpecMutant;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.tlc.Folders;
@@ -261,7 +262,7 @@ final class MutateCommand implements Callable<Integer> {
 
     private static Path temporary() {
         try {
-            return Files.createTempDirectory("synod-mutate-");
+            return TemporaryFiles.directory("synod-mutate-");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

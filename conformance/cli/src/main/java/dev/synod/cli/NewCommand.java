@@ -2,6 +2,7 @@ package dev.synod.cli;
 
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
+import dev.synod.files.NewFiles;
 import dev.synod.files.OutputFile;
 import dev.synod.replay.ModuleTour;
 import dev.synod.replay.source.SpecException;
@@ -93,7 +94,10 @@ final class NewCommand implements Callable<Integer> {
             throw new UnusableInputException("--inside " + inside, Words.path(taken.get()) + ", which already exists",
                     "a name that no algorithm has, whatever its family: nothing is ever overwritten", "choose another name");
         }
-        starter.write(house);
+        try (NewFiles files = new NewFiles(starter.files().keySet().stream().map(house::resolve).toList())) {
+            starter.write(house);
+            files.keep();
+        }
         PrintWriter out = spec.commandLine().getOut();
         starter.files().keySet().forEach(file -> out.println("Made " + file));
         out.println("Next: read conformance/docs/new-algorithm.md, run mvn -DskipTests package, then synod audit --explore "
@@ -120,6 +124,14 @@ final class NewCommand implements Callable<Integer> {
         String type = ModuleSources.camel(own);
         Starter starter = Starter.ofModule(called, group, own, type);
         Path folder = folder(called);
+        try (NewFiles files = new NewFiles(List.of(folder))) {
+            int status = writeForModule(starter, folder, called, own, type);
+            files.keep();
+            return status;
+        }
+    }
+
+    private int writeForModule(Starter starter, Path folder, String called, String own, String type) throws IOException {
         ModuleTour tour;
         try {
             tour = ModuleTour.of(module, cfg, called + "/" + own);
@@ -152,11 +164,12 @@ final class NewCommand implements Callable<Integer> {
                 }
             });
         }
+        ProjectRepository.provide(folder);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Made " + Words.path(folder) + ": " + type + "Trace logs " + Words.of(tour.actions().size(), "action") + ", and a test shows "
                 + Words.of(tour.behaviours().stream().mapToInt(List::size).sum(), "step") + (tour.missed().isEmpty() ? "." : "; " + String.join(", ", tour.missed())
                 + " did not happen soon."));
-        ProjectRepository.provide(folder, out);
+        ProjectRepository.advise(out);
         out.println("Next: cd " + Words.shell(Words.path(folder)) + ", read README.md, and run mvn verify.");
         out.flush();
         return ExitCode.AS_EXPECTED.status();
@@ -184,10 +197,14 @@ final class NewCommand implements Callable<Integer> {
     private int writeProject() throws IOException {
         Starter starter = Starter.of(name, group);
         Path folder = folder(name);
-        starter.write(folder);
+        try (NewFiles files = new NewFiles(List.of(folder))) {
+            starter.write(folder);
+            ProjectRepository.provide(folder);
+            files.keep();
+        }
         PrintWriter out = spec.commandLine().getOut();
         out.println("Made " + Words.path(folder) + ": a specification, its models, a machine, a test and a mutant.");
-        ProjectRepository.provide(folder, out);
+        ProjectRepository.advise(out);
         out.println("Next: cd " + Words.shell(Words.path(folder)) + ", read README.md, and run mvn verify.");
         out.flush();
         return ExitCode.AS_EXPECTED.status();

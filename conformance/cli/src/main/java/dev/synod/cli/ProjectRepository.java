@@ -35,13 +35,22 @@ final class ProjectRepository {
     private ProjectRepository() {
     }
 
-    /** Copies the artifacts into a new project; without them, says how to install them. */
-    static void provide(Path project, PrintWriter out) throws IOException {
-        Optional<Path> repository = BundledSpecs.program().map(jar -> jar.resolveSibling("../repository").normalize())
+    private static Optional<Path> repository() {
+        return BundledSpecs.program().map(jar -> jar.resolveSibling("../repository").normalize())
                 .filter(folder -> Files.isDirectory(folder.resolve("dev/synod")));
+    }
+
+    /** Copies the artifacts into a new project, if this installation has them. */
+    static void provide(Path project) throws IOException {
+        Optional<Path> repository = repository();
         if (repository.isPresent()) {
             copy(repository.get(), project);
-        } else if (!Files.isDirectory(Path.of(System.getProperty("user.home"), ".m2/repository/dev/synod/synod-runtime"))) {
+        }
+    }
+
+    /** Says how to install the artifacts, if a project will not find them. */
+    static void advise(PrintWriter out) {
+        if (repository().isEmpty() && !Files.isDirectory(Path.of(System.getProperty("user.home"), ".m2/repository/dev/synod/synod-runtime"))) {
             out.println("The project needs Synod's Maven artifacts; mvn -DskipTests install in Synod's checkout installs them.");
         }
     }

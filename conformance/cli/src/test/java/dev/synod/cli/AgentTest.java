@@ -161,6 +161,35 @@ class AgentTest {
     }
 
     @Test
+    void aSignatureSelectsAnOverloadAndAnAmbiguousNameIsReported() throws Exception {
+        Files.writeString(folder.resolve("Untouched.java"), """
+                public class Untouched {
+                    void add(int times) { }
+                    void add(String comment, Untouched[] others) { }
+
+                    public static void main(String[] args) {
+                        new Untouched().add(1);
+                        new Untouched().add("", null);
+                    }
+                }
+                """);
+        String head = "spec M\ntrace run.ndjson\n";
+        Files.writeString(folder.resolve("steps.txt"), head + """
+                step Number Untouched.add(int)
+                step Text Untouched.add(String, Untouched[])
+                step Any Untouched.add(..)
+                step Vague Untouched.add
+                """);
+        assertThat(run(0)).hasLineCount(1).contains("Vague is logged for each of add(int), add(java.lang.String, Untouched[])");
+        assertThat(Files.readAllLines(folder.resolve("run.ndjson"))).filteredOn(line -> line.contains("\"action\""))
+                .map(line -> line.replaceFirst(".*\"action\":\"(\\w+)\".*", "$1"))
+                .containsExactly("Number", "Any", "Vague", "Text", "Any", "Vague");
+
+        Files.writeString(folder.resolve("steps.txt"), head + "step Number Untouched.add(long)");
+        assertThat(run(0)).contains("declares no method add(long) with code. It declares add(int), add(");
+    }
+
+    @Test
     void nestedStepsConditionsProjectionsAndNullAreLogged() throws Exception {
         Files.writeString(folder.resolve("Untouched.java"), """
                 import java.util.*;

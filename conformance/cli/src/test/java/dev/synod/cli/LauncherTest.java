@@ -77,6 +77,14 @@ class LauncherTest {
     }
 
     @Test
+    void javaGetsTheTemporaryDirectoryAndAUtf8Locale() throws IOException, InterruptedException {
+        assertThat(options("list", "TMPDIR", "/my tmp")).contains("-Djava.io.tmpdir=/my tmp");
+        Files.writeString(home.resolve("bin/java"), "#!/bin/sh\necho \"$LC_ALL\" >\"$JAVA_HOME/calls\"\n");
+        assertThat(options("list", "LC_ALL", "C")).isEqualTo("C.UTF-8\n");
+        assertThat(options("list", "LC_ALL", "en_US.UTF-8")).isEqualTo("en_US.UTF-8\n");
+    }
+
+    @Test
     void anArchiveIsMadeOnceForEachJar() throws IOException, InterruptedException {
         assertThat(replay()).hasSize(3).last().asString().contains("SharedArchiveFile");
         assertThat(replay()).singleElement().asString().contains("SharedArchiveFile");

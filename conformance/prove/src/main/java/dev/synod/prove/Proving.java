@@ -1,7 +1,5 @@
 package dev.synod.prove;
 
-import com.microsoft.z3.Context;
-import com.microsoft.z3.Version;
 import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.prove.counterexamples.Worlds;
 import dev.synod.prove.encoding.sorted.FlatModule;
@@ -11,6 +9,7 @@ import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.Obligation;
 import dev.synod.prove.search.Solving;
 import dev.synod.prove.solver.ProofCache;
+import dev.synod.prove.solver.Z3Library;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -69,7 +68,7 @@ final class Proving implements AutoCloseable {
         this.cache = cache;
         this.limit = limit;
         this.refuting = refuting;
-        translation = induction.translate(Context::new, null, true);
+        translation = induction.translate(Z3Library::open, null, true);
         worlds = new Worlds(specification, module, library, induction);
     }
 
@@ -86,7 +85,7 @@ final class Proving implements AutoCloseable {
     }
 
     private ProofResult result(List<ProofResult.Judged> judged) {
-        return new ProofResult(specification.root(), judged, translation.rests(Version.getFullVersion()),
+        return new ProofResult(specification.root(), judged, translation.rests(Z3Library.version()),
                 translation.unused.stream().map(u -> "An assumption is not used: " + u).toList());
     }
 

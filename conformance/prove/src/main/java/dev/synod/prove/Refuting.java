@@ -1,12 +1,12 @@
 package dev.synod.prove;
 
-import com.microsoft.z3.Context;
 import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.prove.counterexamples.Weakened;
 import dev.synod.prove.counterexamples.Worlds;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.solver.Z3Library;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class Refuting implements AutoCloseable {
         this.induction = induction;
         this.milliseconds = milliseconds;
         // A small world is translated with the kinds of values that the whole one has.
-        induction.translate(Context::new, null, List.of()).logic.z3.close();
+        induction.translate(Z3Library::open, null, List.of()).logic.z3.close();
         worlds = new Worlds(specification, module, library, induction);
     }
 

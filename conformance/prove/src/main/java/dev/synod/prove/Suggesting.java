@@ -1,12 +1,12 @@
 package dev.synod.prove;
 
-import com.microsoft.z3.Context;
 import dev.synod.engine.State;
 import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Value;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.inference.Inference;
 import dev.synod.prove.inference.Lemma;
@@ -18,6 +18,7 @@ import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -26,7 +27,6 @@ import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ final class Suggesting {
         }
         Path folder = null;
         try {
-            folder = Files.createTempDirectory("synod-suggest");
+            folder = TemporaryFiles.directory("synod-suggest");
             return suggest(folder.resolve(NAME + ".tla"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -108,7 +108,7 @@ final class Suggesting {
 
     private Suggestion suggest(Path file) {
         Induction alone = induction(file, given);
-        alone.translate(Context::new, null, true).logic.z3.close();
+        alone.translate(Z3Library::open, null, true).logic.z3.close();
         properties = names(alone.proof().properties());
         write(file, Stream.concat(given.stream(), properties.stream()).toList());
         ResolvedSpec spec = FlatModule.read(file, folders, Map.of()).resolved();
@@ -204,7 +204,7 @@ final class Suggesting {
     /** Returns whether the proof with an invariant passes the checks that follow any automatic proof. */
     private boolean isConfirmed(Path file, List<String> conjuncts) {
         Induction induction = induction(file, conjuncts);
-        induction.translate(Context::new, null, true).logic.z3.close();
+        induction.translate(Z3Library::open, null, true).logic.z3.close();
         ProofResult proved = new ProofResult(NAME, List.of(), List.of("the solver"), List.of());
         return new Confirmation(induction, NAME, Map.of(), null, limit).attempted(proved, module, folders, each -> { })
                 .verdict() == ProofVerdict.PROVED;

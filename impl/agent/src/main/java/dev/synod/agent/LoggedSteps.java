@@ -2,6 +2,7 @@ package dev.synod.agent;
 
 import dev.synod.trace.Tracer;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** What the changed methods call. It never throws into the program that it looks on. */
@@ -11,8 +12,8 @@ public final class LoggedSteps {
 
     private static volatile Tracer tracer;
     private static volatile List<PlannedStep> steps = List.of();
-    /** For the first step of each method, all steps of that method. */
-    private static volatile List<List<PlannedStep>> ofMethod = List.of();
+    /** The steps of each traced method. */
+    private static final List<List<PlannedStep>> METHODS = new CopyOnWriteArrayList<>();
     private static volatile boolean failed;
 
     private LoggedSteps() {
@@ -20,10 +21,16 @@ public final class LoggedSteps {
 
     static void begin(Tracer to, List<PlannedStep> of) {
         steps = List.copyOf(of);
-        ofMethod = of.stream().map(step -> of.stream().filter(other -> other.type.equals(step.type) && other.method.equals(step.method))
-                .toList()).toList();
         failed = false;
         tracer = to;
+    }
+
+    /** Returns the number of a method that stands for these steps. */
+    static synchronized int register(List<PlannedStep> ofMethod) {
+        if (!METHODS.contains(ofMethod)) {
+            METHODS.add(ofMethod);
+        }
+        return METHODS.indexOf(ofMethod);
     }
 
     static boolean hasFailed() {
@@ -56,10 +63,10 @@ public final class LoggedSteps {
     /**
      * Notes that a traced method is entered.
      *
-     * @param number the place in the plan of the method's first step
+     * @param number the method's number
      */
     public static void enter(int number, Object self, Object[] arguments) {
-        guarded(calls -> calls.enter(tracer, ofMethod.get(number), self, arguments));
+        guarded(calls -> calls.enter(tracer, METHODS.get(number), self, arguments));
     }
 
     /** Notes that the innermost traced method returns or throws. */

@@ -31,8 +31,7 @@ final class PlannedStep {
 
     final String action;
     final String type;
-    /** The name of the method; all of that name are meant. */
-    final String method;
+    final MethodChoice method;
     final Map<String, ValuePath> arguments = new LinkedHashMap<>();
     final Map<String, ValuePath> changes = new LinkedHashMap<>();
     final Map<String, ValuePath> checks = new LinkedHashMap<>();
@@ -41,9 +40,9 @@ final class PlannedStep {
     Inner inner = Inner.AUTO;
     private volatile @Nullable Boolean needsResult;
 
-    PlannedStep(String action, String type, String method) {
+    PlannedStep(String action, MethodChoice method) {
         this.action = action;
-        this.type = type;
+        this.type = method.type();
         this.method = method;
     }
 

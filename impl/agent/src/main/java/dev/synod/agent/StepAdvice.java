@@ -11,7 +11,7 @@ final class StepAdvice {
     private StepAdvice() {
     }
 
-    /** The step's place in the plan. */
+    /** The method's number. */
     @Retention(RetentionPolicy.RUNTIME)
     @interface Number {
     }

@@ -4,7 +4,6 @@ import dev.synod.trace.Tracer;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,6 +85,20 @@ public final class TracingAgent {
         }
     }
 
+    /** Reports a step that matches no method, or several although it does not say so. */
+    private static void checkMatches(PlannedStep step, List<? extends MethodDescription> methods) {
+        List<? extends MethodDescription> found = methods.stream().filter(step.method::matches).toList();
+        if (found.isEmpty()) {
+            String overloads = MethodChoice.signatures(methods.stream().filter(method -> method.getName().equals(step.method.name()))
+                    .toList());
+            LoggedSteps.fail("the step " + step.action + " cannot be logged, and no step after it is: " + step.type + " declares no method "
+                    + step.method + " with code. " + (overloads.isEmpty() ? NAMES : "It declares " + overloads));
+        } else if (found.size() > 1 && !step.method.isWildcard()) {
+            System.err.println("synod-agent: warning: the step " + step.action + " is logged for each of " + MethodChoice.signatures(found)
+                    + " in " + step.type + ". Name one of them, or write " + step.method.name() + "(..) for all");
+        }
+    }
+
     private static boolean seesAgent(ClassLoader loader) {
         try {
             return Class.forName(LoggedSteps.class.getName(), false, loader) == LoggedSteps.class;
@@ -119,17 +132,14 @@ public final class TracingAgent {
                             + "find the agent's classes");
                     return changed;
                 }
-                Set<String> advised = new HashSet<>();
-                for (int i = 0; i < plan.steps().size(); i++) {
-                    PlannedStep step = plan.steps().get(i);
-                    if (step.type.equals(type) && advised.add(step.method)) {
-                        ElementMatcher.Junction<MethodDescription> method = ElementMatchers.named(step.method);
-                        if (described.getDeclaredMethods().filter(method.and(HAS_CODE)).isEmpty()) {
-                            LoggedSteps.fail("the step " + step.action + " cannot be logged, and no step after it is: " + type
-                                    + " declares no method " + step.method + " with code. " + NAMES);
-                        }
-                        changed = changed.visit(Advice.withCustomMapping().bind(StepAdvice.Number.class, i)
-                                .to(StepAdvice.class).on(method));
+                List<PlannedStep> steps = plan.steps().stream().filter(step -> step.type.equals(type)).toList();
+                List<? extends MethodDescription> methods = described.getDeclaredMethods().filter(HAS_CODE);
+                steps.forEach(step -> checkMatches(step, methods));
+                for (MethodDescription method : methods) {
+                    List<PlannedStep> own = steps.stream().filter(step -> step.method.matches(method)).toList();
+                    if (!own.isEmpty()) {
+                        changed = changed.visit(Advice.withCustomMapping().bind(StepAdvice.Number.class, LoggedSteps.register(own))
+                                .to(StepAdvice.class).on(ElementMatchers.is(method)));
                     }
                 }
                 return changed;

@@ -108,7 +108,7 @@ record TracingPlan(Tracer.Description description, Path trace, List<PlannedStep>
                 case "observe" -> description = description.observe(words);
                 case "share" -> description = description.share(words);
                 case "hide" -> description = description.hide(words);
-                case "step" -> steps.add(step(words));
+                case "step" -> steps.add(new PlannedStep(words[0], MethodChoice.parse(rest.substring(words[0].length()).strip())));
                 case "at" -> last().node = new ValuePath(rest);
                 case "when" -> last().conditions.add(condition(rest));
                 case "inner" -> last().inner = inner(rest);
@@ -166,14 +166,6 @@ record TracingPlan(Tracer.Description description, Path trace, List<PlannedStep>
                 return elements;
             }
             return text.matches("-?\\d{1,18}") ? (Object) Long.valueOf(text) : text;
-        }
-
-        private static PlannedStep step(String[] words) {
-            int dot = words.length == 2 ? words[1].lastIndexOf('.') : -1;
-            if (dot < 0) {
-                throw new IllegalArgumentException("a step is an action and a method: step Prepare com.example.Manager.prepare");
-            }
-            return new PlannedStep(words[0], words[1].substring(0, dot), words[1].substring(dot + 1));
         }
 
         private static void named(String rest, Map<String, ValuePath> values) {

@@ -15,7 +15,11 @@ public final class OutputException extends IOException {
     private final String reason;
 
     OutputException(Path file, String reason) {
-        super("cannot write " + file + ": " + reason);
+        this(file, reason, "");
+    }
+
+    private OutputException(Path file, String reason, String advice) {
+        super("cannot write " + file + ": " + reason + advice);
         this.reason = reason;
     }
 
@@ -29,6 +33,13 @@ public final class OutputException extends IOException {
             return named;
         }
         OutputException named = new OutputException(file, reason(cause));
+        named.initCause(cause);
+        return named;
+    }
+
+    static OutputException advised(Path directory, IOException cause, String remedy) {
+        OutputException named = new OutputException(directory,
+                cause instanceof NoSuchFileException ? "no such directory" : reason(cause), "; " + remedy);
         named.initCause(cause);
         return named;
     }

@@ -1,5 +1,7 @@
 package dev.synod.explore.bench;
 
+import dev.synod.files.ChildProcesses;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.replay.convert.Explained;
 import dev.synod.replay.convert.SpecTrace;
 import dev.synod.replay.convert.TlaConverter;
@@ -132,7 +134,7 @@ public final class StockTlc {
         runs++;
         Path folder = null;
         try {
-            folder = Files.createTempDirectory("synod-oracle");
+            folder = TemporaryFiles.directory("synod-oracle");
             for (TlaModule each : modules) {
                 each.writeTo(folder);
             }
@@ -140,7 +142,7 @@ public final class StockTlc {
             ForeignFiles.refuseClasses(library, List.of());
             Path out = folder.resolve("out.txt");
             long start = System.nanoTime();
-            Process process = new ProcessBuilder(
+            Process process = ChildProcesses.start(new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                             "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=" + compilers, "-Xmx1g",
                             // TLC unpacks modules there, and takes them away when it ends, also from under another one.
@@ -152,8 +154,7 @@ public final class StockTlc {
                             "-config", module.name() + ".cfg", module.name())
                     .directory(folder.toFile())
                     .redirectErrorStream(true)
-                    .redirectOutput(out.toFile())
-                    .start();
+                    .redirectOutput(out.toFile()));
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly().waitFor();
                 throw new IllegalStateException("TLC did not end within " + limit + ":\n" + tail(Files.readAllLines(out)));

@@ -1,6 +1,7 @@
 package dev.synod.explore.mutation;
 
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.check.CheckListener;
@@ -14,7 +15,6 @@ import dev.synod.tlc.manifest.ModelConfig;
 import dev.synod.tlc.manifest.ModelFinder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -163,7 +163,7 @@ public final class Liveness {
 
     private Path copy(LivenessMutant mutant) {
         try {
-            Path temporary = Files.createTempDirectory("synod-mutant-");
+            Path temporary = TemporaryFiles.directory("synod-mutant-");
             // A manifest's paths start where the folder of specifications stands.
             Path copy = copied(temporary);
             SpecificationFiles.copy(folder, copy);

@@ -2,6 +2,7 @@ package dev.synod.explore.mutation;
 
 import dev.synod.explore.mutation.WrittenModules.Written;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
@@ -309,7 +310,7 @@ final class LivenessMutants {
         List<LivenessMutant> mutants = new ArrayList<>();
         Path temporary = null;
         try {
-            temporary = Files.createTempDirectory("synod-mutants");
+            temporary = TemporaryFiles.directory("synod-mutants");
             for (Edit edit : inOrder) {
                 int count = seen.merge(edit.what(), 1, Integer::sum);
                 Path copy = temporary.resolve(edit.module().file().getFileName());

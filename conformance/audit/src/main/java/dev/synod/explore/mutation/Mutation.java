@@ -2,6 +2,7 @@ package dev.synod.explore.mutation;
 
 import dev.synod.explore.Mutants;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
@@ -11,7 +12,6 @@ import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,7 +102,7 @@ public final class Mutation {
     private Detector.Finding ask(Detector detector, SpecMutant mutant) throws InterruptedException {
         Path folder = null;
         try {
-            folder = Files.createTempDirectory("synod-mutant-");
+            folder = TemporaryFiles.directory("synod-mutant-");
             // A manifest's paths start where the folder of specifications stands.
             Path copy = folder.resolve(specs.getFileName());
             SpecificationFiles.copy(module(specs).getParent(), module(copy).getParent());

@@ -2,6 +2,7 @@ package dev.synod.explore.mutation;
 
 import dev.synod.explore.mutation.WrittenModules.Written;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
@@ -336,7 +337,7 @@ public final class SpecMutants {
                 .thenComparing(edit -> edit.module().file()).thenComparingInt(Edit::from));
         Path folder = null;
         try {
-            folder = Files.createTempDirectory("synod-mutants");
+            folder = TemporaryFiles.directory("synod-mutants");
             Path own = folder.resolve(module.getFileName());
             for (Edit edit : inOrder) {
                 String key = edit.definition() + ": " + edit.what();

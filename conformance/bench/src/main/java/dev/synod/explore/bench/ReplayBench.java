@@ -5,6 +5,7 @@ import dev.synod.explore.bench.ReplayFigures.GrowthFigures;
 import dev.synod.explore.bench.ReplayFigures.LoggingFigures;
 import dev.synod.explore.bench.ReplayFigures.TlcFigures;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.convert.Explained;
@@ -180,7 +181,7 @@ public final class ReplayBench {
         if (form != TraceForm.MERGED) {
             return form(form, () -> replay(replayer, trace));
         }
-        Path folder = Files.createTempDirectory("synod-bench-");
+        Path folder = TemporaryFiles.directory("synod-bench-");
         try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(trace), "benchmark");
                 SplitWriter writer = new SplitWriter(folder, reader.header())) {
             for (TraceEvent event = reader.next(); event != null; event = reader.next()) {

@@ -2,6 +2,7 @@ package dev.synod.explore.bench;
 
 import com.sun.management.GarbageCollectionNotificationInfo;
 import dev.synod.explore.bench.ReplayFigures.GrowthFigures;
+import dev.synod.files.ChildProcesses;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
@@ -36,13 +37,12 @@ public final class SmallHeap {
             throws IOException, InterruptedException {
         Path output = Files.createTempFile("synod-bench-", ".txt");
         try {
-            Process process = new ProcessBuilder(
+            Process process = ChildProcesses.start(new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                             "-Xmx" + heapMegabytes + "m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
                             SmallHeap.class.getName(), module.toString(), trace.toString())
                     .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
+                    .redirectOutput(output.toFile()));
             int status;
             try {
                 status = process.waitFor();

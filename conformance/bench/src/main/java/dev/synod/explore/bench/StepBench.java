@@ -1,6 +1,7 @@
 package dev.synod.explore.bench;
 
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecFolders;
@@ -9,7 +10,6 @@ import dev.synod.tlc.Folders;
 import dev.synod.trace.reader.TraceReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,7 +96,7 @@ public final class StepBench {
      */
     public Row run() {
         try {
-            Path folder = Files.createTempDirectory("synod-bench-");
+            Path folder = TemporaryFiles.directory("synod-bench-");
             try {
                 return run(folder);
             } finally {

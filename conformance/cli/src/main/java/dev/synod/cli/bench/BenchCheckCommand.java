@@ -2,7 +2,9 @@ package dev.synod.cli.bench;
 
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
+import dev.synod.files.ChildProcesses;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.SharedModules;
@@ -98,7 +100,7 @@ public final class BenchCheckCommand implements Callable<Integer> {
             throw new UnusableInputException("synod bench check", models + " models, " + rounds + " rounds",
                     "1 or more of both", "ask for more");
         }
-        folder = Files.createTempDirectory("synod-bench-");
+        folder = TemporaryFiles.directory("synod-bench-");
         try {
             measure();
         } finally {
@@ -189,11 +191,11 @@ public final class BenchCheckCommand implements Callable<Integer> {
             List<Path> folders = SharedModules.library(model.module(), List.of(model.module().getParent()));
             ForeignFiles.refuseClasses(folders, List.of());
             String library = folders.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
-            Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            Process process = ChildProcesses.start(new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-XX:+UseParallelGC", "-DTLA-Library=" + library, "-cp", TlaTools.bundled().classPath().toString(),
                     TlaTools.bundled().mainClass(), "-metadir", metadata.toString(), "-workers", "1", "-config",
                     model.module().getParent().relativize(model.config().file(folder)).toString(), model.module().toString())
-                    .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+                    .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD));
             boolean succeeded = process.waitFor() == 0;
             // Which failure it is, and whether that is the expected one, the kit's own run tells.
             if (succeeded != (model.expectation().result() == ExpectedResult.SUCCESS)) {

@@ -1,6 +1,8 @@
 package dev.synod.cli.bench;
 
 import dev.synod.cli.options.SynodVersion;
+import dev.synod.files.ChildProcesses;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.TlaTools;
@@ -18,7 +20,6 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -95,7 +96,7 @@ final class BenchSearchCommand implements Callable<Integer> {
 
     /** Returns the number of states. */
     private long byTlc(Model model) throws IOException, InterruptedException {
-        Path work = Files.createTempDirectory("synod-bench-");
+        Path work = TemporaryFiles.directory("synod-bench-");
         try {
             // Without its manifest's time, no model counts as so short that TLC would run without the optimizing compiler.
             Model plain = Model.of(model.module(), model.config().file(work), Expectation.success());
@@ -116,7 +117,7 @@ final class BenchSearchCommand implements Callable<Integer> {
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option.startsWith("-XX:")).forEach(command::add);
         command.addAll(List.of("-Xmx" + heap + "m", "-cp", System.getProperty("java.class.path"), SearchProcess.class.getName(),
                 model.module().toString(), Integer.toString(workers)));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Process process = ChildProcesses.start(new ProcessBuilder(command).redirectErrorStream(true));
         try {
             try (OutputStream input = process.getOutputStream()) {
                 input.write(model.config().text().getBytes(StandardCharsets.UTF_8));

@@ -3,6 +3,8 @@ package dev.synod.cli.options;
 import dev.synod.files.OutputFile;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Folders;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
 import dev.synod.tlc.check.WorkFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,8 +28,7 @@ public final class BundledSpecs {
     }
 
     /**
-     * Returns the folder with the specifications; empty if this program was packaged without them, or if there is nowhere to put
-     * them.
+     * Returns the folder with the specifications; empty if this program was packaged without them.
      */
     public static Optional<Path> folder() {
         return bundled(FOLDER);
@@ -55,8 +56,8 @@ public final class BundledSpecs {
             try (JarFile jar = new JarFile(own.toFile())) {
                 return unpacked(jar, WorkFiles.cache(), name);
             } catch (IOException e) {
-                // The caller reports that the specification was not found.
-                return Optional.empty();
+                throw new UnusableInputException("the bundled " + name, "that they cannot be unpacked: " + Words.why(e),
+                        "a cache directory with free space", "name another with XDG_CACHE_HOME");
             }
         });
     }

@@ -8,6 +8,7 @@ import dev.synod.trace.TraceFormatException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import picocli.CommandLine;
 
@@ -31,6 +32,11 @@ public final class ExceptionStory implements CommandLine.IExecutionExceptionHand
         }
         if (cause instanceof IOException failure) {
             line.getErr().println("synod: " + describe(failure));
+            return ExitCode.UNUSABLE.status();
+        }
+        if (cause instanceof InvalidPathException path) {
+            line.getErr().println("synod: " + path.getInput() + " is no file name on this system: " + path.getReason()
+                    + (path.getInput().chars().allMatch(c -> c < 0x80) ? "" : ". Use a UTF-8 locale, for example LC_ALL=C.UTF-8"));
             return ExitCode.UNUSABLE.status();
         }
         if (cause instanceof InterruptedException) {

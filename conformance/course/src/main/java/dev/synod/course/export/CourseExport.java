@@ -89,7 +89,9 @@ public final class CourseExport {
         if (launcher.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             makeExecutable(launcher);
         }
-        OutputFile.writeString(project.resolve("synod.cmd"), "@java -jar \"%~dp0" + base.replace('/', '\\') + ".jar\" %*\r\n");
+        OutputFile.writeString(project.resolve("synod.cmd"), "@setlocal\r\n@set \"JAVA=java\"\r\n"
+                + "@if defined JAVA_HOME set \"JAVA=%JAVA_HOME%\\bin\\java\"\r\n"
+                + "@\"%JAVA%\" -jar \"%~dp0" + base.replace('/', '\\') + ".jar\" %*\r\n");
         OutputFile.writeString(project.resolve("README.md"), template("README.md"));
     }
 

@@ -7,6 +7,7 @@ import dev.synod.course.judge.Finding;
 import dev.synod.course.judge.Guidance;
 import dev.synod.course.lab.Handout;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.report.Report;
 import dev.synod.tlc.Folders;
 import dev.synod.trace.Printable;
@@ -176,7 +177,7 @@ public final class GradeFiles {
     }
 
     private static String diagram(byte[] run, Path specs) throws IOException {
-        Path work = Files.createTempDirectory("synod-page-");
+        Path work = TemporaryFiles.directory("synod-page-");
         try {
             Path trace = OutputFile.write(work.resolve("run.ndjson"), run);
             return Files.readString(Report.of(specs).traces(List.of(trace)).work(work.resolve("work")).gather(line -> { })

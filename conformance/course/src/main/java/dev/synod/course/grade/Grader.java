@@ -14,11 +14,11 @@ import dev.synod.course.submission.Sandbox;
 import dev.synod.course.submission.Submission;
 import dev.synod.course.submission.SubmittedMachines;
 import dev.synod.explore.bytecode.BytecodeMutant;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.Folders;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ public final class Grader implements Closeable {
     private Grader(Lab lab, Path specifications, Limits limits, boolean versions) throws IOException {
         this.lab = lab;
         lab.criteria().forEach(Judges::of);
-        work = Files.createTempDirectory("synod-grader-");
+        work = TemporaryFiles.directory("synod-grader-");
         Specifications.copy(lab, specifications, work.resolve("specs"));
         sandbox = Sandbox.open(limits, versions);
         trusted = TrustedMachines.of(lab, sandbox.kit());

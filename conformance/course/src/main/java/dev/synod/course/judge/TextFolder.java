@@ -1,6 +1,7 @@
 package dev.synod.course.judge;
 
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.Folders;
 import java.io.Closeable;
 import java.io.File;
@@ -23,7 +24,7 @@ final class TextFolder implements Closeable {
     /** Returns a folder with texts by their paths in it. */
     static TextFolder of(Map<String, String> texts) {
         try {
-            TextFolder made = new TextFolder(Files.createTempDirectory("synod-judge-"));
+            TextFolder made = new TextFolder(TemporaryFiles.directory("synod-judge-"));
             for (Map.Entry<String, String> text : texts.entrySet()) {
                 Path target = made.resolve(text.getKey());
                 Files.createDirectories(target.getParent());

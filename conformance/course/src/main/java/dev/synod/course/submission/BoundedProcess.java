@@ -2,6 +2,7 @@ package dev.synod.course.submission;
 
 import dev.synod.course.sandbox.MachineHost;
 import dev.synod.course.sandbox.Wire;
+import dev.synod.files.ChildProcesses;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,7 +46,7 @@ final class BoundedProcess implements Closeable {
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
-        return new BoundedProcess(builder.start(), limits);
+        return new BoundedProcess(ChildProcesses.start(builder), limits);
     }
 
     private void watch() {

@@ -84,7 +84,8 @@ final class Isolation {
     /** Returns the command, with what is put around it. */
     List<String> around(List<String> command, Limits limits) {
         List<String> all = new ArrayList<>();
-        if (Files.isExecutable(SHELL)) {
+        // On Windows the path is one on the current drive.
+        if (SHELL.isAbsolute() && Files.isExecutable(SHELL)) {
             // The kernel ends what runs too long, also where the grader itself was ended.
             all.addAll(List.of(SHELL.toString(), "-c", "ulimit -t " + limits.total().toSeconds() + "; ulimit -f " + FILE_BLOCKS
                     + "; ulimit -c 0; exec \"$@\"", "sh"));

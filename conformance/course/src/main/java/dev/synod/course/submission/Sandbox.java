@@ -3,6 +3,7 @@ package dev.synod.course.submission;
 import dev.synod.course.sandbox.CompilerHost;
 import dev.synod.course.sandbox.MachineHost;
 import dev.synod.course.sandbox.Wire;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.Folders;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -48,7 +49,7 @@ public final class Sandbox implements Closeable {
      *              may know of each other
      */
     public static Sandbox open(Limits limits, boolean keeps) throws IOException {
-        return new Sandbox(Files.createTempDirectory("synod-course-"), limits, keeps);
+        return new Sandbox(TemporaryFiles.directory("synod-course-"), limits, keeps);
     }
 
     /** Returns whether bubblewrap is installed and works on this machine. */

@@ -1,6 +1,8 @@
 package dev.synod.explore.drive;
 
+import dev.synod.files.ChildProcesses;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.Problem;
 import dev.synod.spec.config.SourceText;
@@ -63,7 +65,7 @@ public record TlcSimulation(TlaTools tools, Duration limit) {
     }
 
     private static List<SpecBehaviour> in(Run run) throws IOException, InterruptedException {
-        Path work = Files.createTempDirectory("synod-simulate-");
+        Path work = TemporaryFiles.directory("synod-simulate-");
         try {
             return run.in(work);
         } finally {
@@ -91,7 +93,7 @@ public record TlcSimulation(TlaTools tools, Duration limit) {
         library.add(0, module.toAbsolutePath().getParent());
         ForeignFiles.refuseClasses(library, List.of());
         // TLC separates the parts of the option -simulate by commas and reads the name of the file as it is.
-        Process process = new ProcessBuilder(
+        Process process = ChildProcesses.start(new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         // It is over before the second compiler or a parallel collector could pay for themselves.
                         "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + temporary,
@@ -106,8 +108,7 @@ public record TlcSimulation(TlaTools tools, Duration limit) {
                         "-config", extendedConfig.getFileName().toString(), extended.getFileName().toString())
                 .directory(work.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+                .redirectOutput(output.toFile()));
         boolean ended;
         try {
             ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);

@@ -1,6 +1,7 @@
 package dev.synod.explore.explorer;
 
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.replay.SpecModel;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
@@ -12,7 +13,6 @@ import dev.synod.tlc.result.ProgressListener;
 import dev.synod.tlc.result.Statistics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ final class TlcCount {
 
     static Result of(SpecModel model, Path module, int workers, Duration limit, boolean brief) throws InterruptedException {
         try {
-            Path folder = Files.createTempDirectory("synod-explore");
+            Path folder = TemporaryFiles.directory("synod-explore");
             try {
                 Path root = OutputFile.writeString(folder.resolve(model.name() + ".tla"), model.module());
                 Path config = OutputFile.writeString(folder.resolve(model.name() + ".cfg"), model.config());

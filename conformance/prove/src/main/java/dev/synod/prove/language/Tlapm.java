@@ -1,5 +1,6 @@
 package dev.synod.prove.language;
 
+import dev.synod.files.ChildProcesses;
 import dev.synod.tlc.SharedModules;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -53,7 +54,7 @@ public final class Tlapm {
         words.add(file.toString());
         Process process;
         try {
-            process = new ProcessBuilder(words).directory(file.getParent().toFile()).redirectErrorStream(true).start();
+            process = ChildProcesses.start(new ProcessBuilder(words).directory(file.getParent().toFile()).redirectErrorStream(true));
         } catch (IOException e) {
             return Optional.empty();
         }

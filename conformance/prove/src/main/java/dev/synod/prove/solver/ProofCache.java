@@ -1,9 +1,7 @@
 package dev.synod.prove.solver;
 
-import com.microsoft.z3.Version;
 import dev.synod.files.OutputFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +20,7 @@ public final class ProofCache {
 
     /** Returns the file whose existence says that the formulas with this digest were proved. */
     public static Path entry(Path cache, String digest) {
-        return cache.resolve("g" + GENERATION + "-" + Version.getFullVersion().replace(' ', '-') + "-" + digest);
+        return cache.resolve("g" + GENERATION + "-" + Z3Library.version().replace(' ', '-') + "-" + digest);
     }
 
     /** Returns the entry for formulas that are given as text. */
@@ -35,13 +33,13 @@ public final class ProofCache {
         }
     }
 
-    /** Creates an entry. */
+    /** Creates an entry, if the cache can be written. */
     public static void add(Path entry) {
         try {
             Files.createDirectories(entry.toAbsolutePath().getParent());
             OutputFile.writeString(entry, "");
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            // The formula is proved again next time.
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.synod.prove.solver;
 
 import com.microsoft.z3.Context;
+import com.microsoft.z3.Version;
 import dev.synod.tlc.UnusableInputException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -15,6 +16,11 @@ public final class Z3Library {
     /** Returns a new context. */
     public static Context open() {
         return loading(Context::new);
+    }
+
+    /** Returns its version. */
+    public static String version() {
+        return loading(Version::getFullVersion);
     }
 
     /** Returns what needs the native library, or explains why it cannot be loaded. */

@@ -1,9 +1,12 @@
 package dev.synod.spec.sany;
 
+import dev.synod.files.OutputException;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.spec.source.ModuleText;
 import dev.synod.tlc.Folders;
+import dev.synod.tlc.UnusableInputException;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -59,9 +62,10 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
      */
     public static ModuleFiles unpacking(List<Path> folders, Function<String, byte[]> packed) {
         try {
-            return new ModuleFiles(Files.createTempDirectory("synod-modules"), folders, packed);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            return new ModuleFiles(TemporaryFiles.directory("synod-modules"), folders, packed);
+        } catch (OutputException e) {
+            throw new UnusableInputException("the temporary directory " + TemporaryFiles.root(), "that it cannot be written: " + e.reason(),
+                    "room for the standard modules", TemporaryFiles.REMEDY);
         }
     }
 

@@ -14,7 +14,7 @@ public final class WorkFiles {
 
     /**
      * Returns the folder that every face uses for a model unless the user names another: {@code target/synod} of the nearest Maven
-     * module around it, or, where there is none, the user's cache.
+     * module around it, or, where there is none or it cannot be written, the user's cache.
      *
      * @param path the manifest, module or folder to check
      * @return the folder, which need not exist; never null
@@ -22,7 +22,8 @@ public final class WorkFiles {
     public static Path defaultFolder(Path path) {
         for (Path at = path.toAbsolutePath().normalize(); at != null; at = at.getParent()) {
             if (Files.isRegularFile(at.resolve("pom.xml"))) {
-                return at.resolve("target").resolve("synod");
+                Path folder = at.resolve("target").resolve("synod");
+                return UserCache.isWritable(folder) ? folder : cache();
             }
         }
         return cache();

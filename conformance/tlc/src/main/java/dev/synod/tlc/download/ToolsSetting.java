@@ -3,13 +3,9 @@ package dev.synod.tlc.download;
 import dev.synod.files.OutputFile;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.cache.UserCache;
 import java.io.File;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +19,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +38,7 @@ public final class ToolsSetting {
     private static final String FORMS = "a file, GROUP:ARTIFACT:VERSION, or URL#sha256=HEX";
     private static final Pattern COORDINATES = Pattern.compile("(\\w[\\w-]*(?:\\.[\\w-]+)*):(\\w[\\w.-]*):(\\w[\\w.-]*)");
     private static final Pattern ADDRESS = Pattern.compile("(https?://[^#]+)(?:#(?:sha256=([0-9a-fA-F]{64})$)?.*)?");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final Path cache;
     private final Function<String, Path> artifacts;
@@ -81,29 +78,42 @@ public final class ToolsSetting {
         Matcher address = ADDRESS.matcher(setting);
         if (address.matches()) {
             if (address.group(2) == null) {
-                throw new UnusableInputException(setting, "a URL without a SHA-256 of 64 hexadecimal digits", FORMS,
-                        "append #sha256= and the checksum of the jar");
+                throw new UnusableInputException(Download.shown(setting), "a URL without a SHA-256 of 64 hexadecimal digits",
+                        FORMS, "append #sha256= and the checksum of the jar");
             }
             return TlaTools.of(verified(address.group(1), address.group(2).toLowerCase(Locale.ROOT)));
+        }
+        if (setting.contains("://")) {
+            throw new UnusableInputException(Download.shown(setting), "a URL that is not http or https", FORMS, "correct it");
         }
         boolean isArtifact = COORDINATES.matcher(setting).matches() && !new File(base.toFile(), setting).isFile();
         return TlaTools.of(isArtifact ? artifacts.apply(setting) : base.resolve(setting));
     }
 
     private Path verified(String url, String sha256) {
-        Path jar = cache.resolve(sha256 + ".jar");
         try {
-            return Files.isRegularFile(jar) && digest("SHA-256", Files.readAllBytes(jar)).equals(sha256) ? jar
-                    : download(url, "SHA-256", sha256, jar);
+            for (Path folder : withReadOnly(cache)) {
+                Path jar = folder.resolve(sha256 + ".jar");
+                if (Files.isRegularFile(jar) && digest("SHA-256", Files.readAllBytes(jar)).equals(sha256)) {
+                    return jar;
+                }
+            }
+            return download(url, "SHA-256", sha256, cache.resolve(sha256 + ".jar"));
         } catch (IOException | IllegalArgumentException e) {
             throw failed(url, e);
         }
     }
 
+    /** Adds the caches that are no longer written, such as one in a container's image. */
+    private static List<Path> withReadOnly(Path cache) {
+        return Stream.concat(Stream.of(cache),
+                UserCache.usual().stream().filter(folder -> !UserCache.isWritable(folder)).map(folder -> folder.resolve("tla2tools"))).toList();
+    }
+
     private static Path artifact(String coordinates, Path cache, Path local, String remote) {
         String[] parts = coordinates.split(":", -1);
         String file = parts[0].replace('.', '/') + "/" + parts[1] + "/" + parts[2] + "/" + parts[1] + "-" + parts[2] + ".jar";
-        for (Path repository : List.of(local, cache)) {
+        for (Path repository : Stream.concat(Stream.of(local), withReadOnly(cache).stream()).toList()) {
             if (Files.isRegularFile(repository.resolve(file))) {
                 return repository.resolve(file);
             }
@@ -114,7 +124,7 @@ public final class ToolsSetting {
         }
         String url = remote.replaceFirst("/+$", "") + "/" + file;
         try {
-            String sha1 = new String(get(url + ".sha1"), StandardCharsets.US_ASCII).strip().replaceFirst("(?s)\\s.*", "");
+            String sha1 = new String(Download.get(url + ".sha1", PATIENCE), StandardCharsets.US_ASCII).strip().replaceFirst("(?s)\\s.*", "");
             return download(url, "SHA-1", sha1.toLowerCase(Locale.ROOT), cache.resolve(file));
         } catch (IOException | IllegalArgumentException e) {
             throw failed(url, e);
@@ -122,33 +132,18 @@ public final class ToolsSetting {
     }
 
     private static Path download(String url, String algorithm, String checksum, Path jar) throws IOException {
-        byte[] content = get(url);
+        byte[] content = Download.get(url, PATIENCE);
         String found = digest(algorithm, content);
         if (!found.equals(checksum)) {
-            throw new UnusableInputException(url, "a file with the " + algorithm + " " + found, checksum,
+            throw new UnusableInputException(Download.shown(url), "a file with the " + algorithm + " " + found, checksum,
                     "check the address and the checksum; the file was not kept");
         }
         Files.createDirectories(Objects.requireNonNull(jar.getParent()));
         return OutputFile.write(jar, content);
     }
 
-    private static byte[] get(String url) throws IOException {
-        HttpClient client = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).connectTimeout(PATIENCE).build();
-        try {
-            HttpResponse<byte[]> response = client.send(HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE).build(),
-                    HttpResponse.BodyHandlers.ofByteArray());
-            if (response.statusCode() != HttpURLConnection.HTTP_OK) {
-                throw new IOException("HTTP status " + response.statusCode());
-            }
-            return response.body();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
-    }
-
     private static UnusableInputException failed(String url, Exception cause) {
-        return new UnusableInputException(url, "that the download failed (" + Objects.requireNonNullElse(cause.getMessage(),
+        return new UnusableInputException(Download.shown(url), "that the download failed (" + Objects.requireNonNullElse(cause.getMessage(),
                 "no connection") + ")", "a tla2tools jar", "check the address and the network, or name a file");
     }
 

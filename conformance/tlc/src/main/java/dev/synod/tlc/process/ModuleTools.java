@@ -1,6 +1,7 @@
 package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModuleReport;
@@ -120,7 +121,7 @@ public class ModuleTools {
             return new ModuleReport(module, Status.NOTHING_TO_DO, "no algorithm", Optional.empty(), Optional.empty());
         }
         Path log = log(module, "translate");
-        Path folder = Files.createTempDirectory("synod-pcal-");
+        Path folder = TemporaryFiles.directory("synod-pcal-");
         try {
             Path copy = OutputFile.copy(module, folder.resolve(module.getFileName()));
             List<String> output = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
@@ -10,7 +11,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.rmi.NotBoundException;
 import java.rmi.RemoteException;
@@ -55,7 +55,7 @@ public final class RemoteWorker {
     public Optional<String> run(int threads, Duration patience, Consumer<String> out) throws IOException, InterruptedException {
         Connection connection = connect(patience);
         WorkerSetup setup = setup(connection.server());
-        Path folder = Files.createTempDirectory("synod-worker-");
+        Path folder = TemporaryFiles.directory("synod-worker-");
         try {
             List<Path> jars = new ArrayList<>();
             for (int at = 0; at < setup.jars(); at++) {

@@ -1,6 +1,8 @@
 package dev.synod.tlc.process;
 
+import dev.synod.files.ChildProcesses;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.ModelRun;
@@ -210,7 +212,7 @@ public final class SharedMachines implements AutoCloseable {
 
         Machine(OptionalInt heap) throws IOException {
             this.heap = heap;
-            this.work = Files.createTempDirectory("synod-tlc-");
+            this.work = TemporaryFiles.directory("synod-tlc-");
             this.errors = Files.createFile(work.resolve("stderr"));
             List<String> line = new ArrayList<>();
             line.add(ToolProcess.java());
@@ -224,7 +226,7 @@ public final class SharedMachines implements AutoCloseable {
                     .redirectError(errors.toFile());
             builder.environment().keySet().removeAll(ToolProcess.JAVA_OPTIONS);
             try {
-                this.process = builder.start();
+                this.process = ChildProcesses.start(builder);
             } catch (IOException e) {
                 Folders.delete(work);
                 throw e;

@@ -1,6 +1,7 @@
 package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.config.SourceText;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.spec.source.ModuleText;
@@ -52,7 +53,7 @@ final class StagedModules implements AutoCloseable {
             return;
         }
         List<String> bundled = LibraryPath.bundled(module, given);
-        Path made = Files.createTempDirectory("synod-modules-").toRealPath();
+        Path made = TemporaryFiles.directory("synod-modules-").toRealPath();
         folder = made;
         originals.put(module.getFileName().toString(), module);
         library.add(0, Objects.requireNonNull(module.getParent()));

@@ -1,5 +1,6 @@
 package dev.synod.tlc.process;
 
+import dev.synod.files.FileNames;
 import dev.synod.spec.config.Statements;
 import dev.synod.tlc.Checkpoints;
 import dev.synod.tlc.ModelRun;
@@ -53,6 +54,10 @@ final class TlcCommand {
 
     /** Returns TLC's own arguments. */
     List<String> arguments(Path work) throws IOException {
+        Optional<String> undecodable = FileNames.problem(run.module().toString());
+        if (undecodable.isPresent()) {
+            throw new IOException("the name " + run.module() + " " + undecodable.get());
+        }
         List<String> command = new ArrayList<>();
         command.add("-tool");
         command.addAll(search());

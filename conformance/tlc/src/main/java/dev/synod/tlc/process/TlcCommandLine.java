@@ -1,6 +1,7 @@
 package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
@@ -68,7 +69,7 @@ public final class TlcCommandLine {
      * @return TLC's exit status
      */
     public int run(Consumer<String> out) throws IOException, InterruptedException {
-        Path work = Files.createTempDirectory("synod-tlc-");
+        Path work = TemporaryFiles.directory("synod-tlc-");
         try {
             int at = moduleIndex();
             Optional<Path> config = at < 0 ? Optional.empty() : config(withExtension(arguments.get(at), ".tla"), work);

@@ -1,6 +1,8 @@
 package dev.synod.tlc.process;
 
+import dev.synod.files.ChildProcesses;
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.output.Stop;
 import java.io.BufferedReader;
@@ -103,7 +105,7 @@ final class ToolProcess {
 
     Ending run(Consumer<String> lines) throws IOException, InterruptedException {
         Files.createDirectories(log.getParent());
-        Path work = Files.createTempDirectory("synod-tlc-");
+        Path work = TemporaryFiles.directory("synod-tlc-");
         try {
             return run(work, lines);
         } finally {
@@ -117,7 +119,7 @@ final class ToolProcess {
         ProcessBuilder builder = new ProcessBuilder(command.of(work)).directory(in.toFile())
                 .redirectError(Files.createFile(errors).toFile()).redirectErrorStream(merged);
         builder.environment().keySet().removeAll(JAVA_OPTIONS);
-        Process process = builder.start();
+        Process process = ChildProcesses.start(builder);
         Thread cleaner = new Thread(() -> {
             kill(process);
             Folders.delete(work);

@@ -1,6 +1,7 @@
 package dev.synod.tlc.process;
 
 import dev.synod.files.OutputFile;
+import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.Folders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class TypesetFolder implements AutoCloseable {
 
-    private final Path work = Files.createTempDirectory("synod-typeset-");
+    private final Path work = TemporaryFiles.directory("synod-typeset-");
     private final Path out;
     private final Set<Path> given = new HashSet<>();
 

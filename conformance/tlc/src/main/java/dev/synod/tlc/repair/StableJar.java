@@ -2,6 +2,7 @@ package dev.synod.tlc.repair;
 
 import dev.synod.files.OutputException;
 import dev.synod.files.OutputFile;
+import dev.synod.tlc.cache.UserCache;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -26,8 +27,8 @@ public final class StableJar {
     }
 
     /** Returns the user's folder for such jars. */
-    public static Path folder() {
-        return Path.of(System.getProperty("java.io.tmpdir"), "synod-" + System.getProperty("user.name"));
+    public static Path folder() throws IOException {
+        return UserCache.temporary();
     }
 
     /** Returns the bytes of a jar with these files, in the order of their names. */

@@ -3,6 +3,7 @@ package dev.synod.tlc.download;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.BasicAuthenticator;
 import com.sun.net.httpserver.HttpServer;
 import dev.synod.tlc.repair.StableJar;
 import java.net.InetAddress;
@@ -12,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,42 @@ class ToolsSettingTest {
 
     private static String digest(String algorithm, byte[] bytes) throws NoSuchAlgorithmException {
         return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(bytes));
+    }
+
+    @Test
+    void aPasswordIsUsedButNeverShownAndAStalledDownloadEnds() throws Exception {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        server.createContext("/stalls", exchange -> {
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write(new byte[10]);
+            exchange.getResponseBody().flush();
+        });
+        server.createContext("/private", exchange -> {
+            exchange.sendResponseHeaders(200, 1);
+            exchange.getResponseBody().write(7);
+            exchange.close();
+        }).setAuthenticator(new BasicAuthenticator("tools") {
+            @Override
+            public boolean checkCredentials(String user, String password) {
+                return user.equals("ada") && password.equals("secret");
+            }
+        });
+        server.start();
+        try {
+            String host = "127.0.0.1:" + server.getAddress().getPort();
+            assertThat(Download.get("http://ada:secret@" + host + "/private", Duration.ofMinutes(1))).containsExactly(7);
+            assertThatThrownBy(() -> Download.get("http://" + host + "/stalls", Duration.ofMillis(200))).hasMessageContaining("sent nothing");
+
+            ToolsSetting setting = new ToolsSetting(folder, folder, "http://ada:secret@" + host);
+            String checksum = "#sha256=" + "0".repeat(64);
+            for (String tools : List.of("org.x:tools:1", "http://ada:secret@" + host + "/private", "ftp://ada:secret@" + host,
+                    "http://ada:secret@" + host + "/private" + checksum, "http://bob:secret@" + host + "/private" + checksum,
+                    "http://ada:a secret@" + host + "/t.jar" + checksum, "http://" + host + "/t.jar?token=secret" + checksum)) {
+                assertThatThrownBy(() -> setting.tools(tools, folder)).hasMessageContaining(host).hasMessageNotContaining("secret");
+            }
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test

@@ -11,7 +11,8 @@ final class Children {
     private final Set<ProcessHandle> before = ProcessHandle.current().children().collect(Collectors.toSet());
 
     private boolean isAny() {
-        return ProcessHandle.current().children().anyMatch(child -> !before.contains(child) && child.isAlive());
+        return ProcessHandle.current().children().anyMatch(child -> !before.contains(child) && child.isAlive()
+                && !child.info().commandLine().orElse("").contains("dev.synod.files.Reaper"));
     }
 
     /** Waits until there is one. */
