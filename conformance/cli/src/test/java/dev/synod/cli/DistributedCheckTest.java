@@ -73,7 +73,8 @@ class DistributedCheckTest {
     void localWorkersFindTheStatesOfALocalRun() {
         Path jar = server.resolve("turns.jar");
         assertThat(CommandRun.of(List.of("check", server, "--library", jar)).ending(0)).contains(" 289 ");
-        assertThat(CommandRun.of(List.of("check", server, "--library", jar, "--distributed", "--timeout", "3m")).ending(0)).contains(" 289 ");
+        assertThat(CommandRun.of(List.of("check", server, "--library", jar, "--distributed", "--timeout", "3m")).ending(0))
+                .contains(" 289 ");
     }
 
     @Test

@@ -73,6 +73,7 @@ class TlcOptionsTest {
         assertThat(printed).contains("Low is false in state 3", "at.a = 2", "seen gains 1", "--invariant Low");
         Path trace = out.resolve(folder.getFileName() + "-plain.ndjson");
         assertThat(CommandRun.of(List.of("replay", trace, "--spec", module, "--cfg", config)).ending(0)).contains("2 events");
+        CommandRun.of(List.of("report", trace, "--spec", module, "--cfg", config, "--out", out.resolve("report"))).ending(0);
     }
 
     @Test
@@ -138,6 +139,13 @@ class TlcOptionsTest {
     void tlcReadsAConfigurationThatFollowsItsModule() throws IOException {
         Files.writeString(module, SPEC + "---- CONFIG Stairs ----\nSPECIFICATION Spec\nINVARIANT Low\n====\n");
         assertThat(CommandRun.of(List.of("tlc", "-config", module, module)).ending(12)).contains("Invariant Low is violated");
+    }
+
+    @Test
+    @Tag("sweep")
+    void tlcLetsAModelDefineWhatABundledModuleOnlyImports() throws IOException {
+        Files.writeString(module, SPEC.replace("FiniteSetsExt", "SequencesExt").replace("Never ==", "Cardinality(s) == 0\nNever =="));
+        assertThat(CommandRun.of(List.of("tlc", "-deadlock", "-config", config, module)).ending(0)).containsOnlyOnce("TLC2 Version");
     }
 
     @Test

@@ -79,7 +79,8 @@ public final class CheckOpinion {
         try {
             Configuration configuration = Configuration.parse(report.model().config().place(), report.model().config().text());
             if (tlc.kind() != ResultKind.SUCCESS && (configuration.name(Keyword.POSTCONDITION) != null
-                    || tlc.kind() == ResultKind.ASSUMPTION_FAILURE && report.model().config().text()
+                    || tlc.kind() == ResultKind.ASSUMPTION_FAILURE
+                    && report.model().config().text()
                     .matches("(?s).*\\b_P(OSSIBLE|ERIODIC)\\b.*"))) {
                 return noted(report, "no second opinion: postconditions are not evaluated");
             }

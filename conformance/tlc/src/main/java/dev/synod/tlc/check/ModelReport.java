@@ -26,7 +26,7 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
         Optional<Outcome> outcome, boolean upToDate, Optional<CheckResult> result, Optional<Path> log) {
 
     /** The start of a note on something that an option left unchecked. */
-    public static final String LIMITED = "limited check: ";
+    static final String LIMITED = "limited check: ";
 
     /** One chance in ten thousand of a wrong verdict is worth a word. */
     private static final double COLLISION_THAT_MATTERS = 1e-4;
@@ -48,6 +48,11 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
         List<String> more = new ArrayList<>(notes);
         more.add(note);
         return new ModelReport(model, verdict, reasons, more, outcome, upToDate, result, log);
+    }
+
+    /** Returns whether the model passed, but an option left part of it unchecked. */
+    public boolean limited() {
+        return verdict == ModelVerdict.AS_EXPECTED && notes.stream().anyMatch(note -> note.startsWith(LIMITED));
     }
 
     /** Returns this report as one of the model that the user wrote, where options made TLC check a derived one. */

@@ -65,7 +65,8 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
     private static OptionedModel derived(Model given, Path module, ModelConfig config, TlcOptions options) {
         Expectation expected = given.expectation();
         if (passesPinnedViolation(given, options)) {
-            expected = new Expectation(expected.result(), expected.violates(), OptionalLong.empty(), OptionalLong.empty(), OptionalInt.empty());
+            expected = new Expectation(expected.result(), expected.violates(), OptionalLong.empty(), OptionalLong.empty(),
+                    OptionalInt.empty());
         }
         return new OptionedModel(given, new Model(given.name(), module, config, given.mode(), expected, given.runtime(), given.workers(),
                 given.deep(), given.manifest(), given.composesActions(), given.folder(), given.sibling()), options);

@@ -56,7 +56,8 @@ final class PlusCalTranslation {
         for (Path module : ModuleScan.files(model.module(), library)) {
             PlusCalSource source = new PlusCalSource(ModuleText.inAscii(SourceText.read(module)));
             if (source.isUntranslated()) {
-                warnings.add(UNTRANSLATED + Words.path(module) + " has no translation. Run: synod translate " + Words.shell(Words.path(module)));
+                warnings.add(UNTRANSLATED + Words.path(module) + " has no translation. Run: synod translate "
+                        + Words.shell(Words.path(module)));
             }
             if (source.start().isEmpty() || source.begin().isEmpty()) {
                 continue;

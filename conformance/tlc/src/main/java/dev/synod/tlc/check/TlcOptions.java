@@ -26,7 +26,7 @@ public final class TlcOptions {
     public static final TlcOptions NONE = new TlcOptions("TLC options", List.of());
 
     private static final long DEFAULT_BEHAVIOURS = 10_000;
-    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|\\S+");
+    private static final Pattern WORD = Pattern.compile("(?s)([\"'])(.*?)\\1(?=\\s|$)|\\S+");
     private static final Pattern STACK = Pattern.compile("-Xss[1-9]\\d{0,8}[kKmMgG]");
     /** Java options that cannot change which states are searched. */
     private static final Pattern HARMLESS_JAVA = Pattern.compile("-X.*|-D(?!tlc2|synod|TLA-).*|-Dtlc2\\.tool\\.fp\\.FPSet\\.impl=.*");
@@ -79,8 +79,7 @@ public final class TlcOptions {
      */
     public static TlcOptions parse(String source, String text) {
         return new TlcOptions(source, WORD.matcher(text).results()
-                .map(word -> word.group(1) == null && word.group(2) == null ? word.group() : word.group().substring(1, word.group().length() - 1))
-                .toList());
+                .map(word -> word.group(2) == null ? word.group() : word.group(2)).toList());
     }
 
     /** Returns these options with the deadlock check turned off, unless {@code check} is true. */
@@ -177,7 +176,8 @@ public final class TlcOptions {
             case "-continue", "-gzip" -> passed.add(option);
             case "-inv" -> invariants.add(value(option, rest, "(?s).*\\S.*", "a name or an expression"));
             case "-fpmem" -> passed.addAll(List.of(option, value(option, rest, "\\d*\\.?\\d+", "a fraction of the memory")));
-            case "-lncheck" -> passed.addAll(List.of(option, value(option, rest, "default|final|seq|seqfinal", "default, final, seq or seqfinal")));
+            case "-lncheck" -> passed.addAll(List.of(option, value(option, rest, "default|final|seq|seqfinal",
+                    "default, final, seq or seqfinal")));
             case "-depth" -> depth = Integer.parseInt(value(option, rest, "[1-9]\\d{0,8}", "a positive number"));
             case "-seed" -> seed = seed(value(option, rest, "-?\\d+", "a number"));
             case "-workers" -> {

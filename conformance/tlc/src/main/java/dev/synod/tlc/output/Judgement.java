@@ -155,7 +155,8 @@ public final class Judgement {
     /** Returns the result of a search that found no violation and left states on the queue. */
     private Optional<CheckResult> unfinished() {
         return transcript.counts().filter(counts -> counts.queued() > 0).map(counts -> new CheckResult.LimitReached(CheckResult.Limit.TIME,
-                "the search ended with " + Words.of(counts.queued(), "state") + " unexplored, as after TLCSet(\"exit\", TRUE); bound it"
+                "the search ended with " + Words.of(counts.queued(), "state") + " unexplored, as after TLCSet(\"exit\", TRUE)"
+                        + (transcript.saw(MessageCode.TLC_ASSUMPTION_FALSE) ? " or a false _PERIODIC formula" : "") + "; bound it"
                         + " with a CONSTRAINT instead, or simulate", details));
     }
 

@@ -63,8 +63,8 @@ public final class RemoteWorker {
             }
             List<String> options = setup.javaOptions();
             options.add("-D" + DistributedCommand.WORKER + ".threadCount=" + threads);
-            DistributedCommand command = new DistributedCommand(tools, jars, connection.own().getHostAddress(), DistributedCommand.USUAL_PORT,
-                    connection.own().isLoopbackAddress());
+            DistributedCommand command = new DistributedCommand(tools, jars, connection.own().getHostAddress(),
+                    DistributedCommand.USUAL_PORT, connection.own().isLoopbackAddress());
             WorkerOutput output = new WorkerOutput();
             ToolProcess.Ending ending = new ToolProcess(work -> {
                 List<String> line = command.line(DistributedCommand.WORKER, options, work);

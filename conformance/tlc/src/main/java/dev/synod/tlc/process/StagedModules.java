@@ -86,16 +86,18 @@ final class StagedModules implements AutoCloseable {
 
     /** Returns the run of the staged modules. */
     ModelRun of(ModelRun run) {
-        return folder == null ? run : new ModelRun(module, run.config(), run.workers(), run.heapMegabytes(), run.timeLimit(), run.deadlock(),
-                run.coverage(), library, run.options(), run.search(), run.brief(), run.classData(), run.graph(), run.checkpoints(),
-                run.distribution(), run.composition(), run.folder(), run.diskReserve());
+        return folder == null ? run : new ModelRun(module, run.config(), run.workers(), run.heapMegabytes(), run.timeLimit(),
+                run.deadlock(), run.coverage(), library, run.options(), run.search(), run.brief(), run.classData(), run.graph(),
+                run.checkpoints(), run.distribution(), run.composition(), run.folder(), run.diskReserve());
     }
 
     /** Returns whether an error of the parser may come from what the bundled modules re-export. */
     static boolean mayClash(Path module, List<Path> library, String error) throws IOException {
-        if (!BundledModules.isClash(error)) {
-            return false;
-        }
+        return BundledModules.isClash(error) && reachesReexports(module, library);
+    }
+
+    /** Returns whether a module reaches a bundled one that passes on what it imports. */
+    static boolean reachesReexports(Path module, List<Path> library) throws IOException {
         Set<String> reached = reached(module, library);
         return LibraryPath.bundled(module, library).stream().anyMatch(name -> BundledModules.reexports(name) && reached.contains(name));
     }

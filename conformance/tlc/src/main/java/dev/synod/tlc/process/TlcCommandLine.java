@@ -3,6 +3,7 @@ package dev.synod.tlc.process;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.library.BundledModules;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.TlaTools;
@@ -28,10 +29,11 @@ import org.jspecify.annotations.NullMarked;
 public final class TlcCommandLine {
     private static final String LIBRARY = "-DTLA-Library=";
     private static final String CONFIG = "-config";
+    private static final int PARSE_ERROR = 150;
     private static final int CONFIG_ERROR = 151;
-    private static final Set<String> WITH_VALUE = Set.of(CONFIG, "-workers", "-metadir", "-userFile", "-recover", "-checkpoint", "-coverage",
-            "-depth", "-seed", "-aril", "-maxSetSize", "-dfid", "-fp", "-fpmem", "-fpbits", "-lncheck", "-dump", "-inv", "-invlevel",
-            "-postCondition", "-teSpecOutDir", "-suppressMessages", "-messagesAsErrors", "-dumpTrace", "-loadTrace");
+    private static final Set<String> WITH_VALUE = Set.of(CONFIG, "-workers", "-metadir", "-userFile", "-recover", "-checkpoint",
+            "-coverage", "-depth", "-seed", "-aril", "-maxSetSize", "-dfid", "-fp", "-fpmem", "-fpbits", "-lncheck", "-dump", "-inv",
+            "-invlevel", "-postCondition", "-teSpecOutDir", "-suppressMessages", "-messagesAsErrors", "-dumpTrace", "-loadTrace");
     /** These turn off files that the bundled TLC never writes. */
     private static final Set<String> NEEDLESS = Set.of(ToolFeatures.NO_ERROR_SPECIFICATION, "-noTE", "-noGenerateSpecTEBin", "-noTEBin");
 
@@ -90,7 +92,43 @@ public final class TlcCommandLine {
                     : List.of("Error: " + message)).forEach(out);
             return CONFIG_ERROR;
         }
-        try (StagedModules staged = new StagedModules(tools, run.module(), run.library(), false)) {
+        if (!StagedModules.reachesReexports(run.module(), run.library())) {
+            return check(run, false, moduleIndex, work, out);
+        }
+        // If the model defines a name that a bundled module passes on, it runs again, and the first attempt is not shown.
+        HeldOutput first = new HeldOutput(out);
+        int status = check(run, false, moduleIndex, work, first);
+        if (status == PARSE_ERROR && BundledModules.isClash(String.join("\n", first.held))) {
+            return check(run, true, moduleIndex, work, out);
+        }
+        first.held.forEach(out);
+        return status;
+    }
+
+    /** Holds TLC's output back until its search begins. */
+    private static final class HeldOutput implements Consumer<String> {
+        private final List<String> held = new ArrayList<>();
+        private final Consumer<String> out;
+        private boolean searching;
+
+        HeldOutput(Consumer<String> out) {
+            this.out = out;
+        }
+
+        @Override
+        public void accept(String line) {
+            held.add(line);
+            searching |= line.startsWith("Comput") || line.startsWith("Progress");
+            if (searching) {
+                held.forEach(out);
+                held.clear();
+            }
+        }
+    }
+
+    private int check(ModelRun run, boolean privateImports, int moduleIndex, Path work, Consumer<String> out)
+            throws IOException, InterruptedException {
+        try (StagedModules staged = new StagedModules(tools, run.module(), run.library(), privateImports)) {
             ModelRun copy = staged.of(run);
             List<String> line = new ArrayList<>(arguments);
             line.set(moduleIndex, copy.module().toString());
@@ -99,9 +137,10 @@ public final class TlcCommandLine {
                 line.subList(option, option + 2).clear();
             }
             line.addAll(0, List.of(CONFIG, ConfigInput.argument(tools, copy, work)));
-            if (!copy.equals(run) && !line.contains("-metadir")) {
-                // Checkpoints must outlive the copies.
-                line.addAll(0, List.of("-metadir", run.module().resolveSibling("states").toString()));
+            if (!line.contains("-metadir")) {
+                // This is where TLC would put its states, given the module's path as the user wrote it.
+                Path written = Path.of(arguments.get(moduleIndex));
+                line.addAll(0, List.of("-metadir", written.isAbsolute() ? written.resolveSibling("states").toString() : "states"));
             }
             List<String> properties = new TlcCommand(tools, copy).extensions().entrySet().stream()
                     .map(property -> "-D" + property.getKey() + "=" + property.getValue()).toList();
@@ -128,7 +167,8 @@ public final class TlcCommandLine {
     private int moduleIndex() {
         for (int at = arguments.size() - 1; at >= 0; at--) {
             String word = arguments.get(at);
-            boolean isValue = at > 0 && WITH_VALUE.contains(arguments.get(at - 1));
+            boolean isValue = at > 0 && WITH_VALUE.contains(arguments.get(at - 1))
+                    || at > 1 && (arguments.get(at - 2) + " " + arguments.get(at - 1)).matches("-dump dot.*|-(dump|load)Trace .*");
             if (!isValue && !word.startsWith("-") && !word.contains("=") && Files.isRegularFile(withExtension(word, ".tla"))) {
                 return at;
             }

@@ -44,8 +44,8 @@ final class Extensions {
         String ours = OURS + "Startup";
         String recorder = "util/TLAFlightRecorder";
         return List.of(
-                new Prologue("tla2sany/drivers/SANY", "frontEndInitialize", "(Ltla2sany/modanalyzer/SpecObj;Ljava/io/PrintStream;)V", 0, ours,
-                        "parser"),
+                new Prologue("tla2sany/drivers/SANY", "frontEndInitialize", "(Ltla2sany/modanalyzer/SpecObj;Ljava/io/PrintStream;)V", 0,
+                        ours, "parser"),
                 new Prologue(recorder, "message", "(Ljava/lang/String;)Ljava/lang/String;", 1, ours, "message"),
                 new Prologue(recorder, "progress", "(ZIJJJJJ)V", 0, ours, "progress"),
                 new Redirect("tlc2/tool/liveness/LiveWorker", "printTrace", "newFixedThreadPool",
@@ -118,7 +118,8 @@ final class Extensions {
                 new Redirect("tlc2/TLC", "process", "modelCheck", "()I", "tlc2/tool/AbstractChecker", OURS + "Postconditions",
                         "modelCheck"),
                 new Redirect("tlc2/TLC", "process", "simulate", "()I", "tlc2/tool/Simulator", OURS + "Postconditions", "simulate"),
-                new Redirect("tlc2/tool/AbstractChecker", "runTLC", "doPeriodicWork", "()I", "tlc2/tool/AbstractChecker", OURS + "Periodic", "work"),
+                new Redirect("tlc2/tool/AbstractChecker", "runTLC", "doPeriodicWork", "()I", "tlc2/tool/AbstractChecker",
+                        OURS + "Periodic", "work"),
                 new Patch(TOOL, "isInModel", "(" + STATE + ")Z", false, false, OURS + "Possible", "state"),
                 new Patch(TOOL, "isInActions", "(" + STATE + STATE + ")Z", false, false, OURS + "Possible", "step"),
                 new Redirect("tlc2/tool/Worker", "run", "setCurrentState", "(" + STATE + ")V", "", OURS + "LogLines", "explore"),

@@ -117,6 +117,10 @@ public final class TextReport {
         if (upToDate > 0) {
             text.append(" (").append(upToDate).append(" up to date)");
         }
+        long limited = report.models().stream().filter(ModelReport::limited).count();
+        if (limited > 0) {
+            text.append(" (").append(limited).append(" limited by options)");
+        }
         return text.append(", in ").append(Words.duration(report.duration())).toString();
     }
 
@@ -138,7 +142,7 @@ public final class TextReport {
         if (report.verdict() == ModelVerdict.SKIPPED || report.verdict() == ModelVerdict.UNSUPPORTED) {
             return label + ": " + String.join("; ", report.reasons());
         }
-        if (report.verdict() == ModelVerdict.AS_EXPECTED && report.notes().stream().anyMatch(note -> note.startsWith(ModelReport.LIMITED))) {
+        if (report.limited()) {
             label += ", limited";
         }
         return report.upToDate() ? label + ", up to date" : label;

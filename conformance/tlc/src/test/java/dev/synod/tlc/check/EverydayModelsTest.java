@@ -57,7 +57,8 @@ class EverydayModelsTest {
     void possiblePredicatesNeedAWitnessWithinTheConstraints() throws Exception {
         check(COUNTER, "INIT Init NEXT Next _POSSIBLE Init Two Three Wraps", ModelVerdict.AS_EXPECTED);
         assertThat(check(COUNTER, "INIT Init NEXT Next _POSSIBLE Two Jumps", ModelVerdict.UNEXPECTED)).contains("predicate Jumps");
-        assertThat(check(COUNTER, "INIT Init NEXT Next CONSTRAINT Small _POSSIBLE Three", ModelVerdict.UNEXPECTED)).contains("predicate Three");
+        assertThat(check(COUNTER, "INIT Init NEXT Next CONSTRAINT Small _POSSIBLE Three", ModelVerdict.UNEXPECTED))
+                .contains("predicate Three");
         assertThat(check(COUNTER, "INIT Init NEXT Next _POSSIBLE Eventually", ModelVerdict.UNUSABLE)).contains("temporal");
         check(COUNTER, "INIT Init NEXT Next _POSSIBLE Missing", ModelVerdict.UNUSABLE);
     }
@@ -70,17 +71,9 @@ class EverydayModelsTest {
     @Test
     @Tag("sweep")
     void aFalsePeriodicFormulaEndsTheSearchWithoutASuccess() throws Exception {
-        check("Init == x = 0 /\\ y = 0\nNext == x' \\in {x, x + 1} /\\ y' = y + 1\nEarly == TLCGet(\"distinct\") < 2",
+        String story = check("Init == x = 0 /\\ y = 0\nNext == x' \\in {x, x + 1} /\\ y' = y + 1\nEarly == TLCGet(\"distinct\") < 2",
                 "INIT Init NEXT Next _PERIODIC Early", ModelVerdict.UNDECIDED);
-        assertThat(folder.resolve("target/logs")).isDirectoryContaining(log -> read(log).contains("is false"));
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+        assertThat(story).contains("a false _PERIODIC formula");
     }
 
     @Test
@@ -101,8 +94,8 @@ class EverydayModelsTest {
 
     @Test
     void anUntranslatedAlgorithmGetsTheRemedy() throws Exception {
-        assertThat(check("(* --algorithm Count { variable n = 0; { n := 1 } } *)\nInv == n < 3", "SPECIFICATION Spec", ModelVerdict.UNUSABLE))
-                .contains("has no translation. Run: synod translate");
+        assertThat(check("(* --algorithm Count { variable n = 0; { n := 1 } } *)\nInv == n < 3", "SPECIFICATION Spec",
+                ModelVerdict.UNUSABLE)).contains("has no translation. Run: synod translate");
     }
 
     private ModelReport launch(String definitions, String settings) throws IOException, InterruptedException {
