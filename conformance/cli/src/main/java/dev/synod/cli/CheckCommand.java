@@ -71,8 +71,8 @@ final class CheckCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "PATH", arity = "0..*",
             description = "A manifest; a folder, with the models that its manifests list, and where there is none every "
-                    + "configuration (.cfg); a configuration; a module (.tla) with a configuration of the same name, or followed by one; or a "
-                    + "model of the Toolbox (.launch). "
+                    + "configuration (.cfg); a configuration; a module (.tla) with a configuration of the same name, or followed by one; "
+                    + "or a model of the Toolbox (.launch). "
                     + "Default: specs")
     private List<Path> paths = new ArrayList<>();
 
@@ -98,7 +98,8 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--max-set-size", paramLabel = "N", description = "The size of the largest set that TLC enumerates. Default: 1000000")
     private Integer maxSetSize;
 
-    @Option(names = "--tlc-options", paramLabel = "TEXT", description = "Options as on TLC's command line, such as \"-fp 3 -lncheck final\".")
+    @Option(names = "--tlc-options", paramLabel = "TEXT",
+            description = "Options as on TLC's command line, such as \"-fp 3 -lncheck final\".")
     private String tlcOptions = "";
 
     @Option(names = "--counterexamples", paramLabel = "DIR", description = "Write counterexamples to this folder, as traces.")
@@ -213,7 +214,8 @@ final class CheckCommand implements Callable<Integer> {
         if (pin && checker != ModelChecker.TLC) {
             throw new UnusableInputException("--pin", "--engine " + engine, "TLC, whose counts manifests record", "leave --engine out");
         }
-        List<Model> all = new ArrayList<>(config == null ? ModelFinder.modelsAndStrays(from) : List.of(ModelFinder.model(from.get(0), config)));
+        List<Model> all = new ArrayList<>(config == null ? ModelFinder.modelsAndStrays(from)
+                : List.of(ModelFinder.model(from.get(0), config)));
         Checker.Later explorers = () -> config == null ? statedByMachines(all, WorkFiles.defaultFolder(from.get(0))) : List.of();
         // The explorer's models take seconds to make, so the others start first unless all must be known.
         boolean deferred = models.isEmpty() && export == null;

@@ -73,7 +73,7 @@ class TlcOptionsTest {
         assertThat(printed).contains("Low is false in state 3", "at.a = 2", "seen gains 1", "--invariant Low");
         Path trace = out.resolve(folder.getFileName() + "-plain.ndjson");
         assertThat(CommandRun.of(List.of("replay", trace, "--spec", module, "--cfg", config)).ending(0)).contains("2 events");
-        CommandRun.of(List.of("report", trace, "--spec", module, "--cfg", config, "--out", out.resolve("report"))).ending(0);
+        CommandRun.of(List.of("report", trace, "--specs", folder, "--cfg", config, "--out", out.resolve("report"))).ending(0);
     }
 
     @Test

@@ -76,7 +76,8 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         boolean deep = check.deep() || context.getConfigurationParameter("synod.deep", Boolean::valueOf).orElse(false);
         List<Path> paths = Arrays.stream(check.value()).map(Paths::nearest).toList();
         if (!check.config().isEmpty() && paths.size() != 1) {
-            throw new UnusableInputException("@ModelCheck", "a config and " + paths.size() + " paths", "one module", "name only the module");
+            throw new UnusableInputException("@ModelCheck", "a config and " + paths.size() + " paths", "one module",
+                    "name only the module");
         }
         List<Model> models = check.config().isEmpty() ? ModelFinder.modelsAndStrays(paths)
                 : List.of(ModelFinder.model(paths.get(0), Paths.nearest(check.config())));

@@ -65,7 +65,8 @@ public final class Judgement {
                 return result;
             }
         }
-        if (run.options().contains(CONTINUE) && !transcript.errors().isEmpty() && MessageCode.isFinding(transcript.errors().get(0).code())) {
+        if (run.options().contains(CONTINUE) && !transcript.errors().isEmpty()
+                && MessageCode.isFinding(transcript.errors().get(0).code())) {
             return withError(transcript.errors().get(0));
         }
         if (stop == Stop.DISK) {

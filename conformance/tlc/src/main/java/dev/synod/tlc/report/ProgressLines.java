@@ -57,7 +57,7 @@ public final class ProgressLines implements CheckListener {
     @Override
     public void finished(ModelReport report) {
         if (!report.upToDate() && report.result().isPresent()) {
-            lines.accept(report.model().name() + ": " + report.verdict().label());
+            lines.accept(report.model().name() + ": " + report.verdict().label() + (report.limited() ? ", limited" : ""));
         }
     }
 }
