@@ -55,7 +55,7 @@ public final class State {
     public long hash(long seed, Variable[] variables) {
         long hash = seed;
         for (Variable variable : variables) {
-            hash = Value.mix(hash + Value.mix(values[variable.index()].hash()));
+            hash = Value.mix(hash + values[variable.index()].hash());
         }
         return hash;
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ImageHashes {
     private static final int MOST_LONGS = 1 << 18;
     private static final long[] FIXED = new long[0];
+    private static final long ODD = 0xD1B54A32D192ED03L;
     private static final long OF_SET = 0x3C6EF372FE94F82BL;
 
     private final int count;
@@ -85,8 +86,19 @@ final class ImageHashes {
 
     /** Adds the hash of a pair, each of whose parts has a hash for each permutation or else one for all. */
     private static void add(long[] sums, long first, long[] firsts, long second, long[] seconds) {
-        for (int p = 0; p < sums.length; p++) {
-            sums[p] += Value.mix(Value.mix(firsts.length == 0 ? first : firsts[p]) + (seconds.length == 0 ? second : seconds[p]));
+        if (firsts.length > 0) {
+            for (int p = 0; p < sums.length; p++) {
+                sums[p] += Value.mix(firsts[p] * ODD + (seconds.length == 0 ? second : seconds[p]));
+            }
+        } else if (seconds.length > 0) {
+            for (int p = 0; p < sums.length; p++) {
+                sums[p] += Value.mix(first * ODD + seconds[p]);
+            }
+        } else {
+            long fixed = Value.mix(first * ODD + second);
+            for (int p = 0; p < sums.length; p++) {
+                sums[p] += fixed;
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.synod.engine.search;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
+import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.TemporalFormula.When;
 import dev.synod.engine.Variable;
 import dev.synod.engine.compile.Context.Item;
@@ -30,6 +31,7 @@ final class SafetyChecks {
     private final Conjunct[] initial;
     private final Conjunct[] invariants;
     private final Conjunct[] steps;
+    private final Conjunct[] constraints;
     /** Hashes of a conjunct with the values on which it held. They collide as rarely as fingerprints do. */
     private final long[] held = new long[REMEMBERED];
 
@@ -41,16 +43,19 @@ final class SafetyChecks {
     SafetyChecks(Model model, Evaluator evaluator) {
         this.evaluator = evaluator;
         this.unknown = model.engine().unknown();
-        initial = conjuncts(model, When.INITIAL);
-        invariants = conjuncts(model, When.ALWAYS);
-        steps = conjuncts(model, When.STEP);
+        initial = conjuncts(model, model.checks(), When.INITIAL, 1);
+        invariants = conjuncts(model, model.checks(), When.ALWAYS, 2);
+        steps = conjuncts(model, model.checks(), When.STEP, 3);
+        constraints = conjuncts(model, model.constraints().stream().map(formula -> new Model.Check("CONSTRAINT",
+                new TemporalFormula.Part(When.ALWAYS, formula, model.engine().top(), List.of()))).toList(), When.ALWAYS, 4);
     }
 
-    private static Conjunct[] conjuncts(Model model, When when) {
+    /** Divides some checks. Each group has a number of its own, so that no two conjuncts have the same seed. */
+    private static Conjunct[] conjuncts(Model model, List<Model.Check> checks, When when, int group) {
         Engine engine = model.engine();
         boolean byLevel = model.asksForLevel();
         List<Conjunct> found = new ArrayList<>();
-        for (Model.Check check : model.checks()) {
+        for (Model.Check check : checks) {
             List<Expr> parts = new ArrayList<>();
             if (check.part().when() == when) {
                 split(check.part().expr(), engine, parts);
@@ -60,8 +65,7 @@ final class SafetyChecks {
                 // The arguments of a call or a LET around the part may read variables too.
                 boolean known = !byLevel && check.part().around().stream().allMatch(Expr.Bind.class::isInstance);
                 found.add(new Conjunct(check.name(), new Item(part, check.part().context()),
-                        known && reads.length < engine.variables().size() ? reads : null,
-                        Value.mix(Value.mix(found.size()) + when.name().hashCode())));
+                        known && reads.length < engine.variables().size() ? reads : null, Value.mix(Value.mix(found.size()) + group)));
             }
         }
         return found.toArray(Conjunct[]::new);
@@ -87,6 +91,10 @@ final class SafetyChecks {
     /** Returns the invariant that a state violates; null if there is none. */
     @Nullable String ofState(State state) {
         return violated(invariants, state, unknown);
+    }
+
+    boolean isWithinConstraints(State state) {
+        return violated(constraints, state, unknown) == null;
     }
 
     /** Returns the property that a step violates; null if there is none. */

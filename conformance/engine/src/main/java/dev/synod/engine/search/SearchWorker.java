@@ -21,6 +21,7 @@ final class SearchWorker {
     private static final int BATCH = 256;
     /** So many generated states are looked up together. */
     private static final int LOOKUPS = 64;
+    private static final int REACHED = 1 << 17;
 
     /** The expanded states with their successors, if liveness is checked. */
     final List<StateGraph.Node> nodes = new ArrayList<>();
@@ -34,6 +35,8 @@ final class SearchWorker {
     private final SafetyChecks checks;
     private final StateIdentity identity;
     private final boolean keepsGraph;
+    /** The plain hashes of recent states within the constraints, if fingerprints are costly because of a symmetry; else empty. */
+    private final long[] reached;
     private final Evaluator.Sink successor = this::reach;
 
     /** Generated states that have not been looked up yet, each with its predecessor and its disjunct. */
@@ -64,6 +67,7 @@ final class SearchWorker {
         steps = new ModelEvaluator(model, evaluator);
         checks = new SafetyChecks(model, evaluator);
         identity = new StateIdentity(model, evaluator);
+        reached = new long[model.symmetry().isEmpty() || model.asksForLevel() ? 0 : REACHED];
         from = model.engine().unknown();
         coverage = new long[search.options.coverage() && !model.behaviour().next().isEmpty() ? model.actions().plans().size() : 0][2];
     }
@@ -135,14 +139,14 @@ final class SearchWorker {
         generated++;
         model.requireComplete(to);
         evaluator.watch().level(depth + 1);
-        boolean inModel = steps.allHold(model.constraints(), to, model.engine().unknown());
+        boolean inModel = checks.isWithinConstraints(to);
         evaluator.watch().level(depth);
         inModel = inModel && (depth == 0 || steps.allHold(model.actionConstraints(), from, to));
         evaluator.watch().level(depth + 1);
-        if (inModel) {
-            keep(to, identity.of(to) | 1);
-        } else {
+        if (!inModel) {
             fail(Verdict.INVARIANT, checks.ofState(to), from, to);
+        } else if (reached.length == 0 || !wasReached(to.hash() | 1)) {
+            keep(to, identity.of(to) | 1);
         }
         evaluator.watch().level(depth);
         String property = depth == 0 ? null : checks.ofStep(from, to);
@@ -151,6 +155,13 @@ final class SearchWorker {
             fail(Verdict.STEP, property, from, to);
         }
         return false;
+    }
+
+    private boolean wasReached(long hash) {
+        int slot = (int) (hash >>> Integer.SIZE) & REACHED - 1;
+        boolean known = reached[slot] == hash;
+        reached[slot] = hash;
+        return known;
     }
 
     private void keep(State to, long fingerprint) {
