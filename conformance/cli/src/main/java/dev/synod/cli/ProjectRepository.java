@@ -50,7 +50,8 @@ final class ProjectRepository {
 
     /** Says how to install the artifacts, if a project will not find them. */
     static void advise(PrintWriter out) {
-        if (repository().isEmpty() && !Files.isDirectory(Path.of(System.getProperty("user.home"), ".m2/repository/dev/synod/synod-runtime"))) {
+        if (repository().isEmpty()
+                && !Files.isDirectory(Path.of(System.getProperty("user.home"), ".m2/repository/dev/synod/synod-runtime"))) {
             out.println("The project needs Synod's Maven artifacts; mvn -DskipTests install in Synod's checkout installs them.");
         }
     }

@@ -84,8 +84,8 @@ class ContainerTest {
     void anUnusableTemporaryDirectoryIsNamedWithTheRemedy() throws Exception {
         for (String[] command : List.of(new String[] {"check", "M.tla"}, new String[] {"prove", "M_proof.tla"},
                 new String[] {"replay", "run.ndjson", "--spec", "M.tla"})) {
-            assertThat(synod(Stream.concat(Stream.of("-Djava.io.tmpdir=" + unwritable), Stream.of(command)).toArray(String[]::new)).ending(2))
-                    .contains(unwritable.toString(), "TMPDIR").doesNotContain("\tat ", "cannot be read");
+            String[] words = Stream.concat(Stream.of("-Djava.io.tmpdir=" + unwritable), Stream.of(command)).toArray(String[]::new);
+            assertThat(synod(words).ending(2)).contains(unwritable.toString(), "TMPDIR").doesNotContain("\tat ", "cannot be read");
         }
         assertThat(synod("-Djava.io.tmpdir=" + unwritable, "-Duser.home=" + unwritable, "check", "M.tla").with("XDG_CACHE_HOME", "")
                 .with("HOME", "").ending(2)).contains("XDG_CACHE_HOME", "TMPDIR");

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -33,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 class OtherBuildsTest {
     /** Maven copies the other versions here. */
     private static final Path VERSIONS = Path.of("target/other-versions");
-    private static final List<String> LIBRARY_MODULES =
-            List.of("../../impl/files", "../../impl/runtime", "../trace", "../spec", "../tlc", "../engine", "../replay", "../explore", "../junit");
+    private static final List<String> LIBRARY_MODULES = List.of("../../impl/recordings", "../../impl/runtime", "../trace",
+            "../spec", "../tlc", "../engine", "../replay", "../explore", "../junit");
 
     @TempDir
     private Path project;
@@ -67,7 +68,7 @@ class OtherBuildsTest {
     }
 
     private void compile(String option, String path) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", option, path, "-d", project.resolve("classes").toString()));
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", option, path, "-d", project.resolve("classes").toString()));
         try (Stream<Path> files = Files.walk(project.resolve("src"))) {
             files.map(Path::toString).filter(name -> name.endsWith(".java")).forEach(arguments::add);
         }
@@ -75,9 +76,10 @@ class OtherBuildsTest {
     }
 
     private void assertResults(String output) {
-        assertThat(output).contains("SUCCESSFUL counts", "SUCCESSFUL readsAMapping", "SUCCESSFUL limitsNesting", "SUCCESSFUL followsTheModel",
-                        "SUCCESSFUL inheritsTheAnnotation", "SUCCESSFUL specs/Count", "FAILED skips", "FAILED neverCounts",
-                        "Count.specification(Count.tla:5)", "example.CountTest.skips(CountTest.java:31)", "mvn test -Dtest=CountTest#skips")
+        assertThat(output).contains("SUCCESSFUL counts", "SUCCESSFUL readsAMapping", "SUCCESSFUL limitsNesting",
+                        "SUCCESSFUL followsTheModel", "SUCCESSFUL inheritsTheAnnotation", "SUCCESSFUL specs/Count", "FAILED skips",
+                        "FAILED neverCounts", "Count.specification(Count.tla:5)", "example.CountTest.skips(CountTest.java:31)",
+                        "mvn test -Dtest=CountTest#skips")
                 .doesNotContain("NoClassDefFoundError", "NoSuchMethodError");
     }
 
@@ -85,6 +87,13 @@ class OtherBuildsTest {
         String path = joined(libraries, own("(?!" + replaced + "|jqwik|archunit).*"));
         compile("-cp", path);
         assertResults(Child.java(project, "-cp", "classes" + File.pathSeparator + path, "example.Main").ending(0));
+    }
+
+    @Test
+    void theManualNamesThisVersion() throws IOException {
+        String version = Files.readString(Path.of("../bom/pom.xml")).split("</?version>")[1];
+        assertThat(Pattern.compile("(?:<version>|synod-bom:)([\\w.-]+)").matcher(Files.readString(Path.of("../docs/junit-setup.md")))
+                .results().map(found -> found.group(1))).containsOnly(version);
     }
 
     @Test

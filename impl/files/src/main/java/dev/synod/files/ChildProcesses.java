@@ -44,8 +44,8 @@ public final class ChildProcesses {
         }
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         ProcessBuilder builder = new ProcessBuilder(java.toString(), "-Xint", "-Xmx32m", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp",
-                Path.of(source.getLocation().toURI()).toString(), Reaper.class.getName(), TemporaryFiles.root().toString(), TemporaryFiles.MARK)
-                .directory(java.toFile().getParentFile())
+                Path.of(source.getLocation().toURI()).toString(), Reaper.class.getName(), TemporaryFiles.root().toString(),
+                TemporaryFiles.MARK).directory(java.toFile().getParentFile())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         return builder.start();

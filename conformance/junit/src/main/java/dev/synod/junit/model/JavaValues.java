@@ -272,7 +272,7 @@ final class JavaValues {
         return object instanceof Map ? "<<>>" : object instanceof String ? "\"" + object + "\"" : String.valueOf(object);
     }
 
-    /** Reduces the outermost layer of an object to null, a boolean, an integer, an enum constant, a string, fields, a map or a collection. */
+    /** Reduces an object's outer layer to null, a boolean, an integer, an enum constant, a string, fields, a map or a collection. */
     private @Nullable Object plain(@Nullable Object given) {
         Converter converter = converters.reading(given).orElse(null);
         Object object = converter == null ? given : converter.apply(given);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Connects a Java object to a specification. Each run creates a new driver, and closes it if it is {@link AutoCloseable}.
  *
- * <p>A driver has one constructor or a factory, and one method for each action, with the action's name; the case of the first letter is free. The
+ * <p>A driver has a constructor or factory, and one method per action, with the action's name; the case of the first letter is free. The
  * method's parameters receive the action's parameters in order, followed by the identifiers that {@code \E} binds inside the action. If the
  * method returns a value, that must equal the next of these. The object chooses the remaining ones. {@link From} passes other values.
  */

@@ -33,7 +33,7 @@ record RecordType(Class<?> type, List<Component> components) {
         return TYPES.get(type);
     }
 
-    /** Kotlin compiles the properties of the primary constructor to the first fields, to componentN methods, and to the parameters of copy. */
+    /** Kotlin compiles the primary constructor's properties to the first fields, to componentN methods, and to the parameters of copy. */
     private static Optional<RecordType> dataClass(Class<?> type) {
         List<Field> fields = Arrays.stream(type.getDeclaredFields())
                 .filter(field -> !field.isSynthetic() && !Modifier.isStatic(field.getModifiers())).toList();

@@ -66,8 +66,8 @@ final class Download {
         }
     }
 
-    private static HttpResponse<Void> await(CompletableFuture<HttpResponse<Void>> response, ByteArrayOutputStream content, Duration patience)
-            throws IOException, ExecutionException, InterruptedException {
+    private static HttpResponse<Void> await(CompletableFuture<HttpResponse<Void>> response, ByteArrayOutputStream content,
+            Duration patience) throws IOException, ExecutionException, InterruptedException {
         while (true) {
             int before = content.size();
             try {

@@ -106,8 +106,8 @@ public final class ToolsSetting {
 
     /** Adds the caches that are no longer written, such as one in a container's image. */
     private static List<Path> withReadOnly(Path cache) {
-        return Stream.concat(Stream.of(cache),
-                UserCache.usual().stream().filter(folder -> !UserCache.isWritable(folder)).map(folder -> folder.resolve("tla2tools"))).toList();
+        return Stream.concat(Stream.of(cache), UserCache.usual().stream().filter(folder -> !UserCache.isWritable(folder))
+                .map(folder -> folder.resolve("tla2tools"))).toList();
     }
 
     private static Path artifact(String coordinates, Path cache, Path local, String remote) {
@@ -124,7 +124,8 @@ public final class ToolsSetting {
         }
         String url = remote.replaceFirst("/+$", "") + "/" + file;
         try {
-            String sha1 = new String(Download.get(url + ".sha1", PATIENCE), StandardCharsets.US_ASCII).strip().replaceFirst("(?s)\\s.*", "");
+            String sha1 = new String(Download.get(url + ".sha1", PATIENCE), StandardCharsets.US_ASCII).strip()
+                    .replaceFirst("(?s)\\s.*", "");
             return download(url, "SHA-1", sha1.toLowerCase(Locale.ROOT), cache.resolve(file));
         } catch (IOException | IllegalArgumentException e) {
             throw failed(url, e);
