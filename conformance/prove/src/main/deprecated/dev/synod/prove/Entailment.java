@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides whether a formula follows from others, whatever the values of the constants and variables are, in the state and in the
@@ -27,6 +28,7 @@ import java.util.Set;
  * @deprecated state the claim as a theorem and use {@link dev.synod.prove.language.ProofChecker}, which also tries the one-sorted encoding
  */
 @Deprecated
+@NullMarked
 public final class Entailment {
     private final dev.synod.prove.entailment.Entailment sorted;
     private final Structures structures;

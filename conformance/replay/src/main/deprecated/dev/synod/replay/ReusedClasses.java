@@ -1,6 +1,7 @@
 package dev.synod.replay;
 
 import java.io.Closeable;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Held the classes of TLC in which a specification was loaded.
@@ -8,6 +9,7 @@ import java.io.Closeable;
  * @deprecated has no effect
  */
 @Deprecated
+@NullMarked
 public final class ReusedClasses implements Closeable {
     @Override
     public void close() {

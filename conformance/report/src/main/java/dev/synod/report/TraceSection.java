@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
@@ -89,7 +90,7 @@ final class TraceSection implements AutoCloseable {
             recorded = TraceRecord.unusable(file.toString(), e.getMessage());
         } catch (UncheckedIOException e) {
             throw new UnusableInputException(file.toString(), "a file that cannot be read ("
-                    + e.getCause().getClass().getSimpleName() + ")", "a trace", "check that you may read it");
+                    + Objects.requireNonNull(e.getCause()).getClass().getSimpleName() + ")", "a trace", "check that you may read it");
         }
         String id = add(file, recorded, algorithm, expected, explored);
         if (recorded.result().verdict() instanceof Verdict.Ok) {

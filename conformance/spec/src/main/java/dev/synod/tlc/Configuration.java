@@ -13,6 +13,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The complete content of a TLC configuration, for tools that have to obey it. Unlike {@link ConfigFile} it passes over nothing:
@@ -26,6 +29,7 @@ import java.util.Map;
  * @param names         the names under every other keyword, in order; a keyword that is written in several ways is here
  *                      in the singular, with underscores
  */
+@NullMarked
 public record Configuration(String file, Map<String, TlaValue> values, Map<String, String> substitutions,
         List<Within> within, Map<Keyword, List<String>> names) {
 
@@ -56,7 +60,7 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
         /** Whether a state without successor is an error: TRUE or FALSE. */
         CHECK_DEADLOCK;
 
-        static Keyword of(String word) {
+        static @Nullable Keyword of(String word) {
             return Arrays.stream(values()).filter(k -> k.name().equals(word)).findFirst().orElse(null);
         }
     }
@@ -70,7 +74,7 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
      */
     public record Within(String module, String name, String definition) {
         /** Returns the value that takes its place; null if a definition does. */
-        public TlaValue value() {
+        public @Nullable TlaValue value() {
             return definition.startsWith("=") ? TlaValue.parse(definition.substring(1)) : null;
         }
 
@@ -99,7 +103,7 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
     }
 
     /** Returns the one name under a keyword, or null where the configuration does not have it. */
-    public String name(Keyword keyword) {
+    public @Nullable String name(Keyword keyword) {
         return names(keyword).isEmpty() ? null : names(keyword).get(0);
     }
 
@@ -183,7 +187,7 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
             if (names.containsKey(Keyword.SPECIFICATION) && (names.containsKey(Keyword.INIT) || names.containsKey(Keyword.NEXT))) {
                 Keyword other = names.containsKey(Keyword.INIT) ? Keyword.INIT : Keyword.NEXT;
                 throw error(file, section.keyword(), "SPECIFICATION " + names.get(Keyword.SPECIFICATION).get(0) + " beside " + other + " "
-                        + names.get(other).get(0), "one of them: SPECIFICATION, or INIT and NEXT");
+                        + Objects.requireNonNull(names.get(other)).get(0), "one of them: SPECIFICATION, or INIT and NEXT");
             }
         }
         return names;

@@ -2,8 +2,10 @@ package dev.synod.tlc;
 
 import dev.synod.files.TemporaryFiles;
 import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
 
 /** Removes the temporary folders in which the kit works. */
+@NullMarked
 public final class Folders {
 
     private Folders() {

@@ -36,7 +36,7 @@ final class ModelChecks {
             return new ArrayList<>(chosen);
         } catch (UnusableInputException e) {
             findings.add(new Finding("models", "FAILED: they cannot be used", Grade.WRONG));
-            findings.explain(e.getMessage());
+            findings.explain(String.valueOf(e.getMessage()));
             return new ArrayList<>();
         }
     }

@@ -19,12 +19,14 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Measures the warm speed of trace validation on the full traces of an algorithm, beside that of only parsing them.
  *
  * <p>Both read files, take turns, and are timed by the clock, because a replay runs in threads of its own.
  */
+@NullMarked
 public final class StepBench {
     private static final int MOST_TRACES = 400;
     private static final int TURNS = 5;

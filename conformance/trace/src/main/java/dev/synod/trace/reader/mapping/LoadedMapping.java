@@ -25,10 +25,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A mapping that is loaded: says which rule and places apply to a line, and what the header of its trace is. */
 @NullMarked
@@ -150,10 +152,13 @@ public final class LoadedMapping {
     }
 
     Map<String, Place> arguments(Rule.Step step) {
-        return step.arguments() != null ? step.arguments() : step.stutter() ? Map.of() : arguments(step.action());
+        if (step.arguments() != null) {
+            return step.arguments();
+        }
+        return step.stutter() ? Map.of() : arguments(step.action());
     }
 
-    Map<String, Place> arguments(String actionName) {
+    Map<String, Place> arguments(@Nullable String actionName) {
         Map<String, Place> found = actionName == null ? null : keys.arguments.get(actionName);
         return found == null ? keys.arguments.getOrDefault(OTHERS, Map.of()) : found;
     }
@@ -180,7 +185,7 @@ public final class LoadedMapping {
     public record Skipped(String kind, boolean meant) {}
 
     /** Returns the rule that says which steps a line stands for; null if its action alone says that. */
-    public Rule rule(JsonNode line) {
+    public @Nullable Rule rule(JsonNode line) {
         for (Rule rule : keys.rules) {
             if (rule.when().holds(line)) {
                 return rule;
@@ -190,7 +195,7 @@ public final class LoadedMapping {
     }
 
     /** Returns what a line is that is no event; null for an event. */
-    public Skipped skipped(JsonNode line, Rule rule) {
+    public @Nullable Skipped skipped(JsonNode line, @Nullable Rule rule) {
         for (Condition condition : keys.skip) {
             if (condition.holds(line)) {
                 return new Skipped(condition.toString(), true);
@@ -203,7 +208,8 @@ public final class LoadedMapping {
         }
         String logged = logged(line);
         if (logged == null) {
-            return keys.action.optional() ? null : new Skipped("no " + keys.action.at(), false);
+            Place action = Objects.requireNonNull(keys.action);
+            return action.optional() ? null : new Skipped("no " + action.at(), false);
         }
         return keys.actionNames.containsKey(logged) ? null : new Skipped(Skips.named(logged), false);
     }
@@ -255,13 +261,13 @@ public final class LoadedMapping {
     }
 
     /** Returns the action of a line, or null if it has none. */
-    public String loggedAction(JsonNode line) {
+    public @Nullable String loggedAction(JsonNode line) {
         String logged = loggedName(line);
         return logged == null ? null : actionName(logged);
     }
 
     /** Returns the action of a line as the log calls it, or null if it has none. */
-    String loggedName(JsonNode line) {
+    @Nullable String loggedName(JsonNode line) {
         return keys.action == null ? null : logged(line);
     }
 
@@ -285,18 +291,22 @@ public final class LoadedMapping {
     }
 
     /** Returns the action's name in a line; if several fields name it, their values with blanks between them. Null for none. */
-    String logged(JsonNode line) {
-        JsonNode first = line.at(keys.action.at());
+    @Nullable String logged(JsonNode line) {
+        JsonNode first = line.at(Objects.requireNonNull(keys.action).at());
         if (first.isMissingNode()) {
             return null;
         }
-        StringBuilder all = new StringBuilder(first.isValueNode() ? first.asText() : first.toString());
+        StringBuilder all = new StringBuilder(text(first));
         for (Place place : keys.actionRest) {
             JsonNode found = line.at(place.at());
             // That a field is not there tells actions apart, too.
-            all.append(' ').append(found.isMissingNode() ? "-" : found.isValueNode() ? found.asText() : found.toString());
+            all.append(' ').append(found.isMissingNode() ? "-" : text(found));
         }
         return all.toString();
+    }
+
+    private static String text(JsonNode node) {
+        return node.isValueNode() ? node.asText() : node.toString();
     }
 
     /** Returns why a log without the line that ends it has none. */
@@ -310,13 +320,13 @@ public final class LoadedMapping {
     }
 
     /** Returns the first key of a line of this action that the mapping neither reads nor ignores, or null. */
-    JsonPointer unused(JsonNode line, String actionName, Rule rule) {
+    @Nullable JsonPointer unused(JsonNode line, @Nullable String actionName, @Nullable Rule rule) {
         // What is read in the lines of one action alone is as unknown as a misspelt key in those of another.
         return (rule != null ? accountedByRule.computeIfAbsent(rule, this::accounted)
                 : accounted.computeIfAbsent(speaksOf(actionName) ? actionName : OTHERS, this::accounted)).unused(line);
     }
 
-    private boolean speaksOf(String actionName) {
+    private boolean speaksOf(@Nullable String actionName) {
         return actionName != null && (keys.arguments.containsKey(actionName)
                 || keys.node != null && keys.node.byAction().containsKey(actionName)
                 || keys.variables.stream().anyMatch(v -> v.places().byAction().containsKey(actionName)));
@@ -333,7 +343,7 @@ public final class LoadedMapping {
         return places;
     }
 
-    private ReadPlaces accounted(String actionName) {
+    private ReadPlaces accounted(@Nullable String actionName) {
         ReadPlaces places = new ReadPlaces();
         addCommon(places, actionName);
         arguments(actionName).values().forEach(places::add);
@@ -345,7 +355,7 @@ public final class LoadedMapping {
         expressions.checks().forEach(check -> check.when().places().forEach(places::add));
     }
 
-    private void addCommon(ReadPlaces places, String actionName) {
+    private void addCommon(ReadPlaces places, @Nullable String actionName) {
         places.add(keys.node == null ? null : keys.node.of(actionName));
         places.add(keys.clock);
         places.add(keys.action);
