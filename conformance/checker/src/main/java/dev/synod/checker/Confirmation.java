@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** Has the reference evaluator judge a counterexample. It reads the syntax tree, and shares no names or values with the engine. */
@@ -86,8 +87,9 @@ final class Confirmation {
     }
 
     private void confirmSteps(List<Map<String, Value>> states, int loop) throws Declined {
-        String next = configuration.name(Keyword.NEXT);
-        expect(true, evaluator.truth(configuration.name(Keyword.INIT), states.get(0), null), configuration.name(Keyword.INIT));
+        String next = Objects.requireNonNull(configuration.name(Keyword.NEXT));
+        String init = Objects.requireNonNull(configuration.name(Keyword.INIT));
+        expect(true, evaluator.truth(init, states.get(0), null), init);
         for (int i = 0; i < states.size(); i++) {
             int after = i + 1 < states.size() ? i + 1 : loop;
             if (after != i) {
