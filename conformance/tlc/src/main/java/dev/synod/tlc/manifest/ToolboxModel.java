@@ -174,7 +174,8 @@ final class ToolboxModel {
         String name = parts.group(1).substring(parts.group(1).lastIndexOf('!') + 1);
         String within = name.equals(parts.group(1)) ? "" : "[" + instantiated(parts.group(1), spec) + "]";
         String value = parts.group(3);
-        if ("1".equals(parts.group(4)) && !value.strip().startsWith("{")) {
+        // The Toolbox also takes a constant that is assigned its own name for a model value.
+        if (value.strip().equals(parts.group(1)) || "1".equals(parts.group(4)) && !value.strip().startsWith("{")) {
             config.append("CONSTANT ").append(name).append(" = ").append(within).append(name).append('\n');
             return;
         } else if ("1".equals(parts.group(4))) {

@@ -49,6 +49,11 @@ class ToolboxModelTest {
     }
 
     @Test
+    void aConstantThatIsAssignedItsOwnNameIsAModelValue() throws IOException {
+        assertThat(read(LAUNCH.replace("None;;None;1;0", "None;;None;0;0")).config().text()).contains("CONSTANT None = None");
+    }
+
+    @Test
     void theCopiesFollowTheSpecification() throws IOException {
         Path helper = Files.writeString(folder.resolve("Helper.tla"), "first");
         Path copy = read(LAUNCH).module().resolveSibling("Helper.tla");
