@@ -34,7 +34,8 @@ class BenchSearchCommandTest {
     }
 
     @Test
-    void aModelThatOnlyTlcWouldCheckInFullIsRefused() throws IOException {
-        assertThat(bench("PROPERTY Small").all()).contains("a PROPERTY", "invariants only");
+    @Tag("sweep")
+    void aModelThatDoesNotHoldIsRefused() throws IOException {
+        assertThat(bench("CONSTANT Small = FALSE INVARIANT Small").all()).contains("one that holds");
     }
 }

@@ -3,18 +3,16 @@ package dev.synod.cli.bench;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.files.ChildProcesses;
 import dev.synod.files.TemporaryFiles;
-import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Folders;
+import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.check.CheckListener;
-import dev.synod.tlc.check.CheckSettings;
-import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.ResultKind;
-import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.process.Tlc;
+import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -26,7 +24,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -37,8 +34,8 @@ import picocli.CommandLine.Spec;
 
 /** Measures the engine's enumeration of states against TLC's. */
 @Command(name = "search", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Benchmark the state enumeration behind check --second-opinion against TLC: whole processes with the same heap.",
-        footer = {"", "The models must hold, and have no PROPERTY, of which only TLC would check all."})
+        description = "Benchmark the search of check --engine synod against TLC: whole processes with the same heap.",
+        footer = {"", "The models must hold. Peak memory is that of the last round with one worker, and is measured on Linux only."})
 @NullMarked
 final class BenchSearchCommand implements Callable<Integer> {
     @Spec
@@ -64,28 +61,28 @@ final class BenchSearchCommand implements Callable<Integer> {
             throw new UnusableInputException("synod bench search", models.size() + " models, " + rounds + " rounds and " + heap + " MiB",
                     "1 or more of each", "ask for more");
         }
-        for (Model model : models) {
-            if (!Configuration.parse(model.config().place(), model.config().text()).names(Configuration.Keyword.PROPERTY).isEmpty()) {
-                throw new UnusableInputException(model.name(), "a PROPERTY", "invariants only", "choose other models with --model");
-            }
-        }
         PrintWriter out = spec.commandLine().getOut();
-        out.printf(Locale.ROOT, "%-44s %11s %8s %8s %9s %7s %7s%n", "median of " + rounds, "states", "TLC", "engine", "2 workers", "ratio",
-                "of 2");
+        out.printf(Locale.ROOT, "%-44s %11s %8s %8s %9s %7s %7s %15s%n", "median of " + rounds, "states", "TLC", "engine", "2 workers",
+                "ratio", "of 2", "MiB: TLC, own");
         double[] logarithms = new double[2];
         for (Model model : models) {
             double[][] seconds = new double[3][rounds];
             long states = 0;
+            long[] peaks = new long[2];
             for (int round = 0; round < rounds; round++) {
-                long start = System.nanoTime();
-                states = byTlc(model);
-                seconds[0][round] = (System.nanoTime() - start) / 1e9;
-                seconds[1][round] = byEngine(model, 1, states);
+                try (PeakMemory memory = new PeakMemory()) {
+                    long start = System.nanoTime();
+                    states = byTlc(model);
+                    seconds[0][round] = (System.nanoTime() - start) / 1e9;
+                    peaks[0] = memory.takeMegabytes();
+                    seconds[1][round] = byEngine(model, 1, states);
+                    peaks[1] = memory.takeMegabytes();
+                }
                 seconds[2][round] = byEngine(model, 2, states);
             }
             double[] medians = Arrays.stream(seconds).mapToDouble(all -> Arrays.stream(all).sorted().toArray()[rounds / 2]).toArray();
-            out.printf(Locale.ROOT, "%-44s %,11d %6.1f s %6.1f s %7.1f s %7.2f %7.2f%n", model.name(), states, medians[0], medians[1],
-                    medians[2], medians[0] / medians[1], medians[1] / medians[2]);
+            out.printf(Locale.ROOT, "%-44s %,11d %6.1f s %6.1f s %7.1f s %7.2f %7.2f %7d %7d%n", model.name(), states, medians[0],
+                    medians[1], medians[2], medians[0] / medians[1], medians[1] / medians[2], peaks[0], peaks[1]);
             out.flush();
             Arrays.setAll(logarithms, i -> logarithms[i] + Math.log(medians[i] / medians[i + 1]) / models.size());
         }
@@ -98,10 +95,8 @@ final class BenchSearchCommand implements Callable<Integer> {
     private long byTlc(Model model) throws IOException, InterruptedException {
         Path work = TemporaryFiles.directory("synod-bench-");
         try {
-            // Without its manifest's time, no model counts as so short that TLC would run without the optimizing compiler.
-            Model plain = Model.of(model.module(), model.config().file(work), Expectation.success());
-            return new Checker(new CheckSettings(TlaTools.bundled(), List.of(), true, true, Optional.empty(), OptionalInt.of(1),
-                    OptionalInt.of(heap), 1, work), CheckListener.NONE).check(List.of(plain)).models().get(0).outcome()
+            ModelRun run = ModelRun.of(model.module(), model.config().file(work)).heapMegabytes(heap).build();
+            return Optional.of(Outcome.of(new Tlc(TlaTools.bundled()).run(run, work.resolve("tlc.log"), ProgressListener.NONE), 1))
                     .filter(outcome -> outcome.kind() == ResultKind.SUCCESS).map(Outcome::distinct)
                     .orElseThrow(() -> new UnusableInputException(model.name(), "a model that TLC does not find to hold", "one that holds",
                             "check it with synod check, or leave it out"));

@@ -2,6 +2,7 @@ package dev.synod.cli.bench;
 
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.SearchOptions;
 import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
@@ -24,7 +25,7 @@ final class SearchProcess {
         Configuration configuration = Configuration.parse("configuration", new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
         try {
             SearchResult result = ModelSearch.run(ModelLoader.load(Path.of(arguments[0]), configuration, List.of()),
-                    Integer.parseInt(arguments[1]), null, state -> { });
+                    SearchOptions.of(Integer.parseInt(arguments[1]), null, true, state -> { }));
             System.out.println(result.verdict() == SearchResult.Verdict.SAFE ? Long.toString(result.distinct()) : result.reason());
         } catch (EvalException | LimitException | ResolutionException e) {
             System.out.println(e.getMessage());
