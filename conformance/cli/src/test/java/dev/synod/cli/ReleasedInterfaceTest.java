@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,8 +136,16 @@ class ReleasedInterfaceTest {
         assertThat(writtenKeys(writers)).hasSizeGreaterThan(100);
         for (Path writer : writers) {
             Path module = Release.PROJECT.resolve(folder.relativize(writer).subpath(0, 5).toString());
+            // The audit and the benchmarks were a part of the explorer's module.
+            List<Path> successors = module.startsWith(Release.PROJECT.resolve("conformance/explore"))
+                    ? Stream.of("explore", "audit", "bench")
+                    .map(name -> Release.PROJECT.resolve("conformance/" + name + "/src/main/java")).toList() : List.of(module);
             if (!present.containsKey(module)) {
-                present.put(module, writtenKeys(Release.files(module, ".java")));
+                List<Path> sources = new ArrayList<>();
+                for (Path successor : successors) {
+                    sources.addAll(Release.files(successor, ".java"));
+                }
+                present.put(module, writtenKeys(sources));
             }
             assertThat(writtenKeys(List.of(writer))).as(writer.getFileName().toString()).isSubsetOf(present.get(module));
         }

@@ -2,7 +2,7 @@ package dev.synod.tlc.repair;
 
 import dev.synod.files.OutputException;
 import dev.synod.files.OutputFile;
-import dev.synod.tlc.cache.UserCache;
+import dev.synod.files.UserTemporaryFolder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -28,7 +28,7 @@ public final class StableJar {
 
     /** Returns the user's folder for such jars. */
     public static Path folder() throws IOException {
-        return UserCache.temporary();
+        return UserTemporaryFolder.get();
     }
 
     /** Returns the bytes of a jar with these files, in the order of their names. */
