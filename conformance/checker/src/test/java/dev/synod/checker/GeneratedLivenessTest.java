@@ -58,7 +58,7 @@ class GeneratedLivenessTest {
             new Bug("exists is for all", "LtlReader", "junction(bind.binder() == Binder.FOR_ALL,", "junction(true,"),
             new Bug("an instance is ignored", "LtlReader", "atom(new Expr.Op(Builtin.ENABLED, List.of(step), op.position()), scope).not()",
                     "scope.around().apply(step) == step ? atom(new Expr.Op(Builtin.ENABLED, List.of(step), op.position()), scope).not()"
-                            + " : Ltl.TRUE"),
+                            + " : Ltl.Junction.TRUE"),
             new Bug("no state stutters", "StateGraph", "targets.add(from);", ""),
             new Bug("only the first initial state counts", "Product", "state < graph.initial()", "state < 1"),
             new Bug("an eventuality may wait for ever", "Automaton", "branch.postponed() | bit", "branch.postponed()"),

@@ -40,7 +40,7 @@ final class FairCycles {
         this.checkpoint = checkpoint;
         Function<Ltl, EdgeTest> test = formula -> (node, edge) -> truths.holds(formula, product.state(node), product.step(edge));
         product.postponing().forEach(edges -> conditions.add(new Condition(null, (node, edge) -> !edges.get(edge))));
-        pairs.forEach(pair -> conditions.add(new Condition(pair.stay().equals(Ltl.FALSE) ? null : test.apply(pair.stay()),
+        pairs.forEach(pair -> conditions.add(new Condition(pair.stay().equals(Ltl.Junction.FALSE) ? null : test.apply(pair.stay()),
                 test.apply(pair.recur()))));
     }
 

@@ -45,7 +45,7 @@ record Goal(List<Pair> pairs, Ltl rest) {
         } else if (!junction.all()) {
             return junction.parts().stream().flatMap(part -> cases(part).stream()).toList();
         }
-        List<Ltl> products = List.of(Ltl.TRUE);
+        List<Ltl> products = List.of(Ltl.Junction.TRUE);
         for (Ltl conjunct : junction.parts()) {
             List<Ltl> own = cases(conjunct);
             List<Ltl> factors = (long) own.size() * products.size() > MOST_CASES ? List.of(conjunct) : own;
@@ -67,6 +67,6 @@ record Goal(List<Pair> pairs, Ltl rest) {
                 return null;
             }
         }
-        return new Pair(stay == null ? Ltl.FALSE : stay, Ltl.junction(false, recurring));
+        return new Pair(stay == null ? Ltl.Junction.FALSE : stay, Ltl.junction(false, recurring));
     }
 }

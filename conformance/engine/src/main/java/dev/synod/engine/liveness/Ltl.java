@@ -7,15 +7,14 @@ import org.jspecify.annotations.Nullable;
 /** A temporal formula in negation normal form. Its atoms are state predicates and actions, by their numbers. */
 @NullMarked
 sealed interface Ltl {
-    Ltl TRUE = new Junction(true, List.of());
-    Ltl FALSE = new Junction(false, List.of());
-
     /** An atom or its negation. */
     record Literal(int atom, boolean positive) implements Ltl {
     }
 
     /** A conjunction if {@code all}, else a disjunction. */
     record Junction(boolean all, List<Ltl> parts) implements Ltl {
+        static final Ltl TRUE = new Junction(true, List.of());
+        static final Ltl FALSE = new Junction(false, List.of());
     }
 
     /** {@code []body} if {@code always}, else {@code <>body}. */
@@ -32,8 +31,8 @@ sealed interface Ltl {
 
     static Ltl junction(boolean all, List<Ltl> parts) {
         List<Ltl> flat = parts.stream().flatMap(part -> part.parts(all).stream()).distinct().toList();
-        if (flat.contains(all ? FALSE : TRUE)) {
-            return all ? FALSE : TRUE;
+        if (flat.contains(all ? Junction.FALSE : Junction.TRUE)) {
+            return all ? Junction.FALSE : Junction.TRUE;
         }
         return flat.size() == 1 ? flat.get(0) : new Junction(all, flat);
     }
@@ -47,7 +46,7 @@ sealed interface Ltl {
     }
 
     private static Ltl modal(boolean always, Ltl body) {
-        if (body.equals(TRUE) || body.equals(FALSE)) {
+        if (body.equals(Junction.TRUE) || body.equals(Junction.FALSE)) {
             return body;
         } else if (body instanceof Modal inner && (inner.always() == always || inner.body() instanceof Modal)) {
             // [][]F is []F, and []<>[]F is <>[]F.

@@ -73,7 +73,7 @@ final class LtlReader {
         atoms.add(new Item(scope.around().apply(expr), scope.context()));
         if (TemporalFormula.level(expr, scope.context()) == Level.CONSTANT) {
             try {
-                return BoolValue.truth(constant(expr, scope)) ? Ltl.TRUE : Ltl.FALSE;
+                return BoolValue.truth(constant(expr, scope)) ? Ltl.Junction.TRUE : Ltl.Junction.FALSE;
             } catch (EvalException e) {
                 // It may stand behind a guard that makes it irrelevant. Otherwise the search meets the error.
             }
