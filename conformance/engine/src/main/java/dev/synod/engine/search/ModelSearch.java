@@ -115,7 +115,7 @@ public final class ModelSearch {
             stop = Stop.of(e, List.of());
         }
         stop = stop.verdict == Verdict.UNKNOWN && search.isLate() ? outOfTime() : stop;
-        search.depth += Math.max(0, stop.last.size() - 1);
+        search.descend(Math.max(0, stop.last.size() - 1));
         try {
             return result(stop.verdict, stop.reason, stop.last.isEmpty() ? List.of() : behaviour(stop.last), -1);
         } catch (Stop | EvalException | LimitException e) {
@@ -140,7 +140,7 @@ public final class ModelSearch {
             workers.get(0).begin();
             initial = (int) Math.min(Integer.MAX_VALUE, search.distinct.get());
             while (level.batches() > 0) {
-                search.depth++;
+                search.descend(1);
                 try (LevelQueue current = level) {
                     level = search.newLevel();
                     expand(current, level);

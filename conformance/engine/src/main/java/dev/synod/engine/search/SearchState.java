@@ -36,6 +36,10 @@ final class SearchState implements AutoCloseable {
         codec = new StateCodec(model.engine().variables().size());
     }
 
+    synchronized void descend(int levels) {
+        depth += levels;
+    }
+
     LevelQueue newLevel() {
         return new LevelQueue(options, codec, (long) (options.memoryBytes() * FOR_A_LEVEL));
     }
