@@ -1,5 +1,6 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.bridge.Libraries;
 import dev.synod.engine.Engine;
 import dev.synod.evaluate.Evaluator;
 import dev.synod.explore.RecordedTraces;
@@ -41,9 +42,12 @@ public final class ReplayDetector implements Detector {
     private static final String MALFORMED = VERDICT + "malformed";
 
     /** The parts of the kit that have a say in a verdict: with another version of one, an answer may be another. */
+    static final List<Class<?>> PARTS = List.of(Replayer.class, Engine.class, Libraries.class, Evaluator.class, Specification.class,
+            TraceReader.class, Value.class);
+
     private static final class Judge {
-        private static final String FINGERPRINT = KitFingerprint.value() + KitFingerprint.of(Replayer.class, Engine.class, Evaluator.class,
-                Specification.class, TraceReader.class, Value.class) + TlaTools.bundled().fingerprint();
+        private static final String FINGERPRINT = KitFingerprint.value() + KitFingerprint.of(PARTS.toArray(Class<?>[]::new))
+                + TlaTools.bundled().fingerprint();
     }
 
     private final List<List<Evidence>> evidence;
