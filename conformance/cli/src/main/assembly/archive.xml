@@ -79,6 +79,8 @@
     <file><source>../../conformance/engine/target/synod-engine-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-engine/${project.version}</outputDirectory></file>
     <file><source>../../conformance/evaluate/pom.xml</source><outputDirectory>repository/dev/synod/synod-evaluate/${project.version}</outputDirectory><destName>synod-evaluate-${project.version}.pom</destName></file>
     <file><source>../../conformance/evaluate/target/synod-evaluate-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-evaluate/${project.version}</outputDirectory></file>
+    <file><source>../../conformance/checker/pom.xml</source><outputDirectory>repository/dev/synod/synod-checker/${project.version}</outputDirectory><destName>synod-checker-${project.version}.pom</destName></file>
+    <file><source>../../conformance/checker/target/synod-checker-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-checker/${project.version}</outputDirectory></file>
     <file><source>../../conformance/replay/pom.xml</source><outputDirectory>repository/dev/synod/synod-replay/${project.version}</outputDirectory><destName>synod-replay-${project.version}.pom</destName></file>
     <file><source>../../conformance/replay/target/synod-replay-${project.version}.jar</source><outputDirectory>repository/dev/synod/synod-replay/${project.version}</outputDirectory></file>
     <file><source>../../conformance/prove/pom.xml</source><outputDirectory>repository/dev/synod/synod-prove/${project.version}</outputDirectory><destName>synod-prove-${project.version}.pom</destName></file>

@@ -1,5 +1,6 @@
 package dev.synod.checker;
 
+import dev.synod.bridge.Libraries;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Variable;
 import dev.synod.engine.model.Evaluation;
@@ -45,7 +46,7 @@ public final class EngineChecker implements EngineRunner {
 
     @Override
     public String fingerprint() {
-        return KitFingerprint.of(EngineChecker.class, Engine.class, dev.synod.evaluate.Evaluator.class);
+        return KitFingerprint.of(EngineChecker.class, Engine.class, Libraries.class, dev.synod.evaluate.Evaluator.class);
     }
 
     @Override
