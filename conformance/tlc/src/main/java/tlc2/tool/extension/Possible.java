@@ -54,7 +54,7 @@ public final class Possible {
 
     private static Object witness(Tool tool, Object inModel, TLCState state, TLCState next) {
         if (Boolean.TRUE.equals(inModel)) {
-            for (OpDefNode predicate : UNWITNESSED) {
+            for (OpDefNode predicate : UNWITNESSED.toArray(new OpDefNode[0])) {
                 boolean ofSteps = predicate.getLevel() == LevelConstants.ActionLevel;
                 if (ofSteps == (next != TLCState.Empty) && holds(tool, predicate, state, next)) {
                     UNWITNESSED.remove(predicate);

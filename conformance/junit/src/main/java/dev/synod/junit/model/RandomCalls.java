@@ -33,7 +33,7 @@ final class RandomCalls {
     private final DrivenModel model;
     private final Chance chance;
     private final Map<String, Double> weights = new HashMap<>();
-    private @Nullable Collection<State> first;
+    private @Nullable Set<State> first;
     private int idle;
 
     RandomCalls(DrivenModel model, Chance chance) {
@@ -49,8 +49,9 @@ final class RandomCalls {
         } else if (states.isEmpty()) {
             return enabled.get(chance.below(enabled.size()));
         }
-        first = first == null ? states : first;
-        if (!first.equals(states) && isFinal(states) && idle++ >= 2 * enabled.stream().map(Call::action).distinct().count()) {
+        first = first == null ? Set.copyOf(states) : first;
+        if (!first.equals(Set.copyOf(states)) && isFinal(states)
+                && idle++ >= 2 * enabled.stream().map(Call::action).distinct().count()) {
             return null;
         }
         Call call = among(enabled);
