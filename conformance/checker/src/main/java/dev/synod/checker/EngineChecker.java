@@ -2,6 +2,7 @@ package dev.synod.checker;
 
 import dev.synod.bridge.Libraries;
 import dev.synod.engine.Engine;
+import dev.synod.engine.State;
 import dev.synod.engine.Variable;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
@@ -33,6 +34,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks a model with the engine. */
@@ -77,7 +79,8 @@ public final class EngineChecker implements EngineRunner {
         ModuleSource source = ModuleSource.of(run.module(), run.library());
         Model model = ModelLoader.load(source, configuration);
         Support.require(run, source, model, configuration);
-        SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), progress);
+        SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), progress,
+                Support.finiteStates(model, configuration));
         SearchResult found = run.search() instanceof Search.Simulation random
                 ? RandomSearch.run(model, options, random.behaviours(), random.depth(), random.seed()) : ModelSearch.run(model, options);
         switch (found.verdict()) {
@@ -85,18 +88,23 @@ public final class EngineChecker implements EngineRunner {
             case ASSUMPTION -> throw new Declined(found.reason() + " is false");
             case INVARIANT, INITIAL, STEP, DEADLOCK, LIVENESS ->
                     new Confirmation(run.module(), run.library(), configuration, model.engine()).confirm(found);
-            case SAFE, OUT_OF_TIME, OUT_OF_MEMORY, OUT_OF_DISK -> { }
+            case SAFE -> {
+                if (run.search() instanceof Search.Exhaustive) {
+                    Support.requireBehaviours(model, found);
+                }
+            }
+            case OUT_OF_TIME, OUT_OF_MEMORY, OUT_OF_DISK -> { }
         }
         CheckResult result = new Results(model, configuration, found).of(run, Duration.ofNanos(System.nanoTime() - start), log);
         OutputFile.writeString(log, log(run, model, found));
         return result;
     }
 
-    private static SearchOptions options(ModelRun run, Path folder, ProgressListener progress) {
+    private static SearchOptions options(ModelRun run, Path folder, ProgressListener progress, Consumer<State> states) {
         long heap = Runtime.getRuntime().maxMemory();
         return new SearchOptions(run.workers(), run.timeLimit().orElse(null),
                 run.heapMegabytes().isPresent() ? Math.min(heap, (long) run.heapMegabytes().getAsInt() << MIB_BITS) : heap, folder,
-                run.diskReserve(), true, run.coverage(), state -> { },
+                run.diskReserve(), true, run.coverage(), states,
                 counts -> progress.progress(new Progress(counts.depth(), counts.generated(), counts.distinct(), counts.queued())));
     }
 

@@ -66,6 +66,9 @@ class EngineCheckerTest {
             Jumps == []<>(log # <<>>)
             Shown == [twice |-> 2 * x]
             Done == TRUE
+            Nowhere == Init /\\ FALSE
+            Infinite == x = 0 /\\ log \\in {<<Nat>>}
+            Stay == UNCHANGED vars
             Printing == PrintT(x)
             ====
             """;
@@ -161,12 +164,25 @@ class EngineCheckerTest {
             INVARIANT Chosen               | cannot confirm
             INVARIANT Up                   | is an action
             INVARIANT Missing              | Missing is not defined
+            PROPERTY Up                    | is an action
+            ALIAS Missing                  | Missing is not defined
+            INIT Nowhere NEXT Next         | no initial state
+            INIT Infinite NEXT Stay        | infinite set
+            CONSTRAINT Low PROPERTY Jumps  | no behaviour of the model is fair
             POSTCONDITION Done             | POSTCONDITION
             _POSSIBLE Low                  | _POSSIBLE
             PROPERTY Returns VIEW Shown    | VIEW
             """)
     void declinesWhatItCannotDecide(String configuration, String reason) {
         assertThatThrownBy(() -> result(run(configuration))).isInstanceOf(EngineRunner.Declined.class).hasMessageContaining(reason);
+    }
+
+    @Test
+    void declinesAnInvariantWithoutASpecification() throws Exception {
+        ModelRun.Builder run = run("");
+        Files.writeString(folder.resolve("M.cfg"), "INVARIANT Low");
+
+        assertThatThrownBy(() -> result(run)).isInstanceOf(EngineRunner.Declined.class).hasMessageContaining("no specification");
     }
 
     @Test

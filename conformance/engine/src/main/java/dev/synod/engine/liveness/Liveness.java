@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 public final class Liveness {
     private final Evaluator evaluator;
     private final List<Item> atoms;
+    private final Ltl fairness;
     private final List<Map.Entry<String, Goal>> goals = new ArrayList<>();
 
     /**
@@ -31,7 +32,7 @@ public final class Liveness {
     public Liveness(Model model, Evaluator evaluator) {
         this.evaluator = evaluator;
         LtlReader reader = new LtlReader(evaluator);
-        Ltl fairness = Ltl.junction(true, model.fairness().stream().map(reader::read).toList());
+        fairness = Ltl.junction(true, model.fairness().stream().map(reader::read).toList());
         for (Model.Temporal property : model.liveness()) {
             Goal.of(fairness, reader.read(property.formula())).forEach(goal -> goals.add(Map.entry(property.name(), goal)));
         }
@@ -53,6 +54,16 @@ public final class Liveness {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns whether no behaviour is fair, so that every property holds. */
+    public boolean isVacuous(StateGraph graph, Runnable checkpoint) {
+        if (fairness.equals(Ltl.Junction.TRUE)) {
+            return false;
+        }
+        Truths truths = new Truths(graph, evaluator, atoms);
+        return Goal.of(fairness, Ltl.Junction.FALSE).stream().allMatch(goal -> new FairCycles(
+                new Product(graph, new Automaton(goal.rest()), truths, checkpoint), goal.pairs(), truths, checkpoint).find().isEmpty());
     }
 
     /** Leaves out the stuttering steps, which no formula of TLA+ can see. */

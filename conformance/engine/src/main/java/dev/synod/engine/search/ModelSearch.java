@@ -43,6 +43,7 @@ public final class ModelSearch {
     private final List<StateGraph.Node> graph = new ArrayList<>();
     private int initial;
     private int checkedNodes;
+    private boolean vacuous;
 
     private ModelSearch(SearchState search, ExecutorService pool) {
         this.search = search;
@@ -107,7 +108,7 @@ public final class ModelSearch {
         Stop stop;
         try {
             Optional<Liveness.Lasso> lasso = explore();
-            return lasso.isEmpty() ? result(Verdict.SAFE, "", List.of(), -1)
+            return lasso.isEmpty() ? result(Verdict.SAFE, vacuous ? "no behaviour of the model is fair" : "", List.of(), -1)
                     : result(Verdict.LIVENESS, lasso.get().property(), lasso.get().states(), lasso.get().loop());
         } catch (Stop e) {
             stop = e;
@@ -148,10 +149,12 @@ public final class ModelSearch {
                 boolean due = level.batches() == 0 || graph.size() > 2 * checkedNodes && search.elapsed().compareTo(EARLY_LIVENESS) > 0;
                 if (liveness != null && due) {
                     checkedNodes = graph.size();
-                    Optional<Liveness.Lasso> lasso = liveness.violation(new StateGraph(graph, initial), search::checkpoint);
+                    StateGraph known = new StateGraph(graph, initial);
+                    Optional<Liveness.Lasso> lasso = liveness.violation(known, search::checkpoint);
                     if (lasso.isPresent()) {
                         return lasso;
                     }
+                    vacuous = level.batches() == 0 && liveness.isVacuous(known, search::checkpoint);
                 }
             }
             return Optional.empty();
