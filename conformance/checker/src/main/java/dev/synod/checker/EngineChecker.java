@@ -2,7 +2,6 @@ package dev.synod.checker;
 
 import dev.synod.bridge.Libraries;
 import dev.synod.engine.Engine;
-import dev.synod.engine.State;
 import dev.synod.engine.Variable;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
@@ -34,7 +33,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks a model with the engine. */
@@ -79,8 +77,7 @@ public final class EngineChecker implements EngineRunner {
         ModuleSource source = ModuleSource.of(run.module(), run.library());
         Model model = ModelLoader.load(source, configuration);
         Support.require(run, source, model, configuration);
-        SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), progress,
-                Support.finiteStates(model, configuration));
+        SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), progress);
         SearchResult found = run.search() instanceof Search.Simulation random
                 ? RandomSearch.run(model, options, random.behaviours(), random.depth(), random.seed()) : ModelSearch.run(model, options);
         switch (found.verdict()) {
@@ -100,11 +97,11 @@ public final class EngineChecker implements EngineRunner {
         return result;
     }
 
-    private static SearchOptions options(ModelRun run, Path folder, ProgressListener progress, Consumer<State> states) {
+    private static SearchOptions options(ModelRun run, Path folder, ProgressListener progress) {
         long heap = Runtime.getRuntime().maxMemory();
         return new SearchOptions(run.workers(), run.timeLimit().orElse(null),
                 run.heapMegabytes().isPresent() ? Math.min(heap, (long) run.heapMegabytes().getAsInt() << MIB_BITS) : heap, folder,
-                run.diskReserve(), true, run.coverage(), states,
+                run.diskReserve(), true, run.coverage(), state -> { },
                 counts -> progress.progress(new Progress(counts.depth(), counts.generated(), counts.distinct(), counts.queued())));
     }
 

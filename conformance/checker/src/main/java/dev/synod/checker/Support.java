@@ -2,7 +2,6 @@ package dev.synod.checker;
 
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
-import dev.synod.engine.State;
 import dev.synod.engine.library.Operator;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
@@ -10,10 +9,8 @@ import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
-import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
-import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.Statements;
@@ -29,12 +26,10 @@ import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.engine.EngineRunner.Declined;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -100,32 +95,6 @@ final class Support {
         } else if (!model.behaviour().initial().isEmpty() && found.counts().distinct() == 0) {
             throw new Declined("the model has no initial state");
         }
-    }
-
-    /** Returns a listener that fails on a state with an infinite set, because all such sets have the same hash. */
-    static Consumer<State> finiteStates(Model model, Configuration configuration) {
-        Set<String> names = new HashSet<>();
-        Stream.of(Keyword.SPECIFICATION, Keyword.INIT, Keyword.NEXT).flatMap(keyword -> configuration.names(keyword).stream())
-                .forEach(name -> Exprs.reach(Model.formula(model.engine(), name), new HashSet<>(), part -> {
-                    if (part instanceof Expr.Op op) {
-                        names.add(op.operator().symbol());
-                    } else if (part instanceof Expr.Call call && call.symbol() instanceof Definition definition) {
-                        names.add(definition.name().substring(definition.name().lastIndexOf('!') + 1));
-                    }
-                }));
-        boolean possible = Stream.of("Nat", "Int", "Real", "Seq", "STRING").anyMatch(names::contains);
-        return state -> {
-            if (possible && Arrays.stream(state.toArray()).anyMatch(Support::hasInfiniteSet)) {
-                throw new EvalException("a state contains an infinite set");
-            }
-        };
-    }
-
-    private static boolean hasInfiniteSet(Value value) {
-        if (value instanceof FunctionValue function) {
-            return hasInfiniteSet(function.domain()) || Arrays.stream(function.values()).anyMatch(Support::hasInfiniteSet);
-        }
-        return value instanceof SetValue set && (!set.isEnumerable() || set.anyMatch(Support::hasInfiniteSet));
     }
 
     /** Evaluates the assumptions with the settings of this run for TLCGet. The search itself skips the conjuncts that ask for them. */

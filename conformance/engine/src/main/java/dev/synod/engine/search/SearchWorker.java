@@ -34,6 +34,7 @@ final class SearchWorker {
     private final ModelEvaluator steps;
     private final SafetyChecks checks;
     private final StateIdentity identity;
+    private final FiniteStates finite = new FiniteStates();
     private final boolean keepsGraph;
     /** The plain hashes of recent states within the constraints, if fingerprints are costly because of a symmetry; else empty. */
     private final long[] reached;
@@ -196,6 +197,7 @@ final class SearchWorker {
                 }
                 search.options.states().accept(state);
                 try {
+                    finite.require(state);
                     fail(Verdict.INVARIANT, checks.ofState(state), sources[i], state);
                 } catch (EvalException | LimitException e) {
                     throw Stop.of(e, last(sources[i], state));
