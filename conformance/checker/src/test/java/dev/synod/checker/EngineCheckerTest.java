@@ -12,7 +12,9 @@ import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
+import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelChecker;
@@ -24,6 +26,7 @@ import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.SearchMode;
+import dev.synod.tlc.report.TextReport;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
@@ -211,6 +214,7 @@ class EngineCheckerTest {
         ModelReport first = check("INVARIANT Printing", nine, ModelChecker.SYNOD);
 
         assertThat(first.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
+        assertThat(TextReport.repairs(TlaTools.bundled(), new CheckReport(List.of(first), Duration.ZERO))).isEmpty();
         assertThat(first.notes()).contains("checked by Synod's engine", "Print and PrintT print nothing with Synod's engine");
         assertThat(check("INVARIANT Printing", nine, ModelChecker.SYNOD).upToDate()).isTrue();
         assertThat(check("INVARIANT Printing", nine, ModelChecker.TLC).upToDate()).isFalse();

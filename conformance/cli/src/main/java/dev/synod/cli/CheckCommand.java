@@ -298,7 +298,7 @@ final class CheckCommand implements Callable<Integer> {
         if (json) {
             out.println(JsonReport.text(report));
         } else {
-            TextReport.repairs(tools()).ifPresent(out::println);
+            TextReport.repairs(tools(), report).ifPresent(out::println);
             TextReport.lines(report, Terminal.width(spec)).forEach(out::println);
             CoverageReport.lines(report).forEach(out::println);
             for (ModelReport failure : report.failures()) {

@@ -162,7 +162,7 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
         if (sarif != null) {
             SarifReport.write(report, this::again, sarif.toPath());
         }
-        TextReport.repairs(settings.tools()).ifPresent(brief ? getLog()::debug : getLog()::info);
+        TextReport.repairs(settings.tools(), report).ifPresent(brief ? getLog()::debug : getLog()::info);
         List<String> lines = TextReport.lines(report);
         lines.subList(brief ? lines.size() - 1 : 0, lines.size()).forEach(getLog()::info);
     }

@@ -1,6 +1,7 @@
 package dev.synod.tlc.check;
 
 import dev.synod.tlc.ConfigFile;
+import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import java.nio.file.Path;
@@ -128,7 +129,8 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
         withoutProperties(model, outcome).ifPresent(notes::add);
         if (outcome.collision() != null && outcome.collision() >= COLLISION_THAT_MATTERS) {
             notes.add(String.format(Locale.ROOT, "the probability that two states had the same fingerprint, and one was "
-                    + "missed, is %.1e; to confirm, run with another -fp", outcome.collision()));
+                    + "missed, is %.1e; to confirm, %s", outcome.collision(),
+                    EngineRunner.TOOL.equals(outcome.toolVersion()) ? "check with TLC" : "run with another -fp"));
         }
         return new ModelReport(model, verdict, reasons, notes, Optional.of(outcome),
                 false, Optional.of(result), Optional.of(result.details().log()));

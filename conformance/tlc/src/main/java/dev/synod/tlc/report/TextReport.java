@@ -6,6 +6,7 @@ import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.engine.EngineRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,6 +84,13 @@ public final class TextReport {
         int count = tools.repaired().size();
         return count == 0 ? Optional.empty()
                 : Optional.of("TLC ran with " + Words.of(count, "fault") + " repaired (-Dsynod.tlc=stock leaves them)");
+    }
+
+    /** Says the same for a check; empty also where Synod's engine gave all of its results. */
+    public static Optional<String> repairs(TlaTools tools, CheckReport report) {
+        List<Outcome> outcomes = report.models().stream().flatMap(model -> model.outcome().stream()).toList();
+        boolean byEngine = !outcomes.isEmpty() && outcomes.stream().allMatch(outcome -> EngineRunner.TOOL.equals(outcome.toolVersion()));
+        return byEngine ? Optional.empty() : repairs(tools);
     }
 
     /** Returns the greatest probability of a collision, where it is not so small that nobody would want to know. */
