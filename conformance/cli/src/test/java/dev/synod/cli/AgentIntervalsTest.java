@@ -8,9 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -74,16 +71,7 @@ class AgentIntervalsTest {
                 """);
         Path steps = Files.writeString(folder.resolve("steps.txt"), "spec Counter\ntrace " + trace + "\nstep Increment "
                 + Overtaken.class.getName() + ".increment\n  arg n result\n  interval\n");
-        Manifest manifest = new Manifest();
-        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        manifest.getMainAttributes().putValue("Premain-Class", "dev.synod.agent.TracingAgent");
-        manifest.getMainAttributes().putValue("Can-Retransform-Classes", "true");
-        Path agent = folder.resolve("agent.jar");
-        new JarOutputStream(Files.newOutputStream(agent), manifest).close();
-        assertThat(new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-javaagent:" + agent + "=" + steps,
-                "-cp", System.getProperty("java.class.path"), Overtaken.class.getName()).redirectErrorStream(true)
-                .redirectOutput(folder.resolve("output.txt").toFile()).start().waitFor()).isZero();
+        AgentRun.run(steps, Overtaken.class, "");
 
         String logged = Files.readString(trace);
         assertThat(logged.indexOf("{\"n\":2}")).isPositive().isLessThan(logged.indexOf("{\"n\":1}"));

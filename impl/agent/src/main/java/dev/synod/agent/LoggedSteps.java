@@ -3,12 +3,14 @@ package dev.synod.agent;
 import dev.synod.trace.Tracer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /** What the changed methods call. It never throws into the program that it looks on. */
 public final class LoggedSteps {
 
-    private static final ThreadLocal<ThreadCalls> CALLS = ThreadLocal.withInitial(ThreadCalls::new);
+    private static final StepOrder ORDER = new StepOrder();
+    private static final ThreadLocal<ThreadCalls> CALLS = ThreadLocal.withInitial(() -> new ThreadCalls(ORDER));
 
     private static volatile Tracer tracer;
     private static volatile List<PlannedStep> steps = List.of();
@@ -56,7 +58,7 @@ public final class LoggedSteps {
     public static void log(int number, Object self, Object[] arguments, Object result) {
         guarded(calls -> {
             calls.current = steps.get(number);
-            calls.current.log(tracer, self, arguments, result, System.nanoTime());
+            new TracedCall(ORDER, calls.current, self, arguments).log(tracer, arguments, result);
         });
     }
 
@@ -72,6 +74,50 @@ public final class LoggedSteps {
     /** Notes that the innermost traced method returns or throws. */
     public static void exit(Object[] arguments, Object result, boolean thrown) {
         guarded(calls -> calls.exit(tracer, arguments, result, thrown));
+    }
+
+    /** Notes that a lock has been acquired; null if it is not known which. */
+    public static void acquired(Object lock) {
+        guarded(calls -> calls.acquired(lock));
+    }
+
+    /** Notes the monitor of a {@code synchronized} block, before it is acquired. */
+    public static void entering(Object monitor) {
+        guarded(calls -> calls.entering = monitor);
+    }
+
+    /** Notes that the monitor of a {@code synchronized} block has been acquired. */
+    public static void entered() {
+        guarded(calls -> calls.acquired(calls.entering));
+    }
+
+    /** Notes that a monitor is about to be released. */
+    public static void releasing(Object monitor) {
+        guarded(calls -> calls.releasing(monitor));
+    }
+
+    /** Notes that a call of {@code lock} has returned. */
+    public static void locked(Object lock) {
+        if (isReentrant(lock)) {
+            acquired(lock);
+        }
+    }
+
+    /** Notes a call of {@code unlock}. */
+    public static void unlocking(Object lock) {
+        if (isReentrant(lock)) {
+            releasing(lock);
+        }
+    }
+
+    /** Under other locks no value is read, because its getter may take the lock again. */
+    private static boolean isReentrant(Object lock) {
+        return lock instanceof ReentrantLock || StepOrder.isHalfOfReadWriteLock(lock);
+    }
+
+    /** Logs the steps that are still buffered. */
+    static void end() {
+        guarded(calls -> ORDER.end());
     }
 
     private static void guarded(Consumer<ThreadCalls> work) {

@@ -9,11 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A method that is a step, with what the lines below its {@code step} line say. It does not change once the file is read. */
+/** A method that is a step, with what the lines below its {@code step} line say. */
 @NullMarked
 final class PlannedStep {
     /** Where the steps of the methods that this one calls go. */
@@ -27,7 +29,11 @@ final class PlannedStep {
     }
 
     /** A condition: two values are equal, or are not. */
-    record Condition(ValuePath left, ValuePath right, boolean equal) {}
+    record Condition(ValuePath left, ValuePath right, boolean equal) {
+        boolean holds(@Nullable Object self, Object[] given, @Nullable Object result) {
+            return same(left.of(self, given, result), right.of(self, given, result)) == equal;
+        }
+    }
 
     final String action;
     final String type;
@@ -42,6 +48,8 @@ final class PlannedStep {
     boolean interval;
     /** Whether the step is logged with a time, because some step of its plan has an interval. */
     boolean timed;
+    /** Whether a call was seen to change a logged value after its last lock, so that the order of locks says nothing about the step. */
+    volatile boolean changesOutsideLocks;
     private volatile @Nullable Boolean needsResult;
 
     PlannedStep(String action, MethodChoice method) {
@@ -65,34 +73,73 @@ final class PlannedStep {
                 conditions.stream().flatMap(c -> Stream.of(c.left(), c.right()))).flatMap(paths -> paths).anyMatch(ValuePath::needsResult);
     }
 
-    /** Returns the values that the step logs of the state. */
+    /** Returns the values that the step logs of the state, except those that use the result. */
     List<Value> state(@Nullable Object self, Object[] given) {
-        List<Value> values = new ArrayList<>();
-        changes.values().forEach(path -> values.add(ObjectValues.of(path.of(self, given, null))));
-        checks.values().forEach(path -> values.add(ObjectValues.of(path.of(self, given, null))));
-        return values;
+        return statePaths().map(path -> ObjectValues.of(path.of(self, given, null))).toList();
     }
 
-    /** Logs the step, if its conditions hold, given the value of {@link System#nanoTime} when its method was entered. */
-    void log(Tracer tracer, @Nullable Object self, Object[] given, @Nullable Object result, long entered) {
+    private Stream<ValuePath> statePaths() {
+        return Stream.concat(changes.values().stream(), checks.values().stream()).filter(path -> !path.needsResult());
+    }
+
+    /**
+     * What a step logs, as far as it is known before its method returns.
+     *
+     * @param state  as {@link #state} returns it
+     * @param values those of the state, and of the arguments that begin at {@code this}
+     */
+    record Snapshot(List<Value> state, Map<ValuePath, Value> values, Map<Condition, Boolean> conditions) {
+        static final Snapshot NONE = new Snapshot(List.of(), Map.of(), Map.of());
+    }
+
+    Snapshot snapshot(@Nullable Object self, Object[] given) {
+        Map<Condition, Boolean> known = new LinkedHashMap<>();
         for (Condition condition : conditions) {
-            if (same(condition.left().of(self, given, result), condition.right().of(self, given, result)) != condition.equal()) {
-                return;
+            if (!condition.left().needsResult() && !condition.right().needsResult()) {
+                known.put(condition, condition.holds(self, given, null));
+                if (known.containsValue(false)) {
+                    return new Snapshot(List.of(), Map.of(), known);
+                }
+            }
+        }
+        Map<ValuePath, Value> values = new LinkedHashMap<>();
+        Consumer<ValuePath> read = path -> values.put(path, ObjectValues.of(path.of(self, given, null)));
+        statePaths().forEach(read);
+        List<Value> state = List.copyOf(values.values());
+        arguments.values().stream().filter(ValuePath::beginsAtThis).forEach(read);
+        return new Snapshot(state, values, known);
+    }
+
+    /**
+     * Returns the step to log, or null if a condition is false.
+     *
+     * @param entered the value of {@link System#nanoTime} when its method was entered
+     * @param known   the values that are not read again
+     */
+    Tracer.@Nullable Step describe(Tracer tracer, @Nullable Object self, Object[] given, @Nullable Object result, long entered,
+            Snapshot known) {
+        for (Condition condition : conditions) {
+            if (!Objects.requireNonNullElseGet(known.conditions().get(condition), () -> condition.holds(self, given, result))) {
+                return null;
             }
         }
         Object who = node.of(self, given, result);
         if (who == null) {
             throw new IllegalStateException("its node is null");
         }
+        Function<ValuePath, @Nullable Object> read = path -> {
+            Value value = known.values().get(path);
+            return value != null ? value : path.of(self, given, result);
+        };
         Tracer.Step step = tracer.step(action).at(who);
-        arguments.forEach((name, value) -> step.arg(name, value.of(self, given, result)));
-        changes.forEach((name, value) -> step.set(name, value.of(self, given, result)));
-        checks.forEach((expression, value) -> step.check(expression, value.of(self, given, result)));
+        arguments.forEach((name, path) -> step.arg(name, read.apply(path)));
+        changes.forEach((name, path) -> step.set(name, read.apply(path)));
+        checks.forEach((expression, path) -> step.check(expression, read.apply(path)));
         if (timed) {
             long now = System.nanoTime();
             step.time(interval ? entered : now, now);
         }
-        step.log();
+        return step;
     }
 
     private static boolean same(@Nullable Object left, @Nullable Object right) {

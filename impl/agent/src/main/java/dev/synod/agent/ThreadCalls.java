@@ -2,7 +2,6 @@ package dev.synod.agent;
 
 import dev.synod.agent.PlannedStep.Inner;
 import dev.synod.trace.Tracer;
-import dev.synod.trace.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -13,65 +12,43 @@ import org.jspecify.annotations.Nullable;
 /** The traced methods that one thread is in. It decides in which order their steps are logged. */
 @NullMarked
 final class ThreadCalls {
-    private final Deque<List<Call>> stack = new ArrayDeque<>();
+    private final Deque<List<TracedCall>> stack = new ArrayDeque<>();
     /** Whether the agent itself runs the program's code, to read a value. Methods that it calls are no steps. */
     boolean reading;
     /** The step that is being worked on, for the report of a failure. */
     @Nullable PlannedStep current;
+    /** The monitor that this thread is about to acquire. */
+    @Nullable Object entering;
+    private final StepOrder order;
 
-    private static final class Call {
-        private final PlannedStep step;
-        private final @Nullable Object self;
-        private final Object[] arguments;
-        private final long entered;
-        /** The logged state on entry; once the step is logged, that after the last inner step. Null where it is not known. */
-        private @Nullable List<Value> state;
-        private boolean logged;
-
-        Call(PlannedStep step, @Nullable Object self, Object[] arguments) {
-            this.step = step;
-            this.self = self;
-            this.arguments = arguments;
-            entered = step.interval ? System.nanoTime() : 0;
-        }
-
-        @Nullable List<Value> now() {
-            try {
-                return step.state(self, arguments);
-            } catch (RuntimeException e) {
-                // The values may exist only when the method is done. If they do not then, that is reported.
-                return null;
-            }
-        }
-
-        boolean hasTakenEffect() {
-            return step.inner == Inner.AFTER || step.inner == Inner.AUTO && state != null && (state.isEmpty() || !state.equals(now()));
-        }
+    ThreadCalls(StepOrder order) {
+        this.order = order;
     }
 
     /** Notes the entry into a method that stands for these steps, and logs first the steps of its callers that have taken effect. */
     void enter(Tracer tracer, List<PlannedStep> steps, @Nullable Object self, Object[] arguments) {
-        List<Call> calls = new ArrayList<>();
-        List<Call> parent = stack.isEmpty() ? List.of() : stack.getLast();
-        List<Call> callers = new ArrayList<>();
+        List<TracedCall> calls = new ArrayList<>();
+        List<TracedCall> parent = stack.isEmpty() ? List.of() : stack.getLast();
+        List<TracedCall> callers = new ArrayList<>();
         stack.forEach(callers::addAll);
         stack.addLast(calls);
-        for (Call caller : callers) {
+        for (TracedCall caller : callers) {
             if (caller.step.inner == Inner.SKIP) {
                 return;
             }
         }
-        for (Call caller : callers) {
+        for (TracedCall caller : callers) {
             current = caller.step;
             if (!caller.logged && caller.hasTakenEffect()) {
                 caller.logged = true;
-                caller.step.log(tracer, caller.self, caller.arguments, null, caller.entered);
+                caller.log(tracer, caller.arguments, null);
                 caller.state = null;
             }
+            caller.cancelReservation();
         }
         requireUnchanged(parent);
         for (PlannedStep step : steps) {
-            Call call = new Call(step, self, arguments);
+            TracedCall call = new TracedCall(order, step, self, arguments);
             call.state = step.inner == Inner.AUTO && !step.needsResult() ? call.now() : null;
             calls.add(call);
         }
@@ -79,23 +56,45 @@ final class ThreadCalls {
 
     /** Notes the end of the innermost method, and logs its steps unless it throws. */
     void exit(Tracer tracer, Object[] arguments, @Nullable Object result, boolean thrown) {
-        List<Call> calls = stack.removeLast();
+        List<TracedCall> calls = stack.removeLast();
         requireUnchanged(calls);
-        for (Call call : calls) {
+        for (TracedCall call : calls) {
             current = call.step;
             if (!call.logged && !thrown) {
-                call.step.log(tracer, call.self, arguments, result, call.entered);
+                call.log(tracer, arguments, result);
             }
+            call.cancelReservation();
         }
         // What the inner step changed is not its caller's doing.
-        for (Call caller : stack.isEmpty() ? List.<Call>of() : stack.getLast()) {
+        for (TracedCall caller : stack.isEmpty() ? List.<TracedCall>of() : stack.getLast()) {
             caller.state = caller.logged || caller.state != null ? caller.now() : null;
         }
     }
 
+    /** Notes that this thread has acquired a lock; null if it is not known which. */
+    void acquired(@Nullable Object lock) {
+        entering = null;
+        order.acquired(lock);
+        innermost().forEach(call -> call.acquired(lock != null));
+    }
+
+    /** Notes that this thread is about to release a lock. */
+    void releasing(Object lock) {
+        innermost().forEach(call -> call.releasing(lock));
+    }
+
+    /** Returns the steps of the innermost method that is not a part of its caller's step. */
+    private List<TracedCall> innermost() {
+        List<TracedCall> last = List.of();
+        for (List<TracedCall> calls : stack) {
+            last = calls.isEmpty() ? last : calls;
+        }
+        return last;
+    }
+
     /** A step that changes logged values both before and after an inner step is no single step. */
-    private void requireUnchanged(List<Call> calls) {
-        for (Call call : calls) {
+    private void requireUnchanged(List<TracedCall> calls) {
+        for (TracedCall call : calls) {
             current = call.step;
             if (call.logged && call.state != null && !call.state.equals(call.now())) {
                 throw new IllegalStateException("it was logged before a step that it calls, and changed its values again afterwards. "

@@ -21,7 +21,8 @@ import net.bytebuddy.utility.JavaModule;
  * <pre>java -javaagent:synod-agent.jar=steps.txt -cp ... com.example.Main</pre>
  *
  * <p>A step is logged at the end of the method, by the thread that runs it: of a {@code synchronized} method while it holds the
- * lock, so that steps under one lock stand in their order. A method that throws is no step.
+ * lock, so that steps under one lock stand in their order. A method that locks internally keeps
+ * {@linkplain StepOrder its position} until it returns. A method that throws is no step.
  */
 public final class TracingAgent {
 
@@ -71,6 +72,7 @@ public final class TracingAgent {
 
     /** Ends the trace; if a step is missing it gets no footer, so that nobody takes it for the whole run. */
     private static void end(Tracer tracer, TracingPlan plan, Set<String> loaded) {
+        LoggedSteps.end();
         // A class that is there and was not needed has taken no step; of one that is nowhere the name is likely to be wrong.
         plan.steps().stream().filter(step -> !loaded.contains(step.type)
                         && ClassLoader.getSystemResource(step.type.replace('.', '/') + ".class") == null).findFirst()
@@ -142,7 +144,7 @@ public final class TracingAgent {
                                 .to(StepAdvice.class).on(ElementMatchers.is(method)));
                     }
                 }
-                return changed;
+                return steps.get(0).timed ? changed : changed.visit(LockCalls.inEveryMethod());
             });
         }
         builder.installOn(instrumentation);

@@ -52,6 +52,10 @@ final class ValuePath {
         argument = !parts.isEmpty() && Character.isDigit(text.charAt(0)) ? Integer.parseInt(parts.get(0)) : 0;
     }
 
+    boolean beginsAtThis() {
+        return parts.indexOf("this") == 0;
+    }
+
     boolean needsResult() {
         return parts.indexOf("result") == 0 || operands.stream().anyMatch(ValuePath::needsResult);
     }

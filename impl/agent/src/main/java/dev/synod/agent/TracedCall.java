@@ -1,0 +1,122 @@
+package dev.synod.agent;
+
+import dev.synod.agent.PlannedStep.Inner;
+import dev.synod.agent.PlannedStep.Snapshot;
+import dev.synod.trace.Tracer;
+import dev.synod.trace.Value;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A running call of a traced method, as one step. If it locks internally, the step takes effect in its last critical section that changes a
+ * logged value, or else in its last one.
+ */
+@NullMarked
+final class TracedCall {
+    final PlannedStep step;
+    final Object[] arguments;
+    /** The logged state on entry; once the step is logged, that after the last inner step. Null where it is not known. */
+    @Nullable List<Value> state;
+    boolean logged;
+
+    private final StepOrder order;
+    private final @Nullable Object self;
+    private final long entered;
+    /** Whether the receiver's monitor is held until the step is logged. */
+    private final boolean locked;
+    private @Nullable List<Value> onAcquire;
+    private @Nullable Section section;
+
+    /** The critical section in which the step has taken effect so far, with the values at its end. */
+    private record Section(StepOrder.Reservation reservation, Snapshot snapshot, boolean changed) {}
+
+    TracedCall(StepOrder order, PlannedStep step, @Nullable Object self, Object[] arguments) {
+        this.order = order;
+        this.step = step;
+        this.self = self;
+        this.arguments = arguments;
+        entered = step.interval ? System.nanoTime() : 0;
+        locked = self != null && Thread.holdsLock(self);
+    }
+
+    @Nullable List<Value> now() {
+        try {
+            return step.state(self, arguments);
+        } catch (RuntimeException e) {
+            // The values may exist only when the method is done. If they do not then, that is reported.
+            return null;
+        }
+    }
+
+    boolean hasTakenEffect() {
+        return step.inner == Inner.AFTER || step.inner == Inner.AUTO && state != null && (state.isEmpty() || !state.equals(now()));
+    }
+
+    /** Notes the start of a critical section. Values are read only under a lock that is known to be reentrant. */
+    void acquired(boolean reentrant) {
+        if (section != null && !section.changed()) {
+            cancelReservation();
+        }
+        onAcquire = reentrant && followsLocks() ? now() : null;
+    }
+
+    void releasing(Object lock) {
+        Snapshot snapshot = followsLocks() ? snapshot(arguments) : null;
+        if (snapshot == null) {
+            cancelReservation();
+            return;
+        }
+        boolean changed = !snapshot.state().isEmpty() && !snapshot.state().equals(onAcquire);
+        Section last = section;
+        if (last != null && order.reserve(last.reservation(), lock)) {
+            section = new Section(last.reservation(), snapshot, changed || last.changed());
+        } else if (last == null || changed) {
+            cancelReservation();
+            section = new Section(new StepOrder.Reservation(), snapshot, changed);
+            order.reserve(section.reservation(), lock);
+        }
+        onAcquire = snapshot.state();
+    }
+
+    /** Logs the step, if its conditions hold. */
+    void log(Tracer tracer, Object[] given, @Nullable Object result) {
+        Section last = section;
+        if (last == null) {
+            Tracer.Step described = step.describe(tracer, self, given, result, entered, Snapshot.NONE);
+            if (described != null) {
+                order.log(described);
+            }
+            return;
+        }
+        // The values are read first: they are this thread's own only if nobody has taken the lock by the end of reading.
+        Snapshot values = snapshot(given);
+        if (order.settle(last.reservation())) {
+            values = last.snapshot();
+        } else if (!last.snapshot().equals(values)) {
+            step.changesOutsideLocks = true;
+        }
+        order.complete(last.reservation(), step.describe(tracer, self, given, result, entered, values != null ? values : Snapshot.NONE));
+        section = null;
+    }
+
+    void cancelReservation() {
+        if (section != null) {
+            order.complete(section.reservation(), null);
+            section = null;
+        }
+    }
+
+    private boolean followsLocks() {
+        return !logged && !locked && !step.changesOutsideLocks;
+    }
+
+    private @Nullable Snapshot snapshot(Object[] given) {
+        try {
+            return step.snapshot(self, given);
+        } catch (RuntimeException e) {
+            // As in now().
+            return null;
+        }
+    }
+}
