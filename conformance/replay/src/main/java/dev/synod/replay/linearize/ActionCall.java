@@ -29,14 +29,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record ActionCall(String action, List<Plan> plans, List<String> parameters, Map<String, Value> arguments, boolean optional) {
     /** Finds the action of a call, and gives its parameters the key, the input and the output, in this order. A trace may add its node. */
-    static ActionCall of(RecordedHistory.Entry entry, String file, LoadedSpecification specification, TraceHeader header) {
+    static ActionCall of(RecordedHistory.Entry entry, boolean hasResult, String file, LoadedSpecification specification,
+            TraceHeader header) {
         String action = action(entry, file, specification);
         List<Plan> plans = Objects.requireNonNull(specification.named(action));
         Definition definition = specification.actionDefinition(action);
         List<String> parameters = definition == null ? List.of() : definition.parameters().stream().map(Symbol::name).toList();
         Map<String, Value> arguments = new LinkedHashMap<>();
         try {
-            (entry.named() != null ? entry.named() : positional(entry, file, action, parameters))
+            (entry.named() != null ? entry.named() : positional(entry, hasResult, file, action, parameters))
                     .forEach((name, value) -> arguments.put(name, specification.values().decode(value)));
         } catch (SpecException e) {
             boolean isNull = String.valueOf(e.getMessage()).startsWith("a null value");
@@ -90,8 +91,8 @@ record ActionCall(String action, List<Plan> plans, List<String> parameters, Map<
         return name.replace("-", "").replace("_", "");
     }
 
-    private static Map<String, dev.synod.trace.Value> positional(RecordedHistory.Entry entry, String file, String action,
-            List<String> parameters) {
+    private static Map<String, dev.synod.trace.Value> positional(RecordedHistory.Entry entry, boolean hasResult, String file,
+            String action, List<String> parameters) {
         List<dev.synod.trace.Value> values = new ArrayList<>();
         if (entry.key() != null) {
             values.add(entry.key());
@@ -103,6 +104,12 @@ record ActionCall(String action, List<Plan> plans, List<String> parameters, Map<
             values.addAll(tuple.elements());
         } else if (!(input instanceof Null)) {
             values.add(input);
+        }
+        if (hasResult && !parameters.isEmpty() && values.size() == parameters.size() && !(input instanceof Null)
+                && (output == null || output instanceof Null)) {
+            throw new TraceFormatException(file, entry.line(), 0, "a call of " + action + " whose invocation has the values " + values,
+                    "none for " + parameters.get(parameters.size() - 1) + ", which is the result of other calls",
+                    "Remove the value from the invocation, or give the action one more parameter");
         }
         // The completion of a call without a result has no value, or repeats that of the invocation.
         if (output != null && (values.size() < parameters.size() || !(output instanceof Null || output.equals(input)))) {

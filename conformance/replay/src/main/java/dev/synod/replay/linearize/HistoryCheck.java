@@ -93,7 +93,10 @@ public final class HistoryCheck {
             throw new UnusableInputException(recorded.name(), "\"self\":\"" + self + "\" in the header",
                     "an argument of some action of " + specification.moduleName(), "correct the name");
         }
-        calls = recorded.calls().stream().map(entry -> ActionCall.of(entry, recorded.name(), specification, header)).toList();
+        Set<String> withResults = recorded.functionsWithResults();
+        calls = recorded.calls().stream()
+                .map(entry -> ActionCall.of(entry, withResults.contains(entry.function()), recorded.name(), specification, header))
+                .toList();
         history = History.of(recorded.calls().stream().map(RecordedHistory.Entry::interval).toList(), header.options().skew());
         notes = new ArrayList<>(recorded.notes());
         notes.addAll(specification.notes());

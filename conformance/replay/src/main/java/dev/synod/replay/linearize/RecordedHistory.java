@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,12 @@ record RecordedHistory(String name, @Nullable TraceHeader header, List<Entry> ca
         try (TraceSource trace = LogFiles.open(Files.newInputStream(file), name, Map.of(), false)) {
             return ofTrace(name, trace);
         }
+    }
+
+    /** Returns the functions of which some call returns a value other than that of its invocation. */
+    Set<String> functionsWithResults() {
+        return calls.stream().filter(call -> call.output() != null && !call.output().equals(Value.NULL)
+                && !call.output().equals(call.input())).map(Entry::function).collect(Collectors.toSet());
     }
 
     private static RecordedHistory ofTrace(String name, TraceSource trace) {

@@ -99,6 +99,19 @@ class HistoryCheckTest {
                 new HistoryCheck.Request(module, new SpecFolders(List.of()), null, List.of(), Set.of(), null, List.of(), candidates));
     }
 
+    @Test
+    void theValueOfAnInvocationIsNotTakenForItsResult() throws IOException {
+        Path history = Files.writeString(folder.resolve("history.json"), """
+                {"process":0,"type":"invoke","f":"remove"}
+                {"process":0,"type":"ok","f":"remove","value":0}
+                {"process":0,"type":"invoke","f":"add","value":1}
+                {"process":0,"type":"ok","f":"add"}
+                {"process":0,"type":"invoke","f":"remove","value":1}
+                {"process":0,"type":"ok","f":"remove","value":null}
+                """);
+        assertThatThrownBy(() -> check("Stack", history, 100)).hasMessageContainingAll("history.json:6", "the result of other calls");
+    }
+
     /** A low limit on candidates sends small histories through the guess and the abstraction. */
     @ParameterizedTest
     @ValueSource(strings = {"Stack", "Queue", "Set"})
