@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jetbrains.kotlinx.lincheck.runner.ExecutionScenarioRunner;
 import org.jetbrains.kotlinx.lincheck.strategy.ThreadScheduler;
 import org.jetbrains.kotlinx.lincheck.strategy.managed.ManagedThreadScheduler;
+import org.jetbrains.lincheck.jvm.agent.ModelCheckingDefaultTransformationProfile;
 import org.jetbrains.lincheck.util.Logger;
 import org.jetbrains.lincheck.util.Spinner;
 import org.jspecify.annotations.NullMarked;
@@ -21,12 +22,18 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Inserts the calls of {@link Turns} and {@link Uninstrumented} into the loaded classes of Lincheck, which has no options for them. */
+/**
+ * Inserts the calls of {@link Turns}, {@link ExtraClasses} and {@link Uninstrumented} into the loaded classes of Lincheck, which has no
+ * options for them.
+ */
 @NullMarked
 final class LincheckPatch implements ClassFileTransformer {
     private static final String SCHEDULER = Type.getDescriptor(ThreadScheduler.class);
 
-    /** A call of a hook in a method, in place of the call that it names, or else before the method returns. */
+    /**
+     * A call of a hook in a method, in place of the call that it names, or else before the method returns. There it gets the result, or the
+     * receiver if there is none, and then the arguments.
+     */
     private record Edit(Class<?> type, String method, @Nullable String replaced, Class<?> owner, String hook, String descriptor) {}
 
     private static boolean applied;
@@ -39,6 +46,8 @@ final class LincheckPatch implements ClassFileTransformer {
             new Edit(ManagedThreadScheduler.class, "scheduleThread", null, Turns.class, "wake", "(" + SCHEDULER + "I)V"),
             new Edit(ThreadScheduler.class, "abortAllThreads", null, Turns.class, "wakeAll", "(" + SCHEDULER + ")V"),
             new Edit(ThreadScheduler.class, "abortOtherThreads", null, Turns.class, "wakeAll", "(" + SCHEDULER + ")V"),
+            new Edit(ModelCheckingDefaultTransformationProfile.class, "shouldTransform", null, ExtraClasses.class, "isInstrumented",
+                    "(ZLjava/lang/String;)Z"),
             new Edit(Logger.class, "write", "write(Ljava/lang/String;)V", Uninstrumented.class, "log",
                     "(Ljava/io/Writer;Ljava/lang/String;)V"));
     private final Set<Edit> made = ConcurrentHashMap.newKeySet();
@@ -105,9 +114,9 @@ final class LincheckPatch implements ClassFileTransformer {
 
         @Override
         public void visitInsn(int opcode) {
-            if (opcode == Opcodes.RETURN && edit.replaced() == null) {
+            if ((opcode == Opcodes.RETURN || opcode == Opcodes.IRETURN) && edit.replaced() == null) {
                 Type[] parameters = Type.getArgumentTypes(edit.descriptor());
-                for (int i = 0; i < parameters.length; i++) {
+                for (int i = opcode == Opcodes.RETURN ? 0 : 1; i < parameters.length; i++) {
                     super.visitVarInsn(parameters[i].getOpcode(Opcodes.ILOAD), i);
                 }
                 callHook();

@@ -109,14 +109,11 @@ public final class LincheckScheduler implements Scheduler {
     private static ManagedCTestConfiguration configuration(boolean patient) {
         ModelCheckingOptions options = new ModelCheckingOptions().addGuarantee(
                 ManagedStrategyGuaranteeKt.forClasses(LincheckScheduler::isRecorder).allMethods().ignore())
-                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(LincheckScheduler::isBuffer).allMethods().treatAsAtomic());
+                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(ExtraClasses::hasBulkOperations).methods(ExtraClasses::isBulkOperation)
+                        .treatAsAtomic())
+                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(ExtraClasses::accessesMemory).allMethods().treatAsAtomic());
         return (patient ? options.loopBound(PATIENT_LOOPS).recursionBound(PATIENT_RECURSION) : options)
                 .createTestConfigurations(Subject.class);
-    }
-
-    /** Lincheck does not look into these classes, and would not switch threads between their calls either. */
-    private static boolean isBuffer(String type) {
-        return type.startsWith("java.nio.") && type.contains("Buffer") || type.startsWith("java.io.ByteArray");
     }
 
     private static boolean isRecorder(String type) {

@@ -39,7 +39,7 @@ final class TraceSteps {
         Map<Integer, TracePoint> inside = new HashMap<>();
         for (TracePoint point : trace.getTrace()) {
             TracePoint entry = inside.get(point.getIThread());
-            if (entry == null && point instanceof MethodCallTracePoint call && !call.isRootCall() && type(call).startsWith("java.util.")) {
+            if (entry == null && point instanceof MethodCallTracePoint call && !call.isRootCall() && isLookedInto(type(call))) {
                 inside.put(point.getIThread(), point);
             } else if (point instanceof MethodReturnTracePoint end && end.getMethodTracePoint$lincheck().equals(entry)) {
                 inside.remove(point.getIThread());
@@ -85,9 +85,14 @@ final class TraceSteps {
         } else if (point instanceof MethodCallTracePoint call) {
             String type = type(call);
             return type.contains(".atomic.") || type.endsWith(".VarHandle") || type.endsWith(".Unsafe")
-                    || entry == null && !call.isRootCall() && (type.startsWith("java.util.") || type.equals("java.lang.Thread"));
+                    || entry == null && !call.isRootCall() && (isLookedInto(type) || type.equals("java.lang.Thread"))
+                    || ExtraClasses.hasBulkOperations(type) && ExtraClasses.isBulkOperation(call.getMethodName());
         }
         return true;
+    }
+
+    private static boolean isLookedInto(String type) {
+        return type.startsWith("java.") && ExtraClasses.isInstrumented(type.startsWith("java.util."), type);
     }
 
     private static String type(MethodCallTracePoint call) {

@@ -1,0 +1,41 @@
+package dev.synod.threads;
+
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Code with mutable state that Lincheck by itself runs without switch points, so that a race in it would pass. */
+@NullMarked
+public final class ExtraClasses {
+    private static final String[] INSTRUMENTED = {"java.lang.AbstractStringBuilder", "java.lang.StringBuilder", "java.lang.StringBuffer",
+        "java.text.", "java.io.ByteArray", "java.io.CharArray", "java.io.StringReader", "java.io.StringWriter", "java.nio.Buffer",
+        "java.nio.Heap", "java.nio.Direct", "java.nio.ByteBuffer", "it.unimi.dsi.fastutil.", "org.apache.commons.lang."};
+    /** Those that call nothing of the program, whose own switch points would be lost. */
+    private static final Set<String> BULK_OPERATIONS = Set.of("arraycopy", "clone", "copyOf", "copyOfRange", "fill");
+
+    private ExtraClasses() {}
+
+    /** Returns whether a class is to be instrumented, given Lincheck's own answer. {@link LincheckPatch} inserts the call. */
+    public static boolean isInstrumented(boolean byLincheck, String type) {
+        // This runs while classes are loaded, so it must load none.
+        for (String prefix : INSTRUMENTED) {
+            if (type.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return byLincheck;
+    }
+
+    /** Returns whether a class has bulk operations on arrays, which cannot be instrumented. Each call of one is a step. */
+    static boolean hasBulkOperations(String type) {
+        return type.equals("java.lang.System") || type.equals("java.util.Arrays") || type.endsWith("[]");
+    }
+
+    static boolean isBulkOperation(String method) {
+        return BULK_OPERATIONS.contains(method);
+    }
+
+    /** Returns whether a class accesses the memory of buffers. */
+    static boolean accessesMemory(String type) {
+        return type.equals("jdk.internal.misc.ScopedMemoryAccess");
+    }
+}
