@@ -109,4 +109,33 @@ THEOREM EventuallyAll ==
     BY <1>1, <1>2, FS_Induction
 <1> QED
   BY <1>3
+
+\* A finite set cannot shrink for ever.
+THEOREM Shrinking ==
+  ASSUME NEW S, IsFiniteSet(S), NEW STATE T
+  PROVE  [](T \subseteq S) /\ [][T' \subseteq T]_T => <>[][FALSE]_T
+<1> DEFINE Below(n) == T \subseteq S /\ Cardinality(T) < n
+           Stops(n) == [][T' \subseteq T]_T => [](Below(n) => <>[][FALSE]_T)
+<1>1. \A X \in SUBSET S : IsFiniteSet(X) /\ Cardinality(X) \in Nat
+  BY FS_Subset, FS_CardinalityType
+<1>2. Stops(0)
+  <2>1. ~ Below(0)
+    BY <1>1
+  <2> QED
+    BY <2>1, PTL
+<1>3. ASSUME NEW n \in Nat PROVE Stops(n) => Stops(n + 1)
+  <2>1. Below(n + 1) /\ [T' \subseteq T]_T => (UNCHANGED T /\ Below(n + 1)') \/ Below(n)'
+    BY <1>1, FS_Subset
+  <2> QED
+    BY <2>1, PTL
+<1>4. \A n \in Nat : Stops(n)
+  <2> HIDE DEF Stops
+  <2> QED
+    BY <1>2, <1>3, NatInduction
+<1>5. Stops(Cardinality(S) + 1) /\ (T \subseteq S => Below(Cardinality(S) + 1))
+  <2> HIDE DEF Stops
+  <2> QED
+    BY <1>1, <1>4, FS_Subset
+<1> QED
+  BY <1>5, PTL
 =============================================================================

@@ -9,13 +9,20 @@
 (* highest vote that they report. An earlier round is above, equal to or   *)
 (* below the round of that vote, and each case has its own reason.         *)
 (*                                                                         *)
-(* The lemmas are about one state. Paxos_proof shows by induction that     *)
-(* what they assume is always true.                                        *)
+(* The last theorem applies this to the action Accept. It assumes the      *)
+(* invariant, which Paxos_proof shows to be always true.                   *)
 (***************************************************************************)
 EXTENDS Paxos_proof, FiniteSetTheorems, TLAPS
 
 \* Each majority has a member that has not accepted the proposal, and never will.
 CannotBeChosen(n, v) == \A Q \in Majority : \E a \in Q : ~ Accepted(a, n, v) /\ maxBal[a] > n
+
+\* R are a majority's promises for round n, top is the highest, and v is its value if it has one.
+IsChoice(n, R, top, v) ==
+  /\ {r.acc : r \in R} \in Majority
+  /\ \A r \in R : r.vBal \in Int /\ IsLatest(r, n)
+  /\ top \in R /\ \A r \in R : r.vBal =< top.vBal
+  /\ top.vBal # NoNumber => v = top.vVal
 
 \* Conjuncts of the invariant, in terms of proposals instead of messages.
 Facts ==
@@ -24,17 +31,20 @@ Facts ==
   /\ \A n, v, w : Proposed(n, v) /\ Proposed(n, w) => v = w
   /\ \A n, k, v, w : Proposed(n, v) /\ Proposed(k, w) /\ k < n /\ w # v => CannotBeChosen(k, w)
 
+LEMMA NaturalNumbers == Numbers \subseteq Nat
+<1>1. N \in Nat
+  BY RoleAssumption, FS_CardinalityType DEF N
+<1>2. Span \in Int
+  BY <1>1, SpanExists DEF Span
+<1> QED
+  BY <1>1, <1>2, RoleAssumption, IdAssumption, NumbersAreNatural DEF Numbers, Number
+
 LEMMA InvariantGivesFacts == Invariant => Facts
 <1> SUFFICES ASSUME Invariant PROVE Facts
   OBVIOUS
 <1>1. \A a \in Acceptor : maxBal[a] \in Int
   <2>1. Numbers \subseteq Int
-    <3>1. N \in Nat
-      BY RoleAssumption, FS_CardinalityType DEF N
-    <3>2. Span \in Int
-      BY <3>1, SpanExists DEF Span
-    <3> QED
-      BY <3>1, <3>2, RoleAssumption, IdAssumption DEF Numbers, Number
+    BY NaturalNumbers
   <2>2. maxBal \in [Node -> Numbers \cup {NoNumber}]
     BY DEF Invariant, TypeOK
   <2> QED
@@ -58,12 +68,10 @@ LEMMA MajoritiesMeet == \A P, Q \in Majority : \E a \in Acceptor : a \in P /\ a 
 \* R are the promises for round n, top is the one with the highest vote, and v is the value
 \* that Accept picks.  Another value w was proposed in the earlier round k.
 THEOREM NewProposalIsSafe ==
-  ASSUME Facts, NEW n \in Nat, NEW R, {r.acc : r \in R} \in Majority,
-         \A r \in R : r.vBal \in Int /\ IsLatest(r, n),
-         NEW top \in R, \A r \in R : r.vBal =< top.vBal,
-         NEW v, top.vBal # NoNumber => v = top.vVal,
+  ASSUME Facts, NEW n \in Nat, NEW R, NEW top, NEW v, IsChoice(n, R, top, v),
          NEW k \in Nat, NEW w, Proposed(k, w), k < n, w # v
   PROVE  CannotBeChosen(k, w)
+<1> USE DEF IsChoice
 <1>1. CASE k > top.vBal
   \* Those who promised have not voted in round k, and will not.
   <2> SUFFICES ASSUME NEW Q \in Majority
@@ -85,7 +93,11 @@ THEOREM NewProposalIsSafe ==
   BY <1>2, <1>3 DEF Facts
 <1>4. CASE k < top.vBal
   \* The proposal of v in that round was already safe.
-  BY <1>2, <1>4 DEF Facts
+  <2>1. Proposed(top.vBal, v)
+    BY <1>2, <1>4
+  <2> HIDE DEF IsChoice
+  <2> QED
+    BY <1>4, <2>1 DEF Facts
 <1> QED
   BY <1>1, <1>3, <1>4
 
@@ -101,4 +113,34 @@ THEOREM OnlyOneIsChosen ==
   BY DEF CannotBeChosen
 <1> QED
   BY <1>1, <1>2 DEF Facts
+
+\* What the invariant says about a proposer that is not idle.
+LEMMA Proposing ==
+  ASSUME Invariant, NEW p \in Node, phase[p] # "idle"
+  PROVE  /\ p \in Proposer /\ round[p] \in Nat /\ Current(p) \in Numbers /\ promises[p] \subseteq Report
+         /\ phase[p] = "preparing" => \A r \in promises[p] : IsLatest(r, Current(p))
+         /\ promises[p] # {} => /\ Highest(promises[p]) \in promises[p]
+                                /\ \A r \in promises[p] : r.vBal =< Highest(promises[p]).vBal
+<1>1. p \in Proposer /\ round[p] \in Nat /\ promises[p] \subseteq Report
+  BY DEF Invariant, TypeOK, BusyProposers, NoRound
+<1> QED
+  BY <1>1 DEF Invariant, PromisesStayTrue, PromisesHaveAHighest, HasHighest, Highest, Current, Numbers
+
+\* When a proposer sends Accept, no earlier proposal of another value can be chosen.
+THEOREM AcceptIsSafe ==
+  ASSUME Invariant, NEW p \in Node, NEW v, Accept(p, v),
+         NEW k \in Nat, NEW w, Proposed(k, w), k < Current(p), w # v
+  PROVE  CannotBeChosen(k, w)
+<1> DEFINE R == promises[p]
+<1>1. phase[p] = "preparing" /\ {r.acc : r \in R} \in Majority /\ (Highest(R).vBal # NoNumber => v = Highest(R).vVal)
+  BY DEF Accept
+<1>2. R # {}
+  BY <1>1, MajoritiesMeet
+<1>3. /\ Current(p) \in Nat /\ Highest(R) \in R
+      /\ \A r \in R : r.vBal \in Int /\ IsLatest(r, Current(p)) /\ r.vBal =< Highest(R).vBal
+  BY <1>1, <1>2, Proposing, NaturalNumbers DEF Report, NoNumber
+<1>4. IsChoice(Current(p), R, Highest(R), v)
+  BY <1>1, <1>3 DEF IsChoice
+<1> QED
+  BY <1>3, <1>4, InvariantGivesFacts, NewProposalIsSafe
 =============================================================================
