@@ -12,7 +12,7 @@
 (* acceptor of Q accepts. Each of the four stages is an instance of rule   *)
 (* WF1.                                                                    *)
 (***************************************************************************)
-EXTENDS ThreeCases_proof, Liveness_proof
+EXTENDS PaxosInSteps_proof, Liveness_proof
 
 Leads(l, n, Q) == phase[l] # "idle" /\ Current(l) = n /\ \A a \in Q : maxBal[a] =< n
 
@@ -36,13 +36,6 @@ Preparing(l) == phase[l] = "preparing"
 Heard(l, a)  == \E r \in promises[l] : r.acc = a
 
 Asked(l) == Preparing(l) => PrepareFor(Current(l)) \in msgs
-
-Types ==
-  /\ round \in [Node -> Int] /\ phase \in [Node -> {"idle", "preparing", "accepting"}] /\ DOMAIN promises = Node
-  /\ maxBal \in [Node -> Int] /\ vBal \in [Node -> Int] /\ Acceptor \subseteq Node
-
-LEMMA Typed == Invariant => Types
-  BY NaturalNumbers, RoleAssumption DEF Invariant, TypeOK, Types, NoRound, NoNumber
 
 \* Messages stay, and so do the promises that a proposer has collected for its ballot.
 LEMMA EachStep ==

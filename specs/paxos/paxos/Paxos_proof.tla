@@ -153,9 +153,6 @@ OneIsChosen == \A v, w \in Value : IsChosen(v) /\ IsChosen(w) => v = w
 THEOREM Spec => []OneIsChosen
   BY OneValuePerBallot, Safe
 
-\* For the proofs in steps that build on this one.
-THEOREM AlwaysInvariant == Spec => []Invariant
-
 THEOREM Spec => []Agreement
   BY TypeOK, OneIsChosen, Learned
 =============================================================================

@@ -10,7 +10,7 @@
 (* below the round of that vote, and each case has its own reason.         *)
 (*                                                                         *)
 (* The last theorem applies this to the action Accept. It assumes the      *)
-(* invariant, which Paxos_proof shows to be always true.                   *)
+(* invariant, which PaxosInSteps_proof shows to be always true.            *)
 (***************************************************************************)
 EXTENDS Paxos_proof, FiniteSetTheorems, TLAPS
 

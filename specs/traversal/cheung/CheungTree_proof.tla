@@ -18,8 +18,8 @@ Search(t, r, phase) ==
   /\ Types /\ EndsComplete
   /\ Seen(t) \/ (t = Root /\ phase = "here" /\ status[t] = "waiting")
   /\ \A p \in Node : status[p] = "holding" => p = t /\ phase = "here"
-  /\ \A a, b, m : Pending(a, b, m) = One(m = Token /\ \/ phase = "out" /\ a = t /\ b = r
-                                                    \/ phase = "back" /\ a = r /\ b = t)
+  /\ \A a, b, m : Pending(a, b, m) =
+       One(m = Token /\ ((phase = "out" /\ a = t /\ b = r) \/ (phase = "back" /\ a = r /\ b = t)))
   /\ phase # "here" => r \in known[t]
   /\ phase = "out" => t \notin known[r]
   \* Both ends know an edge that the token has crossed.

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,11 +26,7 @@ class ProofsTest {
     private Path folder;
 
     static List<Path> all() throws IOException {
-        try (Stream<Path> files = Files.walk(SPECS)) {
-            // A proof in steps is checked as it is written: see WrittenProofsTest.
-            return files.filter(f -> f.getFileName().toString().endsWith("_proof.tla"))
-                    .filter(f -> !dev.synod.prove.language.ProofChecker.isFor(f, List.of())).sorted().toList();
-        }
+        return BundledProofs.automatic();
     }
 
     /** WrittenProofsTest checks those that a proof in steps cites: the synod, the clocks and the two locks. */
@@ -57,8 +52,8 @@ class ProofsTest {
 
     @Test
     void thePageListsThemAll() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "proofs.md"));
-        assertThat(all()).isNotEmpty().allSatisfy(m -> assertThat(page).contains("/" + SPECS.relativize(m).toString().replace('\\', '/') + ") |"));
+        String page = Files.readString(Path.of("..", "docs", "bundled-proofs.md"));
+        assertThat(all()).isNotEmpty().allSatisfy(m -> assertThat(page).contains("/" + SPECS.relativize(m).toString().replace('\\', '/') + ")"));
     }
 
     /** A mistake that TLC finds must not be proved right, and the evaluator must take the step that shows it. */

@@ -24,6 +24,7 @@ import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -140,10 +141,12 @@ final class AlgorithmSection {
                     .forEach(module -> files.add(module.file().toAbsolutePath().normalize()));
         }
         ArrayNode proofs = node.putArray("proofs");
-        boolean proved = !files.isEmpty();
+        boolean proved = true;
+        boolean onlyBackground = true;
         for (Path file : files) {
             ProofResults.Result result = new ProofResults(work).of(file);
             proof(proofs, file, result);
+            onlyBackground &= Files.isRegularFile(file) && Files.readString(file, StandardCharsets.ISO_8859_1).contains("(* Lesson: ");
             proved &= result == ProofResults.Result.PROVED;
             page.status(switch (result) {
                 case REFUTED -> 1;
@@ -151,7 +154,7 @@ final class AlgorithmSection {
                 default -> 0;
             });
         }
-        node.put("proof", proved);
+        node.put("proof", proved && !onlyBackground);
     }
 
     private void proof(ArrayNode proofs, Path file, ProofResults.Result result) {

@@ -581,7 +581,8 @@ class ReportPageTest {
         }
         assertThat(browser.complaints()).isEmpty();
 
-        Map.of("paxos", "ThreeCases", "synod", "Refinement", "gallager-humblet-spira", "UniqueTree", "lamport-clock", "ClockCondition",
+        Map.of("paxos", "PaxosDecides", "synod", "Refinement", "gallager-humblet-spira", "ChosenEdges",
+                "maekawa", "Maekawa", "tarry", "TarryTerminates", "lamport-clock", "ClockCondition",
                 "vector-clock", "StrongClockCondition", "chandy-lamport", "ConsistentCut", "two-locks", "Leaving").forEach((name, proof) -> {
                     browser.run("location.hash = arguments[0]", "learn/" + name);
                     browser.untilText(".proofs h3", proof + "_proof");

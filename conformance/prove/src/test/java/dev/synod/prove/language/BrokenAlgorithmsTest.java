@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** A proof in steps fails for an algorithm with a seeded bug, in the lemma that relies on what was changed. */
 @NullMarked
@@ -21,16 +21,7 @@ class BrokenAlgorithmsTest {
     private static final Path SPECS = Path.of("..", "..", "specs");
 
     @ParameterizedTest
-    @CsvSource(delimiter = '~', textBlock = """
-            byzantine/pbft/Pbft ~ (Cardinality(Replica) + F + 2) ~ (Cardinality(Replica) + F + 1) ~ Certificates ~ Sizes
-            byzantine/pbft/Pbft ~ X : y.view =< x.view ~ X : y.view >= x.view ~ Certificates ~ KeptIs
-            byzantine/pbft/Pbft ~ Said(p, m.vote.says.n) = {} ~ TRUE ~ Moves ~ Preparing
-            byzantine/pbft/Pbft ~ IsPrepared(Heard(p), x) ~ TRUE ~ Moves ~ Committing
-            byzantine/pbft/Pbft ~ b.votes = Renewed(b.view, b.changes) ~ TRUE ~ Moves ~ JoiningAView
-            byzantine/pbft/Pbft ~ s.by \\notin T => ~ FALSE => ~ Moves ~ Betraying
-            byzantine/pbft/Pbft ~ c \\in V}) >= Quorum ~ c \\in V}) >= 1 ~ Pbft ~ ThreeCases
-            time/chandy-lamport/ChandyLamport ~ SentToAll(chan, p, OutOf(p), Marker) ~ chan ~ ConsistentCut ~ EachStep
-            """)
+    @CsvFileSource(delimiter = '~', resources = "/broken-algorithms.txt", quoteCharacter = '`')
     void fails(String algorithm, String right, String wrong, String proof, String lemma, @TempDir Path folder) throws IOException {
         Path original = SPECS.resolve(algorithm + ".tla");
         try (Stream<Path> files = Files.list(original.toAbsolutePath().getParent())) {
@@ -42,9 +33,11 @@ class BrokenAlgorithmsTest {
         assertThat(text).containsOnlyOnce(right);
         Files.writeString(folder.resolve(original.getFileName()), text.replace(right, wrong));
 
+        List<Path> library = Stream.of(original.getParent().resolveSibling("lib"), SPECS.resolve("lib")).filter(Files::isDirectory)
+                .toList();
         Path cache = Path.of("target", "proofs");
         CheckedProof checked = new ProofChecker(new ModuleProofs.Settings(cache, Duration.ofSeconds(2), Duration.ZERO, null))
-                .check(folder.resolve(proof + "_proof.tla"), List.of(SPECS.resolve("lib")), leaf -> { });
+                .check(folder.resolve(proof + "_proof.tla"), library, leaf -> { });
 
         assertThat(checked.theorems()).filteredOn(theorem -> !theorem.isProved()).extracting(CheckedTheorem::name).contains(lemma);
     }

@@ -2,6 +2,7 @@ package dev.synod.prove.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prove.BundledProofs;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import java.io.IOException;
@@ -46,10 +47,14 @@ class WrittenProofsTest {
     }
 
     static List<Path> inSteps() throws IOException {
-        try (Stream<Path> files = Files.walk(SPECS)) {
-            return Stream.concat(files.filter(f -> f.getFileName().toString().endsWith("_proof.tla"))
-                    .filter(f -> ProofChecker.isFor(f, List.of())).sorted(), Stream.of(VOTING)).toList();
-        }
+        return Stream.concat(BundledProofs.written().stream(), Stream.of(VOTING)).toList();
+    }
+
+    @Test
+    void theManualLinksEachProofOfAnAlgorithm() throws IOException {
+        String page = Files.readString(Path.of("..", "docs", "bundled-proofs.md"));
+        assertThat(inSteps()).filteredOn(module -> module.startsWith(SPECS) && !module.getParent().endsWith("lib")).isNotEmpty()
+                .allSatisfy(module -> assertThat(page).contains("/" + module.getFileName() + ")"));
     }
 
     /** The proofs in steps that stand beside the specifications, and one of a whole theorem. */
@@ -63,6 +68,7 @@ class WrittenProofsTest {
         assertThat(proof.theorems()).flatExtracting(CheckedTheorem::leaves).allSatisfy(l -> assertThat(l.standing()).as(l.toString())
                 .isEqualTo(Standing.PROVED));
         assertThat(proof.verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(proof.rests()).noneMatch(reason -> reason.contains("unconfirmed"));
     }
 
     @Test

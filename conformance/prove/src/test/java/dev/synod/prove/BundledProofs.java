@@ -1,0 +1,42 @@
+package dev.synod.prove;
+
+import dev.synod.prove.language.ProofChecker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The proof modules beside the specifications. */
+public final class BundledProofs {
+    private static final List<Path> WRITTEN = new ArrayList<>();
+    private static final List<Path> AUTOMATIC = new ArrayList<>();
+
+    private BundledProofs() {}
+
+    /** Returns the proofs in steps. */
+    public static List<Path> written() throws IOException {
+        find();
+        return List.copyOf(WRITTEN);
+    }
+
+    /** Returns the proofs by automatic induction. */
+    public static List<Path> automatic() throws IOException {
+        find();
+        return List.copyOf(AUTOMATIC);
+    }
+
+    private static synchronized void find() throws IOException {
+        if (!WRITTEN.isEmpty()) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(Path.of("..", "..", "specs"))) {
+            for (Path file : files.filter(each -> each.toString().endsWith("_proof.tla")).sorted().toList()) {
+                // Parsing is slow, and a numbered step settles it.
+                boolean written = Files.readString(file).contains("\n<1>") || ProofChecker.isFor(file, List.of());
+                (written ? WRITTEN : AUTOMATIC).add(file);
+            }
+        }
+    }
+}
