@@ -102,6 +102,37 @@ class UnpreparedLogsTest {
     }
 
     @Test
+    void aClockMayCountALineOfAnotherObjectThatIsNoStep() throws IOException {
+        String mapping = NINE + "'runs':{'by':'/id'},'node':'/n','clock':'/c','skip':[{'/e':'note'}],'end':{'/e':'end'}";
+        String ofB = "{'id':2,'n':'b','c':{'a':%d,'b':1},'e':'Add','have':2}";
+        for (String kind : List.of("note", "end")) {
+            String ofA = "{'id':1,'n':'a','c':{'a':1},'e':'Add','have':3}|{'id':1,'n':'a','c':{'a':2},'e':'" + kind + "'}";
+            assertThat(runs(STOCK, mapping, ofA, ofB.formatted(2))).containsExactly("[id=1]0", "[id=2]0");
+            assertThat(runs(STOCK, mapping, ofA, ofB.formatted(3)).get(1)).doesNotEndWith("0");
+        }
+        assertThat(runs(STOCK, mapping, "{'id':1,'n':'a','c':true,'e':'Add','have':3}")).containsExactly("[id=1]2");
+    }
+
+    @Test
+    void aSpaceAfterADelimiterDoesNotJoinTwoRuns() throws IOException {
+        assertThat(runs(STOCK, NINE + "'text':'skip','runs':{'delimiter':'^==$'}", "==|{'e':'Add','have':3}|== |{'e':'Add','have':6}"))
+                .containsExactly("[run 1]0", "[run 2]1");
+    }
+
+    @Test
+    void goVectorLogsHaveRunsInEitherOrderOfTheirLines() throws IOException {
+        String mapping = "'log':'shiviz','runs':{'delimiter':'^==$'},'constants':{'Most':9},"
+                + "'variables':{'have':{'at':'/event','type':'Int'}}";
+        for (String log : List.of("==|a {'a':1}|3|==|a {'a':1}|6", "==|3|a {'a':1}|==|6|a {'a':1}", "|a {'a':1} |3|== |a {'a':1} |6",
+                "==|a {'a':1}|\033[32m3\033[0m|\uFEFF==|a {'a':1}|6", "==\ra {'a':1}\r3\r==\ra {'a':1}\r6")) {
+            assertThat(runs(STOCK, mapping, log)).as(log).containsExactly("[run 1]0", "[run 2]1");
+        }
+        String anyStep = "'log':'shiviz','runs':{'delimiter':'^==$'},'constants':{'Most':9},'rules':[{'action':'Add'}],'ignore':['']";
+        assertThat(runs(STOCK, anyStep, "a {'a':1}|x|==|b {'b':1}|x")).containsExactly("[run 1]0", "[run 2]0");
+        assertThat(runs(STOCK, anyStep, "a {'a':1}|==|b {'b':1}|x")).containsExactly("2");
+    }
+
+    @Test
     void eachRunGivesItsConstantsAndItsFirstState() throws IOException {
         String mapping = ADD + "'runs':{'start':{'/e':'boot'}},'constants':{'Most':{'#first':'/most','else':3}},'start':'mid-run',"
                 + "'initial':{'have':{'#setup':'/have'},'*':'init'}";

@@ -217,15 +217,24 @@ final class RunSplitter {
         }
     }
 
+    /** Other objects' lines may know of this one, even if it is skipped or ends its object. */
     private void noteClock(Line line, Map<String, Line> lastOfNodes) {
-        if (mapping.keys().clock != null && isStep(line.json()) && !mapping.ends(line.json())) {
+        if (mapping.keys().clock != null) {
             String node = mapper.nodeOrNone(line.json(), mapping.loggedAction(line.json()));
-            lastOfNodes.merge(node, line, (one, other) -> count(one, node) >= count(other, node) ? one : other);
+            Line last = lastOfNodes.get(node);
+            if (count(line, node) > (last == null ? 0 : count(last, node))) {
+                lastOfNodes.put(node, line);
+            }
         }
     }
 
     private long count(Line line, String node) {
-        Map<String, Long> clock = mapper.clock(line.json(), line.number());
-        return clock == null ? 0 : clock.getOrDefault(node, 0L);
+        try {
+            Map<String, Long> clock = mapper.clock(line.json(), line.number());
+            return clock == null ? 0 : clock.getOrDefault(node, 0L);
+        } catch (TraceFormatException e) {
+            // Only a step needs a clock, and its own run reports the error.
+            return 0;
+        }
     }
 }

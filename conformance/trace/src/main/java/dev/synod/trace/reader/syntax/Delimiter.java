@@ -18,6 +18,10 @@ public final class Delimiter extends TextNode {
     /** Returns the delimiter that a line is; null if it is none. The first named group of the pattern names the run. */
     static @Nullable Delimiter of(@Nullable NamedGroups pattern, String line) throws Mismatch {
         NamedGroups.Match match = pattern == null ? null : pattern.find(line, 0);
+        if (pattern != null && match == null && line.stripTrailing().length() < line.length()) {
+            // Otherwise an invisible space would join two runs.
+            match = pattern.find(line.stripTrailing(), 0);
+        }
         return match == null ? null : new Delimiter(Nodes.values(match.fields()).map(JsonNode::asText).findFirst().orElse(""));
     }
 }

@@ -109,8 +109,11 @@ public final class LineRecords implements Records {
     }
 
     private static String string(ByteBuffer line) {
-        return COLOUR.matcher(new String(line.array(), line.arrayOffset() + line.position(), line.remaining(), StandardCharsets.UTF_8))
-                .replaceAll("");
+        return withoutColours(new String(line.array(), line.arrayOffset() + line.position(), line.remaining(), StandardCharsets.UTF_8));
+    }
+
+    static String withoutColours(String text) {
+        return COLOUR.matcher(text).replaceAll("");
     }
 
     private @Nullable JsonNode record() throws Mismatch {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceFormatException;
+import java.util.Iterator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class ShiVizRecords implements Records {
-    private static final String HOST = "(?<host>\\S*) (?<clock>{.*})";
+    private static final String HOST = "(?<host>\\S*) (?<clock>{.*})[ \\t]*";
+    private static final String HOST_LINE = "\\S* \\{.*}\\s*";
     private static final String EVENT = "(?<event>.*)";
 
     private final String text;
@@ -29,7 +31,8 @@ public final class ShiVizRecords implements Records {
     private long line = 1;
 
     ShiVizRecords(String log, String name, LogSyntax syntax) {
-        this.text = log.replace("\r\n", "\n");
+        // Files that were joined may each have had a byte order mark.
+        this.text = LineRecords.withoutColours(log.replace("\r\n", "\n").replace('\r', '\n').replace("\n\uFEFF", "\n"));
         this.name = name;
         this.skipText = syntax.skipText();
         String first = text.substring(0, lineEnd(0));
@@ -37,16 +40,32 @@ public final class ShiVizRecords implements Records {
         at = described ? first.length() : 0;
         delimiter = syntax.delimiter();
         try {
-            pattern = syntax.pattern() != null ? syntax.pattern() : new NamedGroups(described ? first
-                    : first.matches("\\S* \\{.*}\\s*") ? HOST + "\\n" + EVENT : EVENT + "\\n" + HOST);
             String second = described && at < text.length() ? text.substring(at + 1, lineEnd(at + 1)) : "";
             if (second.contains("(?<trace>")) {
                 delimiter = delimiter != null ? delimiter : new NamedGroups("^(?:" + second.strip() + ")$");
                 at = lineEnd(at + 1);
             }
+            pattern = syntax.pattern() != null ? syntax.pattern() : new NamedGroups(described ? first : goVector(text, delimiter));
         } catch (Mismatch e) {
             throw error(e);
         }
+    }
+
+    /** Returns the expression for GoVector's two lines, in the order of the log's first event. */
+    private static String goVector(String text, @Nullable NamedGroups delimiter) throws Mismatch {
+        Iterator<String> lines = text.lines().iterator();
+        boolean afterBlank = false;
+        while (lines.hasNext()) {
+            String next = lines.next();
+            if (!next.isBlank() && Delimiter.of(delimiter, next) == null) {
+                // The blank line is an event without text if the log also ends with a host.
+                String whole = text.stripTrailing();
+                boolean emptyEvent = afterBlank && whole.substring(whole.lastIndexOf('\n') + 1).matches(HOST_LINE);
+                return next.matches(HOST_LINE) && !emptyEvent ? HOST + "\\n" + EVENT : EVENT + "\\n" + HOST;
+            }
+            afterBlank = next.isBlank();
+        }
+        return EVENT + "\\n" + HOST;
     }
 
     /** Returns whether the first line of a log is the regular expression for the rest. */
@@ -87,11 +106,22 @@ public final class ShiVizRecords implements Records {
                 return null;
             }
             moveTo(match.start());
+            requireOneRun(match);
             at = Math.max(match.end(), match.start() + 1);
             searched = false;
             return match.fields();
         } catch (Mismatch e) {
             throw error(e);
+        }
+    }
+
+    /** An event that lacks a line must not take the delimiter in its place, which would join two runs. */
+    private void requireOneRun(NamedGroups.Match match) throws Mismatch {
+        for (int from = text.lastIndexOf('\n', match.start()) + 1; delimiter != null && from < match.end(); from = lineEnd(from) + 1) {
+            String part = text.substring(from, lineEnd(from));
+            if (!part.isBlank() && Delimiter.of(delimiter, part) != null) {
+                throw new Mismatch("an event that includes the delimiter " + Printable.line(part, 60), "whole events between delimiters");
+            }
         }
     }
 
