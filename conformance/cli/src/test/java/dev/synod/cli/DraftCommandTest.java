@@ -49,6 +49,45 @@ class DraftCommandTest {
         }
     }
 
+    /** Returns the draft for a log of workers, which it must accept, and reject once a text is replaced. */
+    private String draftOfWorkers(String text, String right, String wrong) throws IOException {
+        Path module = Files.writeString(folder.resolve("Pool.tla"), """
+                ---- MODULE Pool ----
+                EXTENDS FiniteSets
+                VARIABLES phase, done
+                Init == phase = [w \\in {"a", "b"} |-> "idle"] /\\ done = {}
+                Start(w) == phase[w] = "idle" /\\ phase' = [phase EXCEPT ![w] = "started"] /\\ UNCHANGED done
+                Stop(w) == phase[w] = "started" /\\ phase' = [phase EXCEPT ![w] = "stopped"] /\\ done' = done \\cup {w}
+                Next == \\E w \\in {"a", "b"} : Start(w) \\/ Stop(w)
+                ====
+                """);
+        Path log = Files.writeString(folder.resolve("pool.log"), text);
+        Path mapping = folder.resolve("pool.json");
+        CommandRun.of(List.of("draft", log, "--spec", module, "--out", mapping)).ending(0);
+        List<?> replay = List.of("replay", log, "--spec", module, "--mapping", mapping, "--incomplete");
+        CommandRun.of(replay).ending(0);
+        Files.writeString(log, text.replace(right, wrong));
+        CommandRun.of(replay).ending(1);
+        return Files.readString(mapping);
+    }
+
+    @Test
+    void theValuesOfAVariableAreNeitherActionsNorNodes() throws IOException {
+        assertThat(draftOfWorkers("""
+                {"phase":{"a":"idle","b":"idle"},"doneCount":0}
+                {"phase":{"a":"started","b":"idle"},"doneCount":0}
+                {"phase":{"a":"stopped","b":"idle"},"doneCount":1}
+                """, ":1", ":2")).contains("Cardinality(done)", "every field is read").doesNotContain("\"node\"");
+    }
+
+    @Test
+    void anOutcomeNamesItsActionAndADroppedVariableIsReported() throws IOException {
+        assertThat(draftOfWorkers("""
+                {"worker":"a","outcome":"stopped","doneCount":7}
+                {"worker":"b","outcome":"stopped","doneCount":8}
+                """, "\"b\"", "\"a\"")).contains("\"stopped\": \"Stop\"", "/doneCount may be done, but the replay did not confirm it");
+    }
+
     @Test
     void fieldsAreMatchedByNameAndShape() throws IOException {
         Path module = Files.writeString(folder.resolve("Vote.tla"), """

@@ -42,6 +42,7 @@ public final class MappingDraft {
             + "|node|server|replica|process|peer|actor|thread|host|who|self|me");
     private static final Pattern TIME_KEY = Pattern.compile("(?i)@?(ts|time|timestamp)");
     private static final Pattern ARGUMENTS_KEY = Pattern.compile("(?i)(\\w*_|event)?(args|arguments|params|parameters)");
+    private static final Pattern SIZE_KEY = Pattern.compile("(?i)num.*|.*(count|size|len|length)");
     private static final int MOST_NAMES = 200;
     private static final int MOST_NODES = 64;
     /** How many actions or fields are tried where names give no hint. */
@@ -52,6 +53,7 @@ public final class MappingDraft {
 
     private final LogSample log;
     private final SpecShape spec;
+    private final @Nullable JsonPointer actionField;
     private final DraftChoices choices = new DraftChoices();
     private DraftText text = new DraftText();
     private List<String> unchecked = List.of();
@@ -77,6 +79,7 @@ public final class MappingDraft {
                 phrase -> spec.actions().keySet().stream().mapToDouble(action -> NameMatch.rating(phrase, action)).max().orElse(0));
         this.spec = spec;
         this.events = log.records;
+        this.actionField = NameMatch.best(log.fields.keySet(), this::actionScore).orElse(null);
         write();
     }
 
@@ -131,6 +134,10 @@ public final class MappingDraft {
         order();
         arguments();
         variables();
+        // Asked after the variables: without them, no line is seen to repeat a state.
+        if (actionField == null && choices.pick("repeats", List.of(false, true), 0, 1, 1)) {
+            text.entry("rules", ANY_STEP, "a line may repeat the state before it");
+        }
         ignore();
         text.todo("if a line ends a whole log, describe it under \"end\"; otherwise replay with --incomplete");
         summary().forEach(text::note);
@@ -165,18 +172,18 @@ public final class MappingDraft {
         if (names.isEmpty() || names.size() > MOST_NAMES) {
             return 0;
         }
-        return names.stream().mapToDouble(name -> actionFor(name).map(action -> NameMatch.rating(name, action)).orElse(0.0)).sum()
+        // The values of a variable often resemble the actions that set them, as "exited" does Exit.
+        double least = isInVariable(field) && !ACTION_KEY.matcher(key(field)).matches() ? 1 : 0;
+        return names.stream().mapToDouble(name -> actionFor(name).map(action -> NameMatch.rating(name, action)).orElse(0.0))
+                .filter(rating -> rating >= least).sum()
                 + (ACTION_KEY.matcher(key(field)).matches() && names.size() > 1
                         ? NameMatch.PLAUSIBLE + 0.1 * log.values(field).size() / log.records.size() : 0);
     }
 
     private void action() {
-        JsonPointer field = NameMatch.best(log.fields.keySet(), this::actionScore).orElse(null);
+        JsonPointer field = actionField;
         if (field == null) {
             text.todo("no field names an action. Add \"action\" or \"rules\" for " + String.join(", ", spec.actions().keySet()));
-            if (choices.pick("repeats", List.of(false, true), 0, 0, 1)) {
-                text.entry("rules", ANY_STEP, "a line may repeat the state before it");
-            }
             return;
         }
         read.add(field);
@@ -187,6 +194,8 @@ public final class MappingDraft {
         if (unnamedAreSteps) {
             text.entry("optional", "true", "a line without an action is any step");
         }
+        // Asked before the names: "stopped" is more likely Stop after an unlogged Start than Start itself.
+        boolean hides = choices.pick("hidden", List.of(false, true), 0, 0, 1);
         text.open("names", '{');
         List<String> unnamed = new ArrayList<>(spec.actions().keySet());
         log.words(field).forEach(logged -> actionFor(logged).filter(action -> NameMatch.rating(logged, action) == 1)
@@ -198,7 +207,7 @@ public final class MappingDraft {
         text.close();
         text.close();
         List<String> unmatched = spec.actions().keySet().stream().filter(action -> !byAction.containsKey(action)).toList();
-        if (!unmatched.isEmpty() && choices.pick("hidden", List.of(false, true), 0, 0, 1)) {
+        if (!unmatched.isEmpty() && hides) {
             text.entry("hidden", unmatched.stream().map(DraftText::quoted).collect(Collectors.joining(", ", "[", "]")),
                     "the replay needs steps that are not logged; keep only those that are");
         } else if (!unmatched.isEmpty()) {
@@ -254,8 +263,9 @@ public final class MappingDraft {
         node = NameMatch.best(unread(), field -> {
             Set<String> names = log.words(field);
             boolean known = names.stream().allMatch(name -> spec.strings().contains(name) || spec.modelValues().contains(name));
+            boolean isState = namesVariable(field) || isInVariable(field);
             return names.isEmpty() || names.size() > MOST_NODES || !inAll(field, events) ? 0
-                    : (NODE_KEY.matcher(key(field)).matches() ? 1 : 0) + (known && !namesVariable(field) ? NameMatch.PLAUSIBLE : 0);
+                    : (NODE_KEY.matcher(key(field)).matches() ? 1 : 0) + (known && !isState ? NameMatch.PLAUSIBLE : 0);
         }).orElse(null);
         if (node != null) {
             read.add(node);
@@ -265,6 +275,12 @@ public final class MappingDraft {
 
     private boolean namesVariable(JsonPointer field) {
         return spec.variables().keySet().stream().anyMatch(variable -> NameMatch.rating(key(field), variable) >= NameMatch.PLAUSIBLE);
+    }
+
+    /** Returns whether a field, or an object around it, has exactly the name of a variable. */
+    private boolean isInVariable(JsonPointer field) {
+        return !field.matches() && (isInVariable(field.head())
+                || spec.variables().keySet().stream().anyMatch(variable -> NameMatch.rating(key(field), variable) == 1));
     }
 
     private void order() {
@@ -429,8 +445,9 @@ public final class MappingDraft {
         } else if (shape.function() && node == null) {
             return Use.NONE;
         }
+        boolean hasSize = shape.kind() == Kind.SEQUENCE || shape.kind() == Kind.SET && SIZE_KEY.matcher(key(field)).matches();
         return values.stream().allMatch(value -> fits(value, shape.kind())) ? Use.VALUE
-                : shape.kind() == Kind.SEQUENCE && values.stream().allMatch(JsonNode::isIntegralNumber) ? Use.SIZE : Use.NONE;
+                : hasSize && values.stream().allMatch(JsonNode::isIntegralNumber) ? Use.SIZE : Use.NONE;
     }
 
     private record Match(String variable, Shape shape, JsonPointer field, double rating) {}
@@ -455,8 +472,14 @@ public final class MappingDraft {
                 variable(match);
             }
         }
-        if (!unmatched.isEmpty()) {
-            text.todo("no field matches " + String.join(", ", unmatched) + "; their values are not checked");
+        Set<String> withoutField = new LinkedHashSet<>(unmatched);
+        for (Match match : matches) {
+            if (read.stream().noneMatch(other -> overlap(match.field(), other)) && withoutField.remove(match.variable())) {
+                text.todo(match.field() + " may be " + match.variable() + ", but the replay did not confirm it; it is not checked");
+            }
+        }
+        if (!withoutField.isEmpty()) {
+            text.todo("no field matches " + String.join(", ", withoutField) + "; their values are not checked");
         }
         text.close();
         if (choices.pick("absent", List.of(false, true), 0, 1, 1) && unmatched.size() < spec.variables().size()) {
@@ -473,7 +496,9 @@ public final class MappingDraft {
             text.entry(match.variable(), "{\"at\": " + quoted(match.field()) + ", \"as\": \"updates\"}", guess);
             return;
         } else if (use == Use.SIZE) {
-            text.entry("Len(" + match.variable() + (ofNode ? "[node])" : ")"), quoted(match.field()), "a number for a sequence");
+            boolean isSet = match.shape().kind() == Kind.SET;
+            text.entry((isSet ? "Cardinality(" : "Len(") + match.variable() + (ofNode ? "[node])" : ")"), quoted(match.field()),
+                    "a number for a " + (isSet ? "set" : "sequence"));
             return;
         }
         String type = type(match.field(), match.shape().kind());

@@ -24,21 +24,26 @@ public final class DraftChoices {
      * @param safe  the answer that is least likely to contradict the log
      * @param line  the first line on which it has an effect
      */
-    private record Question(int answers, int usual, int safe, long line) {}
+    private record Question(List<?> options, int usual, int safe, long line) {}
 
     private final Map<String, Question> questions = new LinkedHashMap<>();
-    private final Map<String, Integer> answers = new HashMap<>();
+    /** The chosen options themselves, because one answer changes the options of other questions. */
+    private final Map<String, Object> answers = new HashMap<>();
     private boolean cautious;
 
     /** Returns the current answer to a question; {@code usual} and {@code safe} are indices of options. */
     public <T> T pick(String name, List<T> options, int usual, int safe, long line) {
-        Question question = new Question(options.size(), usual, safe, line);
+        Question question = new Question(options, usual, safe, line);
         questions.put(name, question);
         return options.get(answer(name, question));
     }
 
     private int answer(String name, Question question) {
-        return Math.min(question.answers() - 1, answers.getOrDefault(name, cautious ? question.safe() : question.usual()));
+        int chosen = answers.containsKey(name) ? question.options().indexOf(answers.get(name)) : -1;
+        if (chosen >= 0) {
+            return chosen;
+        }
+        return cautious ? question.safe() : question.usual();
     }
 
     /**
@@ -71,7 +76,7 @@ public final class DraftChoices {
         // What the replay did not reach is guessed by names and shapes.
         for (Map.Entry<String, Question> each : questions.entrySet()) {
             if (each.getValue().line() > Math.min(best, lines)) {
-                answers.put(each.getKey(), each.getValue().usual());
+                answers.put(each.getKey(), each.getValue().options().get(each.getValue().usual()));
             }
         }
         return best;
@@ -81,9 +86,11 @@ public final class DraftChoices {
         long best = reached;
         int current = answer(name, question);
         int kept = current;
-        for (int other = 0; other < question.answers() && (best != ALL || other < kept) && goOn.getAsBoolean(); other++) {
+        int last = current;
+        for (int other = 0; other < question.options().size() && (best != ALL || other < kept) && goOn.getAsBoolean(); other++) {
             if (other != current) {
-                answers.put(name, other);
+                answers.put(name, question.options().get(other));
+                last = other;
                 long tried = score.getAsLong();
                 if (tried > best || tried == best && other < kept && (tried > question.line() || other == question.usual())) {
                     best = tried;
@@ -91,7 +98,11 @@ public final class DraftChoices {
                 }
             }
         }
-        answers.put(name, kept);
+        answers.put(name, question.options().get(kept));
+        if (last != kept) {
+            // Drafting again gives the other questions the options that go with this answer.
+            score.getAsLong();
+        }
         return best;
     }
 }

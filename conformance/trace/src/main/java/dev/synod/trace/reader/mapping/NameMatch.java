@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /** Rates how well a name in a log fits a name in a specification, by the words that they consist of. */
@@ -18,6 +19,8 @@ public final class NameMatch {
     public static final double PLAUSIBLE = 0.6;
 
     private static final double ALMOST = 0.9;
+    private static final Pattern ENDING = Pattern.compile("(ing|ed|es|e|s)$");
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\d]+|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})");
     private static final List<Set<String>> SYNONYMS = List.of(Set.of("from", "source", "src", "sender", "snd"),
             Set.of("to", "dest", "dst", "receiver", "rcv", "target"), Set.of("receive", "recv", "handle"), Set.of("role", "state"),
             Set.of("message", "msg"), Set.of("index", "idx"), Set.of("value", "val"), Set.of("request", "req"),
@@ -50,11 +53,15 @@ public final class NameMatch {
     }
 
     private static String stem(String word) {
-        return word.length() > 3 ? word.replaceFirst("(ing|ed|es|e|s)$", "") : word;
+        String stem = word.length() > 3 ? ENDING.matcher(word).replaceFirst("") : word;
+        // An ending may double the last consonant, as in committed.
+        int last = stem.length() - 1;
+        return last > 1 && Character.isLetter(stem.charAt(last)) && stem.charAt(last) == stem.charAt(last - 1)
+                ? stem.substring(0, last) : stem;
     }
 
     private static List<String> words(String name) {
-        return Arrays.stream(name.split("[^\\p{L}\\d]+|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})"))
+        return Arrays.stream(BETWEEN_WORDS.split(name))
                 .filter(word -> !word.isEmpty()).map(word -> word.toLowerCase(Locale.ROOT)).toList();
     }
 
