@@ -101,7 +101,7 @@ public final class DraftChoices {
         answers.put(name, question.options().get(kept));
         if (last != kept) {
             // Drafting again gives the other questions the options that go with this answer.
-            score.getAsLong();
+            best = score.getAsLong();
         }
         return best;
     }
