@@ -36,7 +36,7 @@ class GeneratedLogsTest {
     void aSampleGetsTheRightVerdicts() throws IOException {
         assertThat(trial(1, 8).counts()).containsKeys("ONE_FILE valid 0", "ONE_FILE wrong 1", "ORDERED valid 0", "ORDERED wrong 1",
                 "MERGED valid 0", "MERGED wrong 1", "ITF wrong 1", "MAPPED_ITF valid 0", "TLC valid 0", "HISTORY valid 0",
-                "RUNS 0", "RUNS 1", "STATES valid 0");
+                "RUNS END 0", "RUNS DELIMITER 1", "RUNS START 0", "RUNS FIRST 1", "RUNS BY 0", "RUNS BY 1", "STATES valid 0");
     }
 
     @Test

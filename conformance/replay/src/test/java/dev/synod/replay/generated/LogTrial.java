@@ -115,10 +115,12 @@ final class LogTrial {
         void tryLogs(boolean valid, MappedLogs logs) throws IOException {
             ReplayResult first = null;
             for (MappedLogs.Layout layout : MappedLogs.Layout.values()) {
-                Input input = new Input(layout.name(), logs.mapping(layout), logs.files(layout), layout == MappedLogs.Layout.MERGED);
+                List<List<MappedLogs.Logged>> lines = logs.files(layout);
+                Input input = new Input(layout.name(), logs.mapping(layout), lines.stream().map(logs::file).toList(),
+                        layout == MappedLogs.Layout.MERGED);
                 ReplayResult result = replay(input, valid);
                 int status = result.exitCode();
-                tryTwice(logs, layout, input, status);
+                tryTwice(logs, layout, lines, status);
                 if (valid && status == 0 && layout == MappedLogs.Layout.ONE_FILE && logs.mappingOfStates() != null) {
                     Input states = new Input("STATES", logs.mappingOfStates(), input.files(), false);
                     ReplayResult unnamed = replay(states, true);
@@ -149,13 +151,17 @@ final class LogTrial {
         }
 
         /** Files that hold the run twice give its verdict twice. */
-        private void tryTwice(MappedLogs logs, MappedLogs.Layout layout, Input once, int status) throws IOException {
-            if (logs.mappingOfRuns(layout) != null && run.lines.size() % 4 == 0) {
-                Input input = new Input("RUNS", logs.mappingOfRuns(layout), once.files().stream().map(logs::twice).toList(), once.merged());
+        private void tryTwice(MappedLogs logs, MappedLogs.Layout layout, List<List<MappedLogs.Logged>> lines, int status)
+                throws IOException {
+            if (run.lines.size() % 3 == 0) {
+                MappedLogs.Split split = logs.anySplit(layout);
+                Input input = new Input("RUNS " + split, logs.mappingOfRuns(layout, split),
+                        lines.stream().map(once -> logs.twice(once, split)).toList(), layout == MappedLogs.Layout.MERGED);
                 List<ReplayResult> results = replayer.replayRuns(files(input), input.merged(), formats(input));
-                counts.merge("RUNS " + status, 1, Integer::sum);
+                counts.merge(input.kind() + " " + status, 1, Integer::sum);
                 if (!results.stream().map(ReplayResult::exitCode).toList().equals(List.of(status, status))) {
-                    report("two runs do not get the verdict of one", input, results.get(results.size() - 1));
+                    report("two runs do not get the verdict of one", input,
+                            results.stream().filter(result -> result.exitCode() != status).findFirst().orElse(results.get(0)));
                 }
             }
         }
@@ -208,9 +214,10 @@ final class LogTrial {
         }
 
         private TraceFormats formats(Input input) {
+            boolean hasConstants = input.kind().equals("HISTORY") || String.valueOf(input.mapping()).contains("\"constants\"");
             return TraceFormats.of(input.mapping() == null ? null
                     : Mapping.of(input.mapping().getBytes(StandardCharsets.UTF_8), "mapping"),
-                    input.kind().equals("HISTORY") ? Map.of() : new TreeMap<>(run.spec.constants()));
+                    hasConstants ? Map.of() : new TreeMap<>(run.spec.constants()));
         }
 
         private ReplayResult replay(Input input, boolean valid) throws IOException {

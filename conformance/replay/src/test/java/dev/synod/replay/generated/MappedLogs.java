@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,11 +26,17 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class MappedLogs {
     static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final List<String> FIELDS = Stream.concat(Stream.of("n", "vc", "ts", "updates"),
+    private static final List<String> FIELDS = Stream.concat(Stream.of("n", "vc", "ts", "run", "updates"),
             Stream.of(Var.values()).map(variable -> variable.id)).toList();
 
     /** How the lines are spread over files. */
     enum Layout { ONE_FILE, ORDERED, MERGED }
+
+    /** How a file that holds the run twice tells the two apart. */
+    enum Split { END, DELIMITER, START, FIRST, BY }
+
+    /** A line of a node; without a record, it is other text. */
+    record Logged(String node, @Nullable ObjectNode record) {}
 
     /** How a line gives a variable. */
     private enum Encoding { VALUE, PARTIAL, CHECK, UPDATES, NONE }
@@ -51,13 +58,12 @@ final class MappedLogs {
     private final boolean selects;
     /** Whether a JSON record spans lines. */
     private final boolean multiline;
-    /** Whether the first state is read from a line of the log. */
+    /** Whether the constants and the first state are read from lines of the log. */
     private final boolean setup;
     private final List<String> setupLines = new ArrayList<>();
     private final Map<Var, Encoding> encodings = new EnumMap<>(Var.class);
     private final ObjectNode mapping = JSON.objectNode().put("format", "synod-mapping/1");
-    /** The text of each line, with its node. */
-    private final List<Map.Entry<String, String>> lines = new ArrayList<>();
+    private final List<Logged> lines = new ArrayList<>();
 
     MappedLogs(Run run, Random random) {
         this.run = run;
@@ -73,7 +79,7 @@ final class MappedLogs {
                 && random.nextBoolean();
         selects = (syntax == LineSyntax.PREFIXED_JSON || syntax == LineSyntax.EDN) && random.nextBoolean();
         multiline = syntax == LineSyntax.PREFIXED_JSON && random.nextBoolean();
-        setup = syntax == LineSyntax.PREFIXED_JSON && random.nextBoolean();
+        setup = Set.of(LineSyntax.JSON, LineSyntax.PREFIXED_JSON, LineSyntax.EDN).contains(syntax) && random.nextBoolean();
         run.spec.variables.forEach(variable -> encodings.put(variable, encoding(variable)));
         syntax.describe(mapping, FIELDS);
         describeSteps();
@@ -85,6 +91,9 @@ final class MappedLogs {
         }
         if (multiline) {
             mapping.put("multiline", "^\\S");
+        }
+        if (setup) {
+            moveConstantsToLog();
         }
         if (setup && mapping.has("initial")) {
             moveInitialToLog();
@@ -224,34 +233,110 @@ final class MappedLogs {
                 initial.putObject(variable.id).put("#tla", value.toString());
             }
         });
+        if (run.midRun && random.nextBoolean()) {
+            run.spec.initial().forEach((variable, value) -> {
+                if (value.equals(run.initial.get(variable))) {
+                    initial.remove(variable.id);
+                }
+            });
+            initial.put("*", "init");
+        }
     }
 
-    /** Lets a line give the initial values that are integers. */
+    private void addSetup(ObjectNode fields) {
+        mapping.putObject("setup").put("/e", "boot");
+        setupLines.add(syntax.line(fields.put("e", "boot"), FIELDS));
+    }
+
+    /** The nodes are the servers, which a line lists, and all that have a line. */
+    private void moveConstantsToLog() {
+        ObjectNode servers = nodeField().put("at", "/servers/*");
+        ObjectNode constants = mapping.putObject("constants");
+        constants.putObject("Server").set("#all", servers);
+        constants.putObject("Node").putArray("#all").add(servers).add(nodeField());
+        addSetup(JSON.objectNode().set("servers", plain(Value.set(run.spec.servers), false)));
+    }
+
+    /** Lets lines give the initial values that are integers, each beside a value that does not count, and the servers' counters. */
     private void moveInitialToLog() {
-        ObjectNode line = JSON.objectNode().put("e", "boot");
         ObjectNode initial = mapping.withObjectProperty("initial");
         for (Var variable : run.initial.keySet()) {
             if (initial.path(variable.id).isIntegralNumber()) {
-                line.withObjectProperty("first").set(variable.id, initial.get(variable.id));
-                initial.putObject(variable.id).put(random.nextBoolean() ? "#setup" : "#first", "/first/" + variable.id);
+                long value = initial.get(variable.id).asLong();
+                boolean first = random.nextBoolean();
+                addSetup(JSON.objectNode().put("old" + variable.id, first ? value : -1));
+                addSetup(JSON.objectNode().put("old" + variable.id, first ? -1 : value));
+                initial.putObject(variable.id).put(first ? "#first" : "#setup", "/old" + variable.id);
             }
         }
-        mapping.putObject("setup").put("/e", "boot");
-        setupLines.add(syntax.line(line, FIELDS));
-    }
-
-    /** Returns the mapping for files that hold the run twice, or null if the syntax has no line between runs. */
-    @Nullable String mappingOfRuns(Layout layout) {
-        ObjectNode several = ordered(layout);
-        if (hasEnd) {
-            return several.put("runs", "end").toString();
+        if (initial.has(Var.OWN.id)) {
+            initial.putObject(Var.OWN.id).put("#setup", "/count").set("by", nodeField().put("at", "/of"));
+            for (Value.Entry entry : ((Value.Fun) run.initial.get(Var.OWN)).entries()) {
+                long count = GeneratedSpec.number(entry.value());
+                if (count != 0 || !initial.has("*")) {
+                    addSetup(JSON.objectNode().put("count", count).set("of", plain(entry.key(), false)));
+                }
+            }
         }
-        several.putObject("runs").put("delimiter", "^=====$");
-        return syntax == LineSyntax.EDN ? null : several.toString();
     }
 
-    String twice(String file) {
-        return ((hasEnd ? "" : "=====\n") + file).repeat(2);
+    /** Returns one of the splits that these logs allow. */
+    Split anySplit(Layout layout) {
+        List<Split> splits = Stream.of(Split.values()).filter(split -> switch (split) {
+            case END -> hasEnd;
+            case DELIMITER -> syntax != LineSyntax.EDN;
+            case FIRST -> layout == Layout.ONE_FILE && !setup && isReadable();
+            case BY -> isReadable();
+            case START -> true;
+        }).toList();
+        return splits.get(random.nextInt(splits.size()));
+    }
+
+    /** A line that cannot be read does not say to which run it belongs. */
+    private boolean isReadable() {
+        return run.fault != Run.Fault.FRACTION && (run.fault != Run.Fault.NEGATIVE || !mapping.has("pattern"));
+    }
+
+    String mappingOfRuns(Layout layout, Split split) {
+        ObjectNode runs = JSON.objectNode();
+        return ordered(layout).set("runs", switch (split) {
+            case END -> TextNode.valueOf("end");
+            case DELIMITER -> runs.put("delimiter", "^=====$");
+            case START -> runs.<JsonNode>set("start", JSON.objectNode().put("/e", "begin"));
+            case FIRST -> runs.<JsonNode>set("first", JSON.objectNode().put("/run", 1));
+            case BY -> runs.put("by", "/run");
+        }).toString();
+    }
+
+    /** Returns a file that holds the run twice. */
+    String twice(List<Logged> once, Split split) {
+        return switch (split) {
+            case END -> file(once).repeat(2);
+            case DELIMITER -> ("=====\n" + file(once)).repeat(2);
+            case START -> (marker("begin") + file(once)).repeat(2);
+            case FIRST -> file(withFirstMarked(once)).repeat(2);
+            case BY -> file(once.stream().flatMap(line -> Stream.of(ofObject(line, 1), ofObject(line, 2))).toList());
+        };
+    }
+
+    private static List<Logged> withFirstMarked(List<Logged> once) {
+        List<Logged> marked = new ArrayList<>(once.stream().dropWhile(line -> line.record() == null).toList());
+        Logged first = marked.get(0);
+        marked.set(0, new Logged(first.node(), Objects.requireNonNull(first.record()).deepCopy().put("run", 1)));
+        return marked;
+    }
+
+    /** Each node takes each step for the objects 1 and 2 in turn, and its vector clock counts the lines of both. */
+    private static Logged ofObject(Logged line, int object) {
+        if (line.record() == null) {
+            return line;
+        }
+        ObjectNode record = line.record().deepCopy().put("run", object);
+        if (record.get("vc") instanceof ObjectNode clock) {
+            clock.properties().forEach(e -> e.setValue(JSON.numberNode(2 * e.getValue().asLong())));
+            clock.put(line.node(), clock.get(line.node()).asLong() - 2 + object);
+        }
+        return new Logged(line.node(), record);
     }
 
     /** Returns a value as a program logs it, with no sets or model values. A partial one lacks the sizes. */
@@ -280,7 +365,7 @@ final class MappedLogs {
                 add(node, record("heartbeat", node, stamps.next(GeneratedSpec.name(node), Set.of())).put("u", 0));
             }
             if (syntax.skipsText() && order != Order.CLOCK && random.nextInt(8) == 0) {
-                lines.add(Map.entry(GeneratedSpec.name(line.node()), "INFO retrying: at Service.call(Service.java:1)"));
+                lines.add(new Logged(GeneratedSpec.name(line.node()), null));
             }
             ObjectNode record = record(line.name(), line.node(), stamps.next(GeneratedSpec.name(line.node()), line.touched()));
             line.touched().forEach(variable -> log(variable, line, record));
@@ -295,16 +380,25 @@ final class MappedLogs {
             elements.addObject().put("key", "u").set("value", argument);
             elements.insertObject(random.nextInt(2)).put("key", "noise").put("value", 1);
         }
+        lines.add(new Logged(GeneratedSpec.name(node), record));
+    }
+
+    private String text(Logged line) {
+        if (line.record() == null) {
+            return "INFO retrying: at Service.call(Service.java:1)";
+        }
+        ObjectNode record = line.record().deepCopy();
+        if (record.get("vc") instanceof ObjectNode clock && (syntax == LineSyntax.PREFIXED_JSON || syntax == LineSyntax.EDN)) {
+            ArrayNode pairs = record.putArray("vc");
+            clock.properties().forEach(e -> pairs.addArray().add(e.getKey()).add(e.getValue()));
+        }
         String text = syntax.line(record, FIELDS);
-        lines.add(Map.entry(GeneratedSpec.name(node), multiline ? text.replace(",\"", ",\n  \"") : text));
+        return multiline ? text.replace(",\"", ",\n  \"") : text;
     }
 
     private ObjectNode record(String name, Value node, Stamps.Stamp stamp) {
         ObjectNode record = JSON.objectNode().put("e", name).set("n", plain(node, false));
-        if (order == Order.CLOCK && (syntax == LineSyntax.PREFIXED_JSON || syntax == LineSyntax.EDN)) {
-            ArrayNode pairs = record.putArray("vc");
-            stamp.clock().forEach((other, count) -> pairs.addArray().add(other).add(count));
-        } else if (order == Order.CLOCK) {
+        if (order == Order.CLOCK) {
             stamp.clock().forEach(record.putObject("vc")::put);
         } else if (order == Order.TIME) {
             record.put("ts", stamp.time());
@@ -338,24 +432,27 @@ final class MappedLogs {
         return layout != Layout.ORDERED ? mapping.deepCopy() : mapping.deepCopy().put("order", order == Order.CLOCK ? "clock" : "time");
     }
 
-    /** Returns the text of each file. An ordered one has the nodes' lines in any interleaving, and with clocks in any order. */
-    List<String> files(Layout layout) {
-        Map<String, List<String>> byNode = new TreeMap<>();
-        lines.forEach(line -> byNode.computeIfAbsent(line.getKey(), node -> new ArrayList<>()).add(line.getValue()));
+    /** Returns the lines of each file. An ordered one has the nodes' lines in any interleaving, and with clocks in any order. */
+    List<List<Logged>> files(Layout layout) {
+        Map<String, List<Logged>> byNode = new TreeMap<>();
+        lines.forEach(line -> byNode.computeIfAbsent(line.node(), node -> new ArrayList<>()).add(line));
         if (layout == Layout.MERGED) {
-            return byNode.values().stream().map(this::file).toList();
+            return List.copyOf(byNode.values());
         }
-        List<Map.Entry<String, String>> all = new ArrayList<>(lines);
+        List<Logged> all = new ArrayList<>(lines);
         if (layout == Layout.ORDERED) {
             Collections.shuffle(all, random);
         }
-        List<String> texts = new ArrayList<>();
-        all.forEach(line -> texts.add(order == Order.CLOCK ? line.getValue() : byNode.get(line.getKey()).remove(0)));
-        return List.of(file(texts));
+        all.replaceAll(line -> order == Order.CLOCK ? line : byNode.get(line.node()).remove(0));
+        return List.of(all);
     }
 
-    private String file(List<String> texts) {
-        return String.join("\n", Stream.concat(setupLines.stream(), texts.stream()).toList()) + "\n"
-                + (hasEnd ? syntax.line(JSON.objectNode().put("e", "end").put("u", 0), FIELDS) + "\n" : "");
+    String file(List<Logged> logged) {
+        return String.join("\n", Stream.concat(setupLines.stream(), logged.stream().map(this::text)).toList()) + "\n"
+                + (hasEnd ? marker("end") : "");
+    }
+
+    private String marker(String name) {
+        return syntax.line(JSON.objectNode().put("e", name).put("u", 0), FIELDS) + "\n";
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * Compiles a bug into a copy of trace validation, and expects generated logs to expose it. Each is of a kind that a release had. The
+ * Compiles a bug into a copy of trace validation, and expects generated logs to expose it. Most are of a kind that a release had. The
  * property {@code synod.bug} selects some by a part of their names.
  */
 @NullMarked
@@ -73,6 +73,22 @@ class SeededFaultsTest {
                     " && !mayBeAnywhere"),
             new Bug("a clock of pairs loses an entry", READER + "mapping/EventMapper", "for (JsonNode pair : found) {",
                     "for (JsonNode pair : List.of(found.get(0))) {"),
+            new Bug("mapping: runs.by gives a line to the latest object", READER + "RunSplitter", "object.own.add(line);",
+                    "objects.get(objects.size() - 1).own.add(line);"),
+            new Bug("mapping: runs.by forgets the clocks of skipped lines", READER + "RunSplitter", "if (mapping.keys().clock != null) {",
+                    "if (mapping.keys().clock != null && isStep(line.json())) {"),
+            new Bug("mapping: runs.by drops the lines without the field", READER + "RunSplitter", "shared.add(line);", ""),
+            new Bug("mapping: start and first begin no run", READER + "RunSplitter", " || json.isObject() && keys.begins(json)", ""),
+            new Bug("mapping: #all takes one element of an array", READER + "mapping/LoggedValues", "Pointers.expanded(line, place.at())",
+                    "Pointers.expanded(line, place.at()).stream().limit(1).toList()"),
+            new Bug("mapping: #first takes the last value", READER + "mapping/LoggedValues", "!values.containsKey(key)", "true"),
+            new Bug("mapping: #setup takes the first value", READER + "mapping/LoggedValues", "kind.equals(LoggedValue.SETUP) || ", ""),
+            new Bug("mapping: *:init overrides a given value", SEARCH + "InitialStates", "values[index] = each.value();", ""),
+            new Bug("mapping: *:init overrides a given entry", SEARCH + "InitialStates", "function.with(each.key(), each.value())",
+                    "function"),
+            new Bug("mapping: a selector ignores the value", READER + "syntax/Pointers", " && found.asText().equals(text)", ""),
+            new Bug("mapping: a multi-line record takes in the delimiter", READER + "syntax/LineRecords",
+                    " || Delimiter.of(syntax.delimiter(), line) != null", "", "first.find(line, 0) != null", "line.startsWith(\"[\")"),
             new Bug("a completion names another key", READER + "HistoryReader", "calls.forEach(this::requireSameOperation);", ""));
 
     /**
