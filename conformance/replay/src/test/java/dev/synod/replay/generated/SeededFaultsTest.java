@@ -87,7 +87,7 @@ class SeededFaultsTest {
             new Bug("mapping: *:init overrides a given entry", SEARCH + "InitialStates", "function.with(each.key(), each.value())",
                     "function"),
             new Bug("mapping: a selector ignores the value", READER + "syntax/Pointers", " && found.asText().equals(text)", ""),
-            new Bug("mapping: a multi-line record takes in the delimiter", READER + "syntax/LineRecords",
+            new Bug("mapping: a multi-line record takes in other lines", READER + "syntax/LineRecords",
                     " || Delimiter.of(syntax.delimiter(), line) != null", "", "first.find(line, 0) != null", "line.startsWith(\"[\")"),
             new Bug("a completion names another key", READER + "HistoryReader", "calls.forEach(this::requireSameOperation);", ""));
 
