@@ -66,6 +66,11 @@ final class Execution<S extends Record> {
         return steps.ensemble();
     }
 
+    /** Returns whether a message stays in transit when it is received. */
+    boolean repeats() {
+        return repeats;
+    }
+
     List<Move<S>> path() {
         return path;
     }
@@ -100,7 +105,7 @@ final class Execution<S extends Record> {
     }
 
     private void add(List<Offer<S>> offers, LocalSteps<S>.Local local, List<Letter> taken, @Nullable Envelope envelope) {
-        for (LocalSteps<S>.Choice choice : local.choices(taken)) {
+        for (LocalSteps<S>.Choice choice : envelope == null ? local.choices(taken) : local.choices(envelope.letter)) {
             if (!choice.isKnownDisabled() && (steps.ways().isPossible(choice.way.kind(), local.node, network, traitors)
                     || (network.inRounds() && choice.way.kind() == Ways.Kind.HONEST))) {
                 offers.add(new Offer<>(choice, envelope));
@@ -166,7 +171,7 @@ final class Execution<S extends Record> {
 
     void take(Move<S> move) {
         int node = move.node();
-        locals.set(node, steps.local(node, move.transition().step().next()));
+        locals.set(node, steps.after(move));
         traitors = steps.ways().after(traitors, node, move.kind(), move.taken(), move.sent());
         if (!repeats) {
             network = network.step(node, move.taken(), move.sent());

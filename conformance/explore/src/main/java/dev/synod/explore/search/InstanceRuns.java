@@ -73,6 +73,9 @@ final class InstanceRuns<S extends Record> {
             boolean right = true;
             for (int i = 0; i < script.size() && right; i++) {
                 right = Script.closest(run, script.get(i), faults, chance).map(move -> holdsAfter(run, move)).orElse(true);
+                if (right) {
+                    Script.omittedSends(run, script).forEach(run::take);
+                }
             }
             Scheduler<S> scheduler = new Scheduler<>(run, strategy, faults, length, chance);
             for (int i = 0; i < length && right; i++) {
@@ -84,8 +87,9 @@ final class InstanceRuns<S extends Record> {
                 right = holdsAfter(run, move.get());
             }
             if (!right) {
-                Execution<S> shortest = Shrinker.shrink(steps, run.path(), this::violatesAfter);
-                String what = goal.always(shortest.states(), shortest.traitors()).or(() -> stuck(shortest)).orElseThrow();
+                Execution<S> shortest = Shrinker.shortest(steps, Shrinker.shrink(steps, run.path(), this::violatesAfter),
+                        other -> violated(other).isPresent());
+                String what = violated(shortest).orElseThrow();
                 result.violation = new SearchResult.Violation(what, Witness.of(shortest, how));
             }
             if (validated && replayer != null && (right || result.departure == null)) {
@@ -101,6 +105,10 @@ final class InstanceRuns<S extends Record> {
         result.steps++;
         result.actions().merge(move.action(), 1L, Long::sum);
         return goal.always(run.states(), run.traitors()).isEmpty();
+    }
+
+    private Optional<String> violated(Execution<S> run) {
+        return goal.always(run.states(), run.traitors()).or(() -> stuck(run));
     }
 
     private Optional<String> stuck(Execution<S> run) {

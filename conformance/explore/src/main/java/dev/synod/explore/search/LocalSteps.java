@@ -8,6 +8,8 @@ import dev.synod.runtime.network.Letter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -21,27 +23,35 @@ final class LocalSteps<S extends Record> {
     /** A supply of arguments may be infinite. */
     private static final int MOST_CANDIDATES = 256;
     private static final int MOST_ENABLED = 48;
+    /** The elements of an infinite supply are much alike, and with few of them states repeat. */
+    private static final int MOST_OF_INFINITELY_MANY = 6;
 
     private final Ensemble<S, ?> ensemble;
     private final Ways<S, ?> ways;
     private final Treason<S, ?> treason;
     private final Set<String> optional;
-    private final List<Map<S, Local>> locals = new ArrayList<>();
-    private final Map<Letter, Letter> letters = new HashMap<>();
+    private final List<Map<StateKey, Local>> locals = new ArrayList<>();
+    private final IdentityHashMap<Move<S>, Local> targets = new IdentityHashMap<>();
+    private final Map<StateKey, Letter> letters = new HashMap<>();
+    /** The actions for which a supply was cut. */
+    private final Set<String> infinite = new HashSet<>();
     private long evaluations;
 
     LocalSteps(Ensemble<S, ?> ensemble) {
         this.ensemble = ensemble;
-        this.ways = new Ways<>(ensemble, (action, parameter, state) -> first(action.candidates(parameter, state)));
+        this.ways = new Ways<>(ensemble, (action, parameter, state) -> first(action.name(), action.candidates(parameter, state)));
         this.treason = new Treason<>(ensemble);
         this.optional = Set.copyOf(ensemble.algorithm().optional());
         ensemble.nodes().forEach(node -> locals.add(new HashMap<>()));
     }
 
-    private static Iterator<?> first(Iterator<?> all) {
+    private Iterator<?> first(String action, Iterator<?> all) {
         List<@Nullable Object> first = new ArrayList<>();
         while (first.size() < MOST_CANDIDATES && all.hasNext()) {
             first.add(all.next());
+        }
+        if (all.hasNext()) {
+            infinite.add(action);
         }
         return first.iterator();
     }
@@ -64,13 +74,18 @@ final class LocalSteps<S extends Record> {
     }
 
     Local local(int node, S state) {
-        return locals.get(node).computeIfAbsent(state, key -> new Local(node, key));
+        return locals.get(node).computeIfAbsent(new StateKey(state), key -> new Local(node, state));
+    }
+
+    /** Returns the node after a step. */
+    Local after(Move<S> move) {
+        return targets.computeIfAbsent(move, key -> local(move.node(), move.transition().step().next()));
     }
 
     Move<S> move(int node, S before, List<Letter> taken, Transition<S> transition, Ways.Kind kind) {
         // Only messages to the same node have an order that matters, and that of a set's elements differs between processes.
         List<Letter> sent = ensemble.letters(node, transition).stream().sorted(Comparator.comparingInt(Letter::to))
-                .map(letter -> letters.computeIfAbsent(letter, same -> same)).toList();
+                .map(letter -> letters.computeIfAbsent(new StateKey(letter), key -> letter)).toList();
         return new Move<>(node, before, taken, transition, kind, sent);
     }
 
@@ -79,6 +94,8 @@ final class LocalSteps<S extends Record> {
         final int node;
         final S state;
         private final Map<List<Letter>, List<Choice>> choices = new HashMap<>();
+        /** Equal letters are one object, so a single one need not be hashed. */
+        private final IdentityHashMap<Letter, List<Choice>> receiving = new IdentityHashMap<>(2);
 
         private Local(int node, S state) {
             this.node = node;
@@ -87,8 +104,16 @@ final class LocalSteps<S extends Record> {
 
         /** Returns the actions that could receive these messages, or that receive nothing. */
         List<Choice> choices(List<Letter> taken) {
-            return choices.computeIfAbsent(taken,
-                    key -> ways.of(node, state, key).stream().map(way -> new Choice(this, key, way)).toList());
+            return choices.computeIfAbsent(taken, this::possible);
+        }
+
+        /** Returns the actions that could receive a message in transit. */
+        List<Choice> choices(Letter letter) {
+            return receiving.computeIfAbsent(letter, key -> choices(List.of(key)));
+        }
+
+        private List<Choice> possible(List<Letter> taken) {
+            return ways.of(node, state, taken).stream().map(way -> new Choice(this, taken, way)).toList();
         }
     }
 
@@ -116,7 +141,8 @@ final class LocalSteps<S extends Record> {
                 evaluations++;
                 List<Move<S>> found = new ArrayList<>();
                 Iterator<Transition<S>> all = way.transitions().iterator();
-                while (found.size() < MOST_ENABLED && all.hasNext()) {
+                int most = infinite.contains(way.action().name()) ? MOST_OF_INFINITELY_MANY : MOST_ENABLED;
+                while (found.size() < most && all.hasNext()) {
                     found.add(move(from.node, from.state, taken, all.next(), way.kind()));
                 }
                 moves = List.copyOf(found);

@@ -66,6 +66,22 @@ public record Script(String name, int nodes, List<TraceEvent> events) {
         return best.isEmpty() ? Optional.empty() : Optional.of(best.get(chance.below(best.size())));
     }
 
+    /**
+     * Returns the steps in which the node that has just moved only sends, if a script never has their action. A model may leave these out
+     * by sending at once, and without them none of the script's messages would arrive.
+     */
+    static <S extends Record> List<Move<S>> omittedSends(Execution<S> run, List<TraceEvent> script) {
+        if (run.path().isEmpty() || !run.repeats()) {
+            return List.of();
+        }
+        int node = run.path().get(run.path().size() - 1).node();
+        return run.offers(envelope -> false).stream()
+                .filter(offer -> offer.node() == node && !offer.choice().isOptional && !offer.choice().way.action().isEnvironment())
+                .filter(offer -> script.stream().noneMatch(event -> offer.choice().way.action().name().equals(event.action())))
+                .flatMap(offer -> run.effective(offer).stream())
+                .filter(move -> move.transition().step().next().equals(move.before())).toList();
+    }
+
     /** Counts the fields in which two values agree. */
     private static int similarity(Value value, @Nullable Value other) {
         if (value instanceof Value.Rec record && other instanceof Value.Rec wanted) {

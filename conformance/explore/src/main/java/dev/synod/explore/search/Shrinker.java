@@ -1,14 +1,19 @@
 package dev.synod.explore.search;
 
+import dev.synod.runtime.FailedMachineException;
+import dev.synod.runtime.Ways;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Shortens a failing run by leaving out steps, in ever smaller blocks. A later step that is then impossible is left out too. */
 @NullMarked
 final class Shrinker {
     private static final int MOST_ATTEMPTS = 1_500;
+    private static final int MOST_SHORT_RUNS = 1_000;
 
     private Shrinker() {
     }
@@ -36,8 +41,35 @@ final class Shrinker {
             }
             block = block == 1 && best.size() < before ? 1 : block / 2;
         }
-        Execution<S> shortest = new Execution<>(steps);
-        best.forEach(shortest::take);
-        return shortest;
+        return execution(steps, best);
+    }
+
+    /**
+     * Searches breadth first, within a limit and without faults, for a failing run that is shorter than a given one. Leaving out steps
+     * cannot find one that needs other steps.
+     */
+    static <S extends Record> Execution<S> shortest(LocalSteps<S> steps, Execution<S> failing, Predicate<Execution<S>> fails) {
+        List<List<Move<S>>> paths = new ArrayList<>(List.of(List.of()));
+        try {
+            for (int i = 0; i < paths.size() && paths.get(i).size() < failing.path().size(); i++) {
+                Execution<S> run = execution(steps, paths.get(i));
+                if (i > 0 && fails.test(run)) {
+                    return run;
+                } else if (paths.size() < MOST_SHORT_RUNS) {
+                    run.offers().stream().filter(offer -> offer.choice().way.kind() == Ways.Kind.HONEST)
+                            .flatMap(offer -> run.effective(offer).stream())
+                            .forEach(move -> paths.add(Stream.concat(run.path().stream(), Stream.of(move)).toList()));
+                }
+            }
+            return failing;
+        } catch (FailedMachineException anotherBug) {
+            return failing;
+        }
+    }
+
+    private static <S extends Record> Execution<S> execution(LocalSteps<S> steps, List<Move<S>> path) {
+        Execution<S> run = new Execution<>(steps);
+        path.forEach(run::take);
+        return run;
     }
 }

@@ -3,8 +3,8 @@ package dev.synod.explore.search;
 import dev.synod.replay.SpecStepper;
 import dev.synod.replay.source.SpecException;
 import dev.synod.runtime.Ensemble;
-import dev.synod.runtime.trace.TraceSink;
 import dev.synod.runtime.trace.ValueEncoder;
+import dev.synod.runtime.values.RecordShape;
 import dev.synod.trace.Printable;
 import dev.synod.trace.Value;
 import java.nio.IntBuffer;
@@ -28,20 +28,25 @@ public final class StatePredicates {
     private final Ensemble<?, ?> ensemble;
     private final List<String> predicates;
     private final SpecStepper stepper;
+    private final List<String> variables;
     private final ValueEncoder encoder;
     private final List<Value> values = new ArrayList<>();
-    private final Map<Value, Integer> indexes = new HashMap<>();
+    private final Map<StateKey, Integer> indexes = new HashMap<>();
     /** For the state of a process, the index of its value for each variable. */
     private final IdentityHashMap<Record, int[]> components = new IdentityHashMap<>();
     /** The stepper's number of a variable's value, by the indexes of its values at the nodes. */
     private final Map<IntBuffer, Integer> functions = new HashMap<>();
-    private final Map<IntBuffer, Optional<String>> known = new HashMap<>();
+    /** The components of the last call, and the stepper's state for them. A step changes few of them. */
+    private int[][] lastComponents = {};
+    private int[] lastState;
 
     /** Takes a stepper that was loaded with the constants of the ensemble, and asked for these predicates. */
     public StatePredicates(SpecStepper stepper, Ensemble<?, ?> ensemble, List<String> predicates) {
         this.ensemble = ensemble;
         this.predicates = predicates;
         this.stepper = stepper;
+        this.lastState = new int[stepper.width()];
+        this.variables = stepper.variables();
         this.encoder = new ValueEncoder(ensemble.machines().get(0).messageType());
     }
 
@@ -52,20 +57,25 @@ public final class StatePredicates {
      * @param traitors the positions of the traitors
      */
     public Optional<String> violated(List<? extends Record> states, Set<Integer> traitors) {
-        List<String> variables = stepper.variables();
         int[][] all = new int[states.size()][];
         Arrays.setAll(all, node -> components.computeIfAbsent(states.get(node), this::indexed));
-        int[] state = new int[stepper.width()];
+        int[] state = lastState.clone();
         for (int variable = 0; variable < variables.size(); variable++) {
             int[] column = new int[all.length];
+            boolean changed = lastComponents.length != all.length;
             for (int node = 0; node < all.length; node++) {
                 column[node] = all[node][variable];
+                changed = changed || column[node] != lastComponents[node][variable];
             }
-            state[variable] = functions.computeIfAbsent(IntBuffer.wrap(column), key -> stepper.number(function(column)));
+            if (changed) {
+                state[variable] = functions.computeIfAbsent(IntBuffer.wrap(column), key -> stepper.number(function(column)));
+            }
         }
+        lastComponents = all;
+        lastState = state;
         ensemble.algorithm().traitorsVariable().ifPresent(name -> state[variables.indexOf(name)] = stepper.number(
                 new Value.SetOf(traitors.stream().sorted().map(node -> encoder.encode(ensemble.nodes().get(node))).toList())));
-        return known.computeIfAbsent(IntBuffer.wrap(state), key -> violated(state));
+        return violated(state);
     }
 
     private Optional<String> violated(int[] state) {
@@ -82,10 +92,10 @@ public final class StatePredicates {
     }
 
     private int[] indexed(Record state) {
-        Map<String, Value> own = TraceSink.values(state, encoder);
-        return stepper.variables().stream().mapToInt(variable -> !own.containsKey(variable) ? ABSENT
-                : indexes.computeIfAbsent(own.get(variable), value -> {
-                    values.add(value);
+        RecordShape shape = RecordShape.of(state.getClass());
+        return variables.stream().mapToInt(shape.names()::indexOf).map(at -> at < 0 ? ABSENT
+                : indexes.computeIfAbsent(new StateKey(shape.value(state, at)), key -> {
+                    values.add(encoder.encode(shape.value(state, at)));
                     return values.size() - 1;
                 })).toArray();
     }

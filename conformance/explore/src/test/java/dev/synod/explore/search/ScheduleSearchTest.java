@@ -10,6 +10,8 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.Mutant;
+import dev.synod.runtime.system.Chance;
+import dev.synod.trace.TraceEvent;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +55,7 @@ class ScheduleSearchTest {
         Goal moved = never(all -> all.get(2).token() != null);
         Witness found = search(TOKEN).goal(any -> moved).run(50).violation().orElseThrow().run();
 
-        assertThat(found.steps()).extracting(step -> step.action()).hasSizeLessThanOrEqualTo(8).endsWith("ReceiveToken");
+        assertThat(found.steps()).extracting(step -> step.action()).containsExactly("Request", "ReceiveRequest", "ReceiveToken");
         assertThat(search(TOKEN).goal(any -> moved).run(50).violation().orElseThrow().run().trace()).isEqualTo(found.trace());
     }
 
@@ -66,6 +68,23 @@ class ScheduleSearchTest {
                 assertThat(result.departure().isPresent() || result.failure().isPresent()).as(mutant.name()).isTrue();
             }
         }
+    }
+
+    @Test
+    void aScriptMayLeaveOutStepsThatOnlySend() {
+        Script script = new Script("promise", 3, List.of(new TraceEvent(1, "p1", null, "TryNewBallot", Map.of(), Map.of()),
+                new TraceEvent(2, "p2", null, "ReceiveNextBallot", Map.of(), Map.of())));
+        assertThat(followed(Ensemble.of(Algorithms.named("synod"), 3, Map.of()), script))
+                .containsExactly("TryNewBallot", "SendNextBallot", "ReceiveNextBallot", "SendLastVote");
+    }
+
+    private static <S extends Record> List<String> followed(Ensemble<S, ?> ensemble, Script script) {
+        Execution<S> run = new Execution<>(new LocalSteps<>(ensemble));
+        for (TraceEvent event : script.events()) {
+            Script.closest(run, event, Faults.ALL, new Chance(1)).ifPresent(run::take);
+            Script.omittedSends(run, script.events()).forEach(run::take);
+        }
+        return run.path().stream().map(Move::action).toList();
     }
 
     @Test
