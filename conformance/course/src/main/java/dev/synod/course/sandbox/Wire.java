@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -77,10 +78,9 @@ public final class Wire {
 
     /** Sends a frame with those bytes. */
     public static void send(OutputStream out, byte[] frame) throws IOException {
-        DataOutputStream data = new DataOutputStream(out);
-        data.writeInt(frame.length);
-        data.write(frame);
-        data.flush();
+        // In one piece, since each write may wake the other process.
+        out.write(ByteBuffer.allocate(Integer.BYTES + frame.length).putInt(frame.length).put(frame).array());
+        out.flush();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.synod.course.submission;
 
+import dev.synod.engine.model.ModuleSource;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** The library modules that a submitted specification may use: those whose operators only compute. */
@@ -26,18 +28,33 @@ final class AllowedModules {
     private AllowedModules() {
     }
 
+    static boolean isLibrary(String module) {
+        return PURE.contains(module);
+    }
+
     /**
      * Parses a module without evaluating anything, and refuses it if it uses another library module, however indirectly.
      *
      * @throws IllegalArgumentException if it does, or if it does not parse
      */
     static ResolvedSpec check(Path module, boolean proofs) {
+        return checked(module, folders -> ResolvedReader.read(module, folders, Overrides.NONE, proofs));
+    }
+
+    /** Checks a module in the same way, and returns its source, which need not be parsed again. */
+    static ModuleSource source(Path module) {
+        ModuleSource source = ModuleSource.of(module, SharedModules.library(module, List.of()));
+        checked(module, folders -> source.resolve(Overrides.NONE));
+        return source;
+    }
+
+    private static ResolvedSpec checked(Path module, Function<List<Path>, ResolvedSpec> reader) {
         Path own = Objects.requireNonNull(module.toAbsolutePath().getParent());
         List<Path> folders = new ArrayList<>(List.of(own));
         SharedModules.library(module, List.of()).stream().filter(Files::isDirectory).forEach(folders::add);
         ResolvedSpec spec;
         try {
-            spec = ResolvedReader.read(module, folders, Overrides.NONE, proofs);
+            spec = reader.apply(folders);
         } catch (ResolutionException e) {
             throw new IllegalArgumentException(String.valueOf(e.getMessage()).replace(own + File.separator, ""), e);
         }

@@ -17,7 +17,6 @@ import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.tlc.SharedModules;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceReader;
@@ -161,13 +160,10 @@ public final class SpecificationHost {
 
     /** Returns a module, which is parsed once for all instances. */
     private ModuleSource source(String file) {
-        if (sources.size() > 2) {
+        if (sources.size() > 2 && !sources.containsKey(Path.of(file))) {
             sources.clear();
         }
-        return sources.computeIfAbsent(Path.of(file), module -> {
-            AllowedModules.check(module, false);
-            return ModuleSource.of(module, SharedModules.library(module, List.of()));
-        });
+        return sources.computeIfAbsent(Path.of(file), AllowedModules::source);
     }
 
     private static List<String> texts(DataInputStream in) throws IOException {

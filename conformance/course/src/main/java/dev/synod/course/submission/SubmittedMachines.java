@@ -2,6 +2,7 @@ package dev.synod.course.submission;
 
 import dev.synod.course.sandbox.MachineHost;
 import dev.synod.course.sandbox.Wire;
+import dev.synod.explore.search.StateKey;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.FailedMachineException;
 import dev.synod.runtime.Machine;
@@ -18,7 +19,6 @@ import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,10 +53,11 @@ public final class SubmittedMachines implements Closeable {
     private final String provider;
     private final Map<String, byte[]> classes;
     private final boolean remembers;
-    private final Map<List<Object>, Answers> answers = new HashMap<>();
+    private final Map<StateKey, Answers> answers = new HashMap<>();
     /** Many states have the same choices of arguments, which are kept once. */
     private final Map<Set<List<Object>>, Set<List<Object>>> choices = new HashMap<>();
-    private final Map<Object, byte[]> encoded = new HashMap<>();
+    private final Map<StateKey, byte[]> encoded = new HashMap<>();
+    private final Map<List<Object>, ValueDecoder> decoders = new HashMap<>();
     private final List<Asked> asked = new ArrayList<>();
     private BoundedProcess process;
     private int starts;
@@ -64,6 +65,14 @@ public final class SubmittedMachines implements Closeable {
     /** One question in so many is asked again. */
     private int sample = 1;
     private boolean oneByOne;
+    private LookUp last;
+
+    /** The last look-up of answers. Those for the other choices of arguments follow it, and need not hash the state again. */
+    private record LookUp(MachineAction<?> action, List<Object> given, Answers answers) {
+        boolean isFor(MachineAction<?> other, List<Object> arguments) {
+            return action.equals(other) && given.equals(arguments);
+        }
+    }
 
     /** A question that is to be asked again, and what turns its answer into a step. */
     private record Asked(Supplier<String> what, byte[] question, Function<byte[], List<Object>> reader, List<Object> answer) {
@@ -107,13 +116,17 @@ public final class SubmittedMachines implements Closeable {
     @SuppressWarnings("unchecked") // An answer to a question about a machine's state is a step of that machine.
     private synchronized <S extends Record, M> Step<S> step(
             Machine<S, M> machine, Options options, MachineAction<S> action, List<Object> arguments) {
-        List<Object> key = new ArrayList<>(Arrays.asList(options.values(), machine.nodes().size(), machine.self(), action.name()));
+        List<Object> given = new ArrayList<>();
         List<Object> chosen = new ArrayList<>();
         for (int i = 0; i < arguments.size(); i++) {
-            (isChosen(action, i) ? chosen : key).add(arguments.get(i));
+            (isChosen(action, i) ? chosen : given).add(arguments.get(i));
         }
-        Answers known = answers.computeIfAbsent(key, any -> new Answers());
-        if (known.asked.isEmpty() && !oneByOne && !known.steps.containsKey(chosen)) {
+        if (last == null || !last.isFor(action, given)) {
+            last = new LookUp(action, given, answers.computeIfAbsent(new StateKey(
+                    List.of(options.values(), machine.nodes().size(), machine.self(), action.name(), given)), any -> new Answers()));
+        }
+        Answers known = last.answers();
+        if (!chosen.isEmpty() && !oneByOne && known.asked.isEmpty() && known.steps.isEmpty()) {
             askForAll(machine, options, action, arguments, known);
         }
         if (!known.asked.contains(chosen) && !known.steps.containsKey(chosen)) {
@@ -231,7 +244,7 @@ public final class SubmittedMachines implements Closeable {
         if (encoded.size() == MOST_ENCODED) {
             encoded.clear();
         }
-        return encoded.computeIfAbsent(argument, key -> Wire.frame(out -> Wire.value(out, encoder.encode(key))));
+        return encoded.computeIfAbsent(new StateKey(argument), key -> Wire.frame(out -> Wire.value(out, encoder.encode(argument))));
     }
 
     private BoundedProcess process() throws IOException {
@@ -249,7 +262,7 @@ public final class SubmittedMachines implements Closeable {
     }
 
     /** Reads an answer, of which nothing is believed: it is a step of this machine, or a failure. */
-    private static <S extends Record> Step<S> step(Machine<S, ?> machine, MachineAction<S> action, Object before, byte[] answer)
+    private <S extends Record> Step<S> step(Machine<S, ?> machine, MachineAction<S> action, Object before, byte[] answer)
             throws IOException {
         try (DataInputStream in = Wire.open(answer)) {
             int kind = in.readUnsignedByte();
@@ -258,7 +271,8 @@ public final class SubmittedMachines implements Closeable {
             } else if (kind == MachineHost.DISABLED) {
                 return Step.disabled();
             }
-            ValueDecoder decoder = new ValueDecoder(machine);
+            ValueDecoder decoder = decoders.computeIfAbsent(List.of(machine.getClass(), machine.nodes(), machine.self()),
+                    key -> new ValueDecoder(machine));
             @SuppressWarnings("unchecked") // It is the type of the action's first parameter.
             Step<S> step = Step.to((S) (in.readBoolean()
                     ? decoder.state(action.parameters().get(0).type().asSubclass(Record.class), Wire.value(in)) : before));
