@@ -37,7 +37,7 @@ final class StudentKit {
             throw new UnusableInputException("synod", program + ", which is not a jar", "synod.jar, which the export is made from",
                     "run the synod command of a build or of a release archive");
         }
-        boolean proofs = lab.criteria().stream().anyMatch(criterion -> criterion.kind().equals("proved"));
+        boolean proofs = lab.hasProofs();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipFile whole = new ZipFile(program.toFile()); ZipOutputStream kit = new ZipOutputStream(bytes)) {
             for (ZipEntry entry : Collections.list(whole.entries())) {

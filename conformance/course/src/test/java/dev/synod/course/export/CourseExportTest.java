@@ -78,6 +78,18 @@ class CourseExportTest {
     }
 
     @Test
+    void theKitOfAGeneratedProofLabHasTheSolver() throws IOException {
+        exported("time");
+        Path lab = folder.resolve("generated");
+        for (Map.Entry<String, String> file : Lab.texts(LABS.named("prove").folder()).entrySet()) {
+            Files.createDirectories(lab.resolve(file.getKey()).getParent());
+            Files.writeString(lab.resolve(file.getKey()), file.getValue().replace("\"proved\"", "\"proves\""));
+        }
+        Files.write(lab.resolve("kit.jar"), StudentKit.of(folder.resolve("synod.jar"), Lab.read(lab)));
+        assertThat(kitOf(lab)).containsExactly(MAIN, SOLVER);
+    }
+
+    @Test
     void theAutograderHasItsScriptsAtTheRootAndTheWholeLab() throws IOException {
         Path export = exported("prove");
 
