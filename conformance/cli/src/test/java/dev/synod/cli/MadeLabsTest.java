@@ -17,21 +17,28 @@ import dev.synod.course.make.ImplementLab;
 import dev.synod.course.make.ProveLab;
 import dev.synod.course.make.SpecifyLab;
 import dev.synod.course.make.Subject;
+import dev.synod.course.refinement.Comparison;
+import dev.synod.course.refinement.Example;
 import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.Submission;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.ModuleSource;
 import dev.synod.explore.Mutants;
 import dev.synod.explore.search.SpecMistakes;
+import dev.synod.files.OutputFile;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Mutant;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +59,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class MadeLabsTest {
     private static final Path SPECS = Path.of("..", "..", "specs");
+    /** The default of the setting "states". */
+    private static final int STATES = 2_000;
 
     @TempDir
     private Path folder;
@@ -76,6 +85,12 @@ class MadeLabsTest {
         Subject subject = Subject.of("lamport-clock", SPECS);
         assertThat(ProveLab.isPossible(subject)).isTrue();
         prove(subject);
+    }
+
+    @Test
+    @Tag("sweep")
+    void anAlgorithmInRoundsGivesALabToImplementIt() throws Exception {
+        implement(Subject.of("flood-set", SPECS));
     }
 
     @TestFactory
@@ -147,19 +162,59 @@ class MadeLabsTest {
         int mutants = 0;
         try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL)) {
             checkReferenceAndStarter(lab, grader);
-            for (Model mutant : subject.manifest().siblings().mistakes()) {
-                Optional<Submission> submission = submission(lab, subject, mutant);
-                Grade grade = submission.isPresent() ? grader.grade(submission.get()) : null;
-                // One that uses a definition of the mutants' module is not a specification by itself, and would lose points for that.
-                if (grade != null && grade.marks().stream().anyMatch(mark -> mark.full() || mark.story().size() > 2)) {
-                    mutants++;
-                    if (grade.full()) {
-                        survivors.add(mutant.shortName());
-                    }
+        }
+        ModuleSource reference = source(lab, new Submission("reference", lab.reference()));
+        for (Model mutant : subject.manifest().siblings().mistakes()) {
+            Optional<ModuleSource> submitted = submission(lab, subject, mutant).map(files -> source(lab, files));
+            if (submitted.filter(MadeLabsTest::parses).isPresent()) {
+                mutants++;
+                // The short search is a prefix of the grader's, and is enough for most.
+                if (!differs(lab, submitted.get(), reference, STATES / 20) && !differs(lab, submitted.get(), reference, STATES)) {
+                    survivors.add(mutant.shortName());
                 }
             }
         }
         report(lab, mutants, survivors);
+    }
+
+    private ModuleSource source(Lab lab, Submission submission) {
+        Path project = folder.resolve(lab.name() + "-" + submission.name());
+        Map<String, String> files = new TreeMap<>(Lab.texts(lab.starter()));
+        files.putAll(submission.files());
+        try {
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                OutputFile.writeString(project.resolve(file.getKey()), file.getValue());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return ModuleSource.of(project.resolve(lab.handIn().get(0)), List.of());
+    }
+
+    /** A mutant that uses a definition of the mutants' module is not a specification by itself, and would lose points for that. */
+    private static boolean parses(ModuleSource mutant) {
+        try {
+            mutant.resolve(Overrides.NONE);
+            return true;
+        } catch (ResolutionException e) {
+            return false;
+        }
+    }
+
+    /** Makes the grader's comparison in this process, but only until the first instance costs points. */
+    private static boolean differs(Lab lab, ModuleSource mutant, ModuleSource reference, int states) {
+        try {
+            return lab.criteria().get(0).settings().texts("instances", List.of()).stream()
+                    .map(file -> new Comparison(mutant, Example.read(lab.starter().resolve(file))))
+                    .flatMap(comparison -> comparison.with(reference, List.of(), states, 1).values().stream())
+                    .anyMatch(outcome -> outcome.decided() && !outcome.right());
+        } catch (RuntimeException e) {
+            if (!Evaluation.isEvaluationError(e)) {
+                throw e;
+            }
+            System.out.println(lab.name() + ": a mutant loses points because " + Evaluation.message(e));
+            return true;
+        }
     }
 
     /** Returns the reference with the text of a mutant's definitions; empty if the mutant is unsafe for another reason, or safe. */

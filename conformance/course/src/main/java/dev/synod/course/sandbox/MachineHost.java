@@ -19,6 +19,7 @@ import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,13 +69,26 @@ public final class MachineHost {
             Object known = decoded.get(key);
             if (known == null) {
                 Value value = Wire.value(Wire.open(bytes));
-                known = position == 0 ? decoder.state(parameter.type().asSubclass(Record.class), value) : decoder.argument(parameter, value);
+                known = switch (parameter.kind()) {
+                    case SELF -> decoder.state(parameter.type().asSubclass(Record.class), value);
+                    case INBOX -> inbox(value);
+                    default -> decoder.argument(parameter, value);
+                };
                 if (decoded.size() == MOST_DECODED) {
                     decoded.clear();
                 }
                 decoded.put(key, known);
             }
             return known;
+        }
+
+        /** Decodes the messages of a round, by their senders. */
+        private Map<NodeId, Record> inbox(Value value) {
+            Map<NodeId, Record> received = new LinkedHashMap<>();
+            for (Value.Entry entry : ((Value.Fun) value).entries()) {
+                received.put(NodeId.of(((Value.Str) entry.key()).value()), decoder.message(entry.value()));
+            }
+            return Collections.unmodifiableMap(received);
         }
     }
 
