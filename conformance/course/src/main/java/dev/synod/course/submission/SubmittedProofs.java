@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -58,13 +59,19 @@ final class SubmittedProofs {
                     throw new IllegalArgumentException(at + " has an assumption or a declaration; a proof may only define and prove");
                 });
         Set<String> fields = new TreeSet<>();
-        Set<String> strings = new HashSet<>();
-        spec.sources().values().forEach(lines -> FIELD_DEFINITION.matcher(TlaSource.ofModule(String.join("\n", lines))).results()
-                .forEach(found -> (found.group(1) == null ? strings : fields).add(found.group(found.group(1) == null ? 2 : 1))));
+        // Any string may be in the domain of a function, and libraries have records too; the message lists neither.
+        Set<String> possible = new HashSet<>();
+        spec.sources().forEach((module, lines) -> FIELD_DEFINITION.matcher(TlaSource.ofModule(String.join("\n", lines))).results()
+                .forEach(found -> {
+                    possible.add(found.group(found.group(1) == null ? 2 : 1));
+                    if (found.group(1) != null && !AllowedModules.isLibrary(module)) {
+                        fields.add(found.group(1));
+                    }
+                }));
         String text = TlaSource.ofModule(String.join("\n", spec.sources().getOrDefault(submitted, List.of())))
                 .replaceAll("\"[^\"\\n]*\"|<\\d+>\\w*\\.", " ").replaceFirst("(?s)\\n={4,}.*", "");
         for (Matcher use = FIELD_USE.matcher(text); use.find();) {
-            if (!fields.contains(use.group(1)) && !strings.contains(use.group(1))) {
+            if (!possible.contains(use.group(1))) {
                 throw new IllegalArgumentException(submitted + ".tla:" + text.substring(0, use.end()).lines().count()
                         + ": no record has a field "
                         + use.group(1) + ". The fields are " + String.join(", ", fields));
@@ -76,6 +83,24 @@ final class SubmittedProofs {
     static ProofResult whole(Prover prover, Path module) {
         ProofResult first = prover.untilFailure().prove(module, List.of(), each -> { });
         return failure(first).filter(SubmittedProofs::isOutOfTime).isPresent() ? prover.prove(module, List.of(), each -> { }) : first;
+    }
+
+    /**
+     * Returns an obligation that is not proved. One on which the solver gives up does not stop the proof, since the kernel may still
+     * complete it.
+     */
+    private static Optional<ProofResult.Judged> firstFailure(Prover prover, Path module) {
+        List<ProofResult.Judged> failed = new ArrayList<>();
+        try {
+            return failure(prover.prove(module, List.of(), one -> {
+                if (one.verdict() != ProofVerdict.PROVED && !isOutOfTime(one)) {
+                    failed.add(one);
+                    throw new CancellationException();
+                }
+            }));
+        } catch (CancellationException e) {
+            return Optional.of(failed.stream().findFirst().orElseThrow(() -> e));
+        }
     }
 
     private static Optional<ProofResult.Judged> failure(ProofResult result) {
@@ -132,10 +157,24 @@ final class SubmittedProofs {
         return expr instanceof Expr.Call call && call.arguments().isEmpty() ? Optional.of(call.symbol().name()) : Optional.empty();
     }
 
+    /** Returns each P for which a module has exactly the theorem {@code Spec => []P}. */
+    private static Set<String> stated(ResolvedSpec spec, String specification) {
+        Set<String> stated = new HashSet<>();
+        for (Step step : spec.statements()) {
+            if (step.position().module().equals(spec.name()) && step.claim() instanceof Step.Assert claim
+                    && claim.statement() instanceof Expr.Op implies && implies.operator() == Builtin.IMPLIES
+                    && name(implies.operands().get(0)).filter(specification::equals).isPresent()
+                    && implies.operands().get(1) instanceof Expr.Op always && always.operator() == Builtin.ALWAYS) {
+                name(always.operands().get(0)).ifPresent(stated::add);
+            }
+        }
+        return stated;
+    }
+
     /** Drops the conjuncts and the properties that fail, one by one, until the rest is proved as a whole. */
     private static Claims inductive(ResolvedSpec spec, Path module, String specification, List<String> properties, Duration limit)
             throws IOException {
-        int conjuncts = spec.definition("Invariant").map(invariant -> Exprs.conjuncts(invariant.body()).size())
+        List<Expr> conjuncts = spec.definition("Invariant").map(invariant -> Exprs.conjuncts(invariant.body()))
                 .orElseThrow(() -> new IllegalArgumentException("it has neither a definition of Invariant nor a written proof"));
         Prover prover = new Prover().within(limit).remembering(module.resolveSibling("proved"));
         Set<String> claimed = new LinkedHashSet<>(properties);
@@ -143,12 +182,21 @@ final class SubmittedProofs {
         Set<String> failed = new HashSet<>();
         List<String> story = new ArrayList<>();
         boolean undecided = false;
-        while (!claimed.isEmpty() && dropped.size() < conjuncts) {
+        while (!claimed.isEmpty() && dropped.size() < conjuncts.size()) {
+            // The induction proves the invariant's conjuncts and the module's theorems anyway. Stating them again only burdens the solver.
+            Set<String> missing = new LinkedHashSet<>(claimed);
+            List<String> named = conjuncts.stream().flatMap(conjunct -> name(conjunct).stream()).toList();
+            if (named.containsAll(dropped)) {
+                named.stream().filter(name -> !dropped.contains(name)).forEach(missing::remove);
+            }
+            missing.removeAll(stated(spec, specification));
+            // Some theorem must name the lab's specification; the prover refuses theorems about a second one.
+            missing.add("TRUE");
             Path wrapper = OutputFile.writeString(module.resolveSibling(WRAPPER + ".tla"), "---- MODULE " + WRAPPER + " ----\nEXTENDS "
                     + spec.name()
-                    + claimed.stream().map(name -> "\nTHEOREM " + specification + " => []" + name).collect(Collectors.joining())
+                    + missing.stream().map(name -> "\nTHEOREM " + specification + " => []" + name).collect(Collectors.joining())
                     + "\n====\n");
-            Optional<ProofResult.Judged> failure = failure(whole(prover.without(dropped), wrapper));
+            Optional<ProofResult.Judged> failure = firstFailure(prover.without(dropped), wrapper);
             if (failure.isEmpty()) {
                 return new Claims(claimed, undecided, story);
             }

@@ -71,6 +71,7 @@ class SubmittedProofsTest {
     @Test
     void anInvariantCountsAsFarAsItIsInductive() throws IOException {
         assertThat(proved("Invariant == Rises /\\ Sums /\\ Small")).containsExactly("Rises", "Sums");
+        assertThat(proved("Invariant == Rises /\\ (label :: Small)\nTHEOREM Spec => []Small")).containsExactly("Rises");
         assertThat(proved("Invariant == Rises")).containsExactly("Rises");
         assertThat(proved("Invariant == Sums")).isEmpty();
         assertThat(proved("Invariant == TRUE")).isEmpty();
@@ -117,6 +118,12 @@ class SubmittedProofsTest {
     }
 
     @Test
+    void anInvariantOfAnotherSpecificationProvesNothing() {
+        assertThatThrownBy(() -> proved("Still == Init /\\ [][UNCHANGED vars]_vars\nInvariant == Rises /\\ Sums /\\ Small\n"
+                + "THEOREM Still => []Small")).hasMessageContaining("theorems about two specifications");
+    }
+
+    @Test
     void anAssumptionIsRefused() {
         assertThatThrownBy(() -> proved("ASSUME FALSE\nInvariant == Small")).hasMessageContaining("may only define and prove");
     }
@@ -124,6 +131,6 @@ class SubmittedProofsTest {
     @Test
     void aMistypedFieldIsNamedBeforeAnyProof() {
         assertThatThrownBy(() -> proved("Invariant == Point.lft >= 0"))
-                .hasMessageContainingAll("Own_proof.tla:3: no record has a field lft", "left, right");
+                .hasMessage("Own_proof.tla:3: no record has a field lft. The fields are left, right");
     }
 }
