@@ -27,7 +27,7 @@ class LabsTest {
     /** In each build the reference and the first mistake; the budget has no room for more. */
     private static final int FIRST = 1;
     /** Of these only the first mistake, since a correct solution takes the whole search. */
-    private static final List<String> SLOW = List.of("deadlock", "spanning-tree", "synchronizer", "token");
+    private static final List<String> SLOW = List.of("deadlock", "replication", "spanning-tree", "synchronizer", "token");
 
     @TestFactory
     @Tag("sweep")
@@ -59,8 +59,10 @@ class LabsTest {
     @TestFactory
     Stream<DynamicTest> automaticMutantsOfTheReferenceLosePoints() {
         Labs labs = Labs.in(Path.of("labs"));
-        Map<String, List<String>> equivalent = Map.of("mutual-exclusion", List.of("RicartAgrawala.java:33: changed conditional boundary"));
-        Stream<String> names = labs.names().stream().filter(name -> !labs.named(name).provider().isEmpty() && !SLOW.contains(name));
+        Map<String, List<String>> equivalent = Map.of(
+                "mutual-exclusion", List.of("RicartAgrawala.java:33: changed conditional boundary"),
+                "replication", List.of("MultiPaxos.java:88: replaced call to Stream::map with receiver"));
+        Stream<String> names = labs.names().stream().filter(name -> !labs.named(name).provider().isEmpty());
         return names.map(name -> DynamicTest.dynamicTest(name, () -> {
             List<String> lines = LabCheck.mutants(labs.named(name), SPECS).lines();
             List<String> expected = equivalent.getOrDefault(name, List.of());

@@ -1,0 +1,5 @@
+package replication;
+
+/** The command that is chosen for a slot. This file is given. */
+public record Decision(int slot, String cmd) {
+}
