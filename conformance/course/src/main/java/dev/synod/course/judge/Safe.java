@@ -1,6 +1,7 @@
 package dev.synod.course.judge;
 
 import dev.synod.explore.search.Goal;
+import dev.synod.explore.search.ScheduleSearch;
 import dev.synod.explore.search.SearchResult;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.NullMarked;
 /** Neither a search of schedules nor simulated runs find a state that violates an invariant, whichever steps lead there. */
 @NullMarked
 final class Safe implements Judge {
+    static final int RUNS = 1_000;
+    static final int VALIDATED_ONE_IN = 8;
     private static final String INVARIANTS = "invariants";
-    private static final int RUNS = 1_000;
-    private static final int VALIDATED_ONE_IN = 8;
     /** Each start with other values is searched with this part of the runs. */
     private static final int SHIFTED_ONE_IN = 10;
 
@@ -38,12 +39,16 @@ final class Safe implements Judge {
         // It reports what is wrong with the settings that both kinds of runs share.
         Runs.schedules(one.algorithm(), one.settings());
         int runs = (int) one.settings().number(Searches.RUNS, RUNS);
-        SearchResult result = Searches.of(one, Searches.instances(one, one.algorithm(), Searches.seed(one)))
-                .goal(instance -> Goal.invariants(Searches.predicates(one, instance, INVARIANTS)))
-                .validating(instance -> one.replayers().of(instance.nodes().size()), VALIDATED_ONE_IN).run(runs);
+        SearchResult result = search(one, Searches.seed(one)).run(runs);
         Map<String, Long> taken = new TreeMap<>(result.actions());
         return Searches.wrong(one, result, "this invariant is violated: ").or(() -> simulated(one, taken)).or(() -> shifted(one, runs))
                 .or(() -> Runs.neverTaken(one, taken)).orElseGet(() -> notFound(one, result));
+    }
+
+    static ScheduleSearch search(Case one, long seed) {
+        return Searches.of(one, Searches.instances(one, one.algorithm(), seed), seed)
+                .goal(instance -> Goal.invariants(Searches.predicates(one, instance, INVARIANTS)))
+                .validating(instance -> one.replayers().of(instance.nodes().size()), VALIDATED_ONE_IN);
     }
 
     private static Optional<Finding> simulated(Case one, Map<String, Long> taken) {

@@ -2,6 +2,7 @@ package dev.synod.course.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.course.judge.Finding;
 import dev.synod.course.judge.LongSearch;
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
@@ -11,6 +12,7 @@ import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.Sandbox;
 import dev.synod.course.submission.Submission;
 import dev.synod.explore.bytecode.BytecodeMutant;
+import dev.synod.explore.search.SearchResult;
 import dev.synod.runtime.AlgorithmProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.TestFactory;
 class UnsafeMutantsTest {
     private static final Path SPECS = Path.of("..", "..", "specs");
     private static final int FACTOR = Integer.getInteger("synod.factor", 10);
+    private static final int SEEDS = Integer.getInteger("synod.seeds", 10);
 
     private static Stream<Lab> labs() {
         Labs labs = Labs.in(Path.of("labs"));
@@ -57,23 +61,57 @@ class UnsafeMutantsTest {
         return labs().map(lab -> DynamicTest.dynamicTest(lab.name(), () -> check(lab)));
     }
 
+    /** The search alone finds them, with a teacher's own seed too. */
+    @TestFactory
+    Stream<DynamicTest> theListedUnsafeSolutionsOfPaxosAreFoundWithEverySeed() {
+        return labs().filter(lab -> List.of("paxos", "replication").contains(lab.name()))
+                .map(lab -> DynamicTest.dynamicTest(lab.name(), () -> checkSeeds(lab)));
+    }
+
+    private static void checkSeeds(Lab lab) throws Exception {
+        List<String> missed = new ArrayList<>();
+        Criterion safety = safety(lab.open());
+        try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL); LongSearch search = new LongSearch(lab, safety, grader.specs())) {
+            Map<String, AlgorithmProvider<?, ?>> mutants = mutants(lab, grader);
+            for (Mistake mistake : Mistake.of(lab).stream().filter(listed -> listed.points(safety) == 0).toList()) {
+                List<String> runs = new ArrayList<>();
+                for (long seed = 1; seed <= SEEDS; seed++) {
+                    SearchResult result = search.withSeed(Objects.requireNonNull(mutants.get(mistake.name())), seed);
+                    runs.add(result.extent().split(" ", 2)[0]);
+                    if (result.violation().isEmpty()) {
+                        missed.add(mistake.name() + " with the seed " + seed);
+                    }
+                }
+                System.out.println(lab.name() + ", " + mistake.name() + ": runs " + runs);
+            }
+        }
+        assertThat(missed).isEmpty();
+    }
+
+    private static Criterion safety(Lab lab) {
+        return lab.criteria().stream().filter(criterion -> criterion.kind().equals("safe")).findFirst().orElseThrow();
+    }
+
     private static void check(Lab lab) throws Exception {
-        Criterion safety = lab.criteria().stream().filter(criterion -> criterion.kind().equals("safe")).findFirst().orElseThrow();
+        Criterion safety = safety(lab);
         List<String> missed = new ArrayList<>();
         int unsafe = 0;
+        int kept = 0;
         try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL); LongSearch search = new LongSearch(lab, safety, grader.specs())) {
             Map<String, AlgorithmProvider<?, ?>> mutants = mutants(lab, grader);
             for (Map.Entry<String, AlgorithmProvider<?, ?>> mutant : mutants.entrySet()) {
-                if (search.findsViolation(mutant.getValue(), FACTOR)) {
+                Finding finding = search.judged(mutant.getValue());
+                if (finding.share() > 0) {
+                    kept++;
+                    search.violation(mutant.getValue(), FACTOR).ifPresent(what -> missed.add(mutant.getKey() + ": " + what));
+                } else if (finding.story().get(0).contains("invariant is violated")) {
                     unsafe++;
-                    if (search.getsPoints(mutant.getValue())) {
-                        missed.add(mutant.getKey());
-                    }
+                    assertThat(search.judged(mutant.getValue()).story()).as("graded again").isEqualTo(finding.story());
                 }
             }
-            System.out.printf("%s: %d mutants, %d unsafe in a search %d times as long, %d of these lose safety%n", lab.name(),
-                    mutants.size(),
-                    unsafe, FACTOR, unsafe - missed.size());
+            System.out.printf("%s: %d mutants, %d violate an invariant, %d fail or never take an action, %d keep their safety points,"
+                    + " %d of these are unsafe in a search %d times as long%n", lab.name(), mutants.size(), unsafe,
+                    mutants.size() - unsafe - kept, kept, missed.size(), FACTOR);
         }
         assertThat(unsafe).isPositive();
         assertThat(missed).isEmpty();

@@ -2,14 +2,13 @@ package dev.synod.course.judge;
 
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
-import dev.synod.explore.search.Goal;
-import dev.synod.explore.search.ScheduleSearch;
+import dev.synod.explore.search.SearchResult;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
-import dev.synod.runtime.Ensemble;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Compares a criterion of safety with a longer search that has another seed, on trusted code. */
 public final class LongSearch implements AutoCloseable {
@@ -30,18 +29,25 @@ public final class LongSearch implements AutoCloseable {
         return new Case(lab, safety, actions -> code, Map.of(), replayers);
     }
 
-    /** Returns whether so many times the criterion's runs violate one of its invariants. */
-    public boolean findsViolation(AlgorithmProvider<?, ?> code, int factor) {
-        Case one = of(code);
-        List<Ensemble<?, ?>> instances = Searches.instances(one, code, SEED);
-        ScheduleSearch search = Searches.of(one, instances, SEED)
-                .goal(instance -> Goal.invariants(Searches.predicates(one, instance, "invariants")));
-        return search.run(factor * (int) safety.settings().number(Searches.RUNS, 0)).violation().isPresent();
+    /** Describes the violation of an invariant that so many times the criterion's runs find. */
+    public Optional<String> violation(AlgorithmProvider<?, ?> code, int factor) {
+        SearchResult result = Safe.search(of(code), SEED)
+                .validating(instance -> replayers.of(instance.nodes().size()), Safe.VALIDATED_ONE_IN * factor).run(factor * runs());
+        return result.violation().map(found -> found.what() + " in " + result.extent() + ", with " + found.run().instance());
     }
 
-    /** Returns whether the criterion gives its points. */
-    public boolean getsPoints(AlgorithmProvider<?, ?> code) throws InterruptedException {
-        return Judges.of(safety).judge(of(code)).share() > 0;
+    /** Runs the criterion's search with another seed. */
+    public SearchResult withSeed(AlgorithmProvider<?, ?> code, long seed) {
+        return Safe.search(of(code), seed).run(runs());
+    }
+
+    private int runs() {
+        return (int) safety.settings().number(Searches.RUNS, Safe.RUNS);
+    }
+
+    /** Returns what the criterion finds. */
+    public Finding judged(AlgorithmProvider<?, ?> code) throws InterruptedException {
+        return Judges.of(safety).judge(of(code));
     }
 
     @Override
