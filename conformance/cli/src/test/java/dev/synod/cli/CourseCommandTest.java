@@ -50,8 +50,8 @@ class CourseCommandTest {
         assertThat(run("course", "make", "raymond", "--task", "implement", "--actions", "Entr", "--specs", SPECS, "--out", lab)).isEqualTo(2);
         assertThat(run("course", "make", "raymond", "--task", "specify", "--observe", "mod", "--specs", SPECS, "--out", lab)).isEqualTo(2);
         assertThat(run("course", "make", "raymond", "--task", "prove", "--actions", "Enter", "--specs", SPECS, "--out", lab)).isEqualTo(2);
-        assertThat(run("course", "make", "franklin", "--task", "prove", "--specs", SPECS, "--out", lab)).isEqualTo(2);
-        assertThat(err.toString()).contains("no proof of franklin");
+        assertThat(run("course", "make", "zyzzyva", "--task", "prove", "--specs", SPECS, "--out", lab)).isEqualTo(2);
+        assertThat(err.toString()).contains("no proof of zyzzyva");
         assertThat(folder).isEmptyDirectory();
     }
 

@@ -89,6 +89,14 @@ class MadeLabsTest {
 
     @Test
     @Tag("sweep")
+    void aWrittenProofGivesALabToo() throws Exception {
+        Subject subject = Subject.of("franklin", SPECS);
+        assertThat(ProveLab.isPossible(subject)).isTrue();
+        prove(subject);
+    }
+
+    @Test
+    @Tag("sweep")
     void anAlgorithmInRoundsGivesALabToImplementIt() throws Exception {
         implement(Subject.of("flood-set", SPECS));
     }
@@ -243,6 +251,10 @@ class MadeLabsTest {
         try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL)) {
             checkReferenceAndStarter(lab, grader);
             String file = lab.handIn().get(0);
+            if (lab.reference().get(file).contains("QED")) {
+                // The lab of a written proof names no conjunct that could be proved alone.
+                return;
+            }
             String first = lab.criteria().get(0).id();
             Grade partial = grader.grade(new Submission("partial",
                     Map.of(file, Lab.texts(lab.starter()).get(file).replace("Invariant == TRUE", "Invariant == " + first))));

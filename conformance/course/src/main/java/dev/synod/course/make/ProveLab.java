@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Makes a lab of a proof by an inductive invariant. The assumptions, the theorems and a few of the invariant's conjuncts, as lemmas, go
- * into a given module; the rest is the reference solution.
+ * Makes a lab of a proof. The assumptions and the theorems go into a given module, and the rest is the reference solution. Of an automatic
+ * proof, a few of the invariant's conjuncts are given as lemmas to prove. Of a written one, the proofs that it extends are given.
  */
 @NullMarked
 public final class ProveLab {
@@ -44,6 +44,8 @@ public final class ProveLab {
 
     private final Subject subject;
     private final Path module;
+    private final boolean written;
+    private final List<Path> folders;
     private final ResolvedSpec proof;
     private final List<String> lines;
     /** The lines of the proof module that are given, from 0. */
@@ -53,10 +55,13 @@ public final class ProveLab {
     private final List<String> unnamed = new ArrayList<>();
     private String specification = "Spec";
 
-    private ProveLab(Subject subject, Path module, ResolvedSpec proof) {
+    private ProveLab(Subject subject, Path module, boolean written) {
         this.subject = subject;
         this.module = module;
-        this.proof = proof;
+        this.written = written;
+        this.folders = Stream.concat(Stream.of(module.getParent()), SharedModules.library(module, List.of()).stream())
+                .filter(Files::isDirectory).toList();
+        this.proof = ResolvedReader.read(module, folders, Overrides.NONE, true);
         this.lines = proof.sources().getOrDefault(proof.name(), List.of());
     }
 
@@ -68,19 +73,36 @@ public final class ProveLab {
     /** Makes the lab. */
     public static Draft of(Subject subject) throws IOException {
         return find(subject).orElseThrow(() ->
-                new UnusableInputException("ALGORITHM", "no proof of " + subject.name() + " by an inductive invariant",
-                "a module " + subject.moduleName() + "_proof in its manifest that defines Invariant and extends no other proof",
+                new UnusableInputException("ALGORITHM", "no proof of " + subject.name(),
+                "a module " + subject.moduleName() + "_proof in its manifest that has a written proof of Spec => []P, or that "
+                        + "defines Invariant and extends no other proof",
                 "write one, since it becomes the reference solution (synod prove --suggest may help); or choose another task")).make();
     }
 
     private static Optional<ProveLab> find(Subject subject) {
-        return subject.manifest().modules().stream().filter(Manifest.Module::proof).map(Manifest.Module::file)
-                .filter(file -> !ProofChecker.isFor(file, List.of())).map(file -> new ProveLab(subject, file, ResolvedReader.read(file,
-                        Stream.concat(Stream.of(file.getParent()), SharedModules.library(file, List.of()).stream())
-                                .filter(Files::isDirectory).toList(),
-                        Overrides.NONE, true)))
+        List<Path> proofs = subject.manifest().modules().stream().filter(Manifest.Module::proof).map(Manifest.Module::file).toList();
+        return proofs.stream().filter(file -> !ProofChecker.isFor(file, List.of())).map(file -> new ProveLab(subject, file, false))
                 .filter(lab -> lab.proof.definition("Invariant").filter(invariant -> lab.isOwn(invariant.position())).isPresent()
-                        && lab.proof.extended().stream().filter(name -> name.endsWith("_proof")).count() == 1).findFirst();
+                        && lab.extendedProofs().isEmpty()).findFirst()
+                .or(() -> proofs.stream()
+                        .filter(file -> file.endsWith(subject.moduleName() + "_proof.tla") && ProofChecker.isFor(file, List.of()))
+                        .map(file -> new ProveLab(subject, file, true)).filter(lab -> lab.lastInvariance().isPresent()).findFirst());
+    }
+
+    private List<Path> extendedProofs() {
+        return proof.extended().stream().filter(name -> name.endsWith("_proof") && !name.equals(proof.name()))
+                .flatMap(name -> folders.stream().map(folder -> folder.resolve(name + ".tla")).filter(Files::isRegularFile).limit(1))
+                .toList();
+    }
+
+    /** Returns the last named theorem {@code Spec => []P} whose conjuncts have names. Earlier ones would give the invariant away. */
+    private Optional<Step> lastInvariance() {
+        return proof.statements().stream().filter(step -> isOwn(step.position()) && step.name() != null
+                && step.claim() instanceof Step.Assert claim && claim.statement() instanceof Expr.Op implies
+                && implies.operator() == Builtin.IMPLIES && name(implies.operands().get(0)).isPresent()
+                && implies.operands().get(1) instanceof Expr.Op always && always.operator() == Builtin.ALWAYS
+                && Exprs.conjuncts(always.operands().get(0)).stream().allMatch(part -> name(part).isPresent()))
+                .reduce((earlier, later) -> later);
     }
 
     private boolean isOwn(Position position) {
@@ -89,21 +111,23 @@ public final class ProveLab {
 
     private Draft make() throws IOException {
         proof.constants().forEach(constant -> give(constant.position()));
-        proof.statements().stream().filter(step -> isOwn(step.position())).forEach(this::read);
-        List<String> conjuncts = Exprs.conjuncts(proof.definition("Invariant").orElseThrow().body()).stream()
+        proof.statements().stream().filter(step -> isOwn(step.position()) && (!written || step.claim() instanceof Step.Assume))
+                .forEach(this::read);
+        lastInvariance().filter(step -> written).ifPresent(this::read);
+        List<String> conjuncts = written ? List.of() : Exprs.conjuncts(proof.definition("Invariant").orElseThrow().body()).stream()
                 .flatMap(conjunct -> name(conjunct).stream()).filter(name -> !theorems.contains(name)).toList();
         List<String> lemmas = conjuncts.subList(0, Math.min(MOST_LEMMAS, conjuncts.size() / 2));
         lemmas.forEach(lemma -> give(Exprs.name(proof.definition(lemma).orElseThrow())));
         String folder = "specs/" + subject.path(Objects.requireNonNull(module.getParent())) + "/";
         String file = folder + SOLUTION + ".tla";
         Draft draft = new Draft("Prove " + subject.moduleName());
-        draft.set("specifications", List.of(subject.path(subject.module())));
+        draft.set("specifications", Stream.concat(Stream.of(subject.module()), extendedProofs().stream()).map(subject::path).toList());
         draft.set("handIn", List.of(file));
         List<String> allowed = List.of(CLAIMS, "TLAPS", "FiniteSetTheorems", "NaturalsInduction", "SequenceTheorems");
         for (String property : Stream.concat(lemmas.stream(), theorems.stream()).toList()) {
             boolean lemma = lemmas.contains(property);
             draft.criterion(property, (lemma ? "Lemma: " : "Theorem: ") + specification + " => []" + property,
-                    lemma ? 30.0 / lemmas.size() : 70.0 / theorems.size(), "proves", true,
+                    lemma ? 30.0 / lemmas.size() : (lemmas.isEmpty() ? 100.0 : 70.0) / theorems.size(), "proves", true,
                     Map.of("file", file, "spec", specification, "property", property, "extends", allowed, "totalSeconds", TOTAL_SECONDS));
         }
         int extension = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("EXTENDS")).findFirst().orElseThrow();
@@ -112,11 +136,19 @@ public final class ProveLab {
                 module(CLAIMS, "\\* The assumptions, lemmas and theorems. This file is given.\n"
                 + lines.get(extension) + "\n\n" + part(extension + 1, end, true) + String.join("", unnamed)));
         draft.file(Lab.REFERENCE + "/" + file, module(SOLUTION, "EXTENDS " + CLAIMS + "\n\n" + part(extension + 1, end, false)));
-        draft.file(Lab.STARTER + "/" + file, module(SOLUTION, "EXTENDS " + CLAIMS + "\n\n\\* Write it as a conjunction of named formulas.\n"
-                + "Invariant == TRUE\n\n"
-                + theorems.stream().map(name -> "THEOREM " + specification + " => []" + name + "\n").collect(Collectors.joining())));
+        draft.file(Lab.STARTER + "/" + file, module(SOLUTION, starter()));
         draft.file(Lab.HANDOUT, handout(folder, lemmas));
         return draft;
+    }
+
+    private String starter() {
+        if (!written) {
+            return "EXTENDS " + CLAIMS + "\n\n\\* Write it as a conjunction of named formulas.\nInvariant == TRUE\n\n"
+                    + theorems.stream().map(name -> "THEOREM " + specification + " => []" + name + "\n").collect(Collectors.joining());
+        }
+        return "EXTENDS " + CLAIMS + ", TLAPS\n\n\\* Define an inductive invariant, and prove in steps that it implies each claim.\n"
+                + theorems.stream().map(name -> "\nTHEOREM " + name + "Holds == " + specification + " => []" + name
+                        + "\n<1> QED\n  OMITTED\n").collect(Collectors.joining());
     }
 
     private void read(Step step) {
@@ -131,6 +163,10 @@ public final class ProveLab {
                     specification = name(implies.operands().get(0)).orElseThrow();
                     give(implies.operands().get(0));
                     give(property);
+                    if (written) {
+                        Exprs.conjuncts(property).forEach(part -> theorems.add(name(part).orElseThrow()));
+                        continue;
+                    }
                     theorems.add(name(property).orElseGet(() -> {
                         String name = "Claim" + (unnamed.size() + 1);
                         unnamed.add("\n" + name + " ==\n" + " ".repeat(property.position().column() - 1) + proof.text(property.position())
