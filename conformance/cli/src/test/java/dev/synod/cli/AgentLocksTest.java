@@ -38,21 +38,27 @@ class AgentLocksTest {
                         yield ++count;
                     }
                 }
-                case "method" -> add(1);
+                case "nested" -> {
+                    synchronized (this) {
+                        count++;
+                        yield add(0);
+                    }
+                }
+                case "method", "getter", "projection" -> add(1);
                 case "lock" -> under(lock, 1);
                 case "read-write" -> under(halves.writeLock(), 1);
                 default -> add(0) + 1;
             };
             pause.run();
             switch (kind) {
-                case "two locks" -> {
+                case "two locks", "nested", "getter" -> {
                     synchronized (statistics) {
                         calls++;
                     }
                 }
                 case "lost update" -> set(next);
                 case "second section" -> next = add(1);
-                case "outside" -> next = ++count;
+                case "outside", "first outside", "first observed" -> next = ++count;
                 default -> { }
             }
             return next;
@@ -62,6 +68,18 @@ class AgentLocksTest {
             int seen = under(halves.readLock(), 0);
             pause.run();
             return seen;
+        }
+
+        /** It would deadlock with a thread that takes the two locks in the other order. */
+        synchronized int lockedCount() {
+            if (Thread.holdsLock(statistics)) {
+                throw new AssertionError("the getter is called under another lock");
+            }
+            return count;
+        }
+
+        static int countOf(Counter counter) {
+            return counter.count;
         }
 
         private synchronized int add(int amount) {
@@ -87,8 +105,11 @@ class AgentLocksTest {
             String kind = arguments[0];
             Counter counter = new Counter();
             Runnable increment = () -> counter.increment(kind, Thread::yield);
-            Runnable overtake = () -> CompletableFuture.runAsync(increment, task -> new Thread(task).start()).join();
-            increment.run();
+            Runnable other = kind.equals("first observed") ? counter::lockedCount : increment;
+            Runnable overtake = () -> CompletableFuture.runAsync(other, task -> new Thread(task).start()).join();
+            if (!kind.startsWith("first")) {
+                increment.run();
+            }
             counter.increment(kind, overtake);
             if (kind.equals("read-write")) {
                 counter.read(overtake);
@@ -107,7 +128,7 @@ class AgentLocksTest {
 
     @ParameterizedTest
     @CsvSource({"block,3,0", "method,3,0", "lock,3,0", "read-write,5,0", "two locks,3,0", "second section,3,0", "outside,3,0",
-        "many threads,2003,0", "lost update,3,1"})
+        "many threads,2003,0", "lost update,3,1", "nested,3,0", "getter,3,0", "projection,3,0", "first outside,2,0", "first observed,1,0"})
     void onlyARealRaceDiverges(String kind, int events, int status) throws Exception {
         Path trace = folder.resolve("run.ndjson");
         Path module = Files.writeString(folder.resolve("Counter.tla"), """
@@ -120,16 +141,18 @@ class AgentLocksTest {
                 Next == \\E n \\in Nat : Increment(n) \\/ Read(n)
                 ====
                 """);
+        String argument = kind.equals("projection") ? Counter.class.getName() + "::countOf(this)" : "result";
+        String count = kind.equals("getter") ? "lockedCount" : "count";
         AgentRun.run(Files.writeString(folder.resolve("steps.txt"), """
                 spec Counter
                 trace %s
                 share count
                 step Increment %s.increment
-                  arg n result
-                  set count this.count
+                  arg n %s
+                  set count this.%s
                 step Read %2$s.read
                   arg n result
-                """.formatted(trace, Counter.class.getName())), Counter.class, kind);
+                """.formatted(trace, Counter.class.getName(), argument, count)), Counter.class, kind);
 
         StringWriter output = new StringWriter();
         int seen = new CommandLine(new SynodCommand()).setOut(new PrintWriter(output))

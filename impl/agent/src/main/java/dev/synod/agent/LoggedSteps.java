@@ -78,11 +78,13 @@ public final class LoggedSteps {
 
     /** Notes that a lock has been acquired; null if it is not known which. */
     public static void acquired(Object lock) {
+        CALLS.get().noteGetterLock(lock);
         guarded(calls -> calls.acquired(lock));
     }
 
     /** Notes the monitor of a {@code synchronized} block, before it is acquired. */
     public static void entering(Object monitor) {
+        CALLS.get().noteGetterLock(monitor);
         guarded(calls -> calls.entering = monitor);
     }
 
@@ -100,6 +102,8 @@ public final class LoggedSteps {
     public static void locked(Object lock) {
         if (isReentrant(lock)) {
             acquired(lock);
+        } else {
+            CALLS.get().noteGetterLock(lock);
         }
     }
 

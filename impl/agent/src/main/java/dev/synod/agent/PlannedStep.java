@@ -50,6 +50,8 @@ final class PlannedStep {
     boolean timed;
     /** Whether a call was seen to change a logged value after its last lock, so that the order of locks says nothing about the step. */
     volatile boolean changesOutsideLocks;
+    /** Whether all its values were once read without a lock being acquired. */
+    volatile boolean readsWithoutLocks;
     private volatile @Nullable Boolean needsResult;
 
     PlannedStep(String action, MethodChoice method) {
@@ -86,7 +88,7 @@ final class PlannedStep {
      * What a step logs, as far as it is known before its method returns.
      *
      * @param state  as {@link #state} returns it
-     * @param values those of the state, and of the arguments that begin at {@code this}
+     * @param values those of the state, and of the arguments that read {@code this}
      */
     record Snapshot(List<Value> state, Map<ValuePath, Value> values, Map<Condition, Boolean> conditions) {
         static final Snapshot NONE = new Snapshot(List.of(), Map.of(), Map.of());
@@ -106,7 +108,7 @@ final class PlannedStep {
         Consumer<ValuePath> read = path -> values.put(path, ObjectValues.of(path.of(self, given, null)));
         statePaths().forEach(read);
         List<Value> state = List.copyOf(values.values());
-        arguments.values().stream().filter(ValuePath::beginsAtThis).forEach(read);
+        arguments.values().stream().filter(path -> path.readsThis() && !path.needsResult()).forEach(read);
         return new Snapshot(state, values, known);
     }
 

@@ -23,13 +23,16 @@ final class StepOrder {
     /** If this many steps are buffered, the method that holds them back loses its position. */
     private static final int MOST_BUFFERED = 100_000;
 
-    private final List<Reservation> uncontended = new ArrayList<>();
+    /** The reservations of methods that are still running. */
+    private final List<Reservation> open = new ArrayList<>();
     private final Deque<Reservation> buffered = new ArrayDeque<>();
 
     /** A step's claim to come before whoever next acquires one of the locks that it has released. */
     static final class Reservation {
         private final Thread owner = Thread.currentThread();
         private final Set<Object> locks = Collections.newSetFromMap(new IdentityHashMap<>(2));
+        /** For each other thread that has acquired one of the locks since, the variables that its steps set. */
+        private final Set<Set<String>> setByOthers = Collections.newSetFromMap(new IdentityHashMap<>(2));
         private boolean hasPosition;
         private boolean complete;
         private Tracer.@Nullable Step step;
@@ -40,21 +43,25 @@ final class StepOrder {
         if (reservation.hasPosition) {
             return false;
         } else if (reservation.locks.isEmpty()) {
-            uncontended.add(reservation);
+            open.add(reservation);
         }
         reservation.locks.add(key(lock));
         return true;
     }
 
-    /** Notes that the current thread has acquired a lock; null if it is not known which. */
-    synchronized void acquired(@Nullable Object lock) {
-        for (Reservation reservation : uncontended) {
+    /** Notes that the current thread, whose steps set these variables, has acquired a lock; null if it is not known which. */
+    synchronized void acquired(@Nullable Object lock, Set<String> variables) {
+        for (Reservation reservation : open) {
             if (!reservation.owner.equals(Thread.currentThread()) && (lock == null || reservation.locks.contains(key(lock)))) {
-                reservation.hasPosition = true;
-                buffered.addLast(reservation);
+                reservation.setByOthers.add(variables);
+                settle(reservation);
             }
         }
-        uncontended.removeIf(reservation -> reservation.hasPosition);
+    }
+
+    /** Returns whether a thread that has since acquired one of a reservation's locks has steps that set a variable. */
+    synchronized boolean isSetByOthers(Reservation reservation, String variable) {
+        return reservation.setByOthers.stream().anyMatch(variables -> variables.contains(variable));
     }
 
     /** Gives a reservation the next position if it has none. Returns whether it had one, because another thread took its lock. */
@@ -62,7 +69,6 @@ final class StepOrder {
         if (reservation.hasPosition) {
             return true;
         }
-        uncontended.remove(reservation);
         reservation.hasPosition = true;
         buffered.addLast(reservation);
         return false;
@@ -70,8 +76,8 @@ final class StepOrder {
 
     /** Logs a step at a reservation's position. Without a step, the reservation is cancelled. */
     synchronized void complete(Reservation reservation, Tracer.@Nullable Step step) {
+        open.remove(reservation);
         if (!reservation.complete) {
-            uncontended.remove(reservation);
             reservation.step = step;
             reservation.complete = true;
             flush(MOST_BUFFERED);
@@ -104,6 +110,12 @@ final class StepOrder {
                 first.step.log();
             }
         }
+    }
+
+    /** Returns whether a thread that holds one lock can acquire another without waiting. */
+    @SuppressWarnings("ReferenceEquality")
+    static boolean includes(Object held, Object wanted) {
+        return wanted instanceof ReentrantReadWriteLock.WriteLock ? held == wanted : key(held) == key(wanted);
     }
 
     private static Object key(Object lock) {

@@ -6,6 +6,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,10 @@ final class ThreadCalls {
     /** The monitor that this thread is about to acquire. */
     @Nullable Object entering;
     private final StepOrder order;
+    /** The variables that this thread's steps set. Other threads read it. */
+    private final Set<String> variables = ConcurrentHashMap.newKeySet();
+    /** The call whose values are being read, to find the locks that its getters take. */
+    private @Nullable TracedCall probed;
 
     ThreadCalls(StepOrder order) {
         this.order = order;
@@ -49,6 +55,10 @@ final class ThreadCalls {
         requireUnchanged(parent);
         for (PlannedStep step : steps) {
             TracedCall call = new TracedCall(order, step, self, arguments);
+            variables.addAll(step.changes.keySet());
+            probed = call;
+            call.probeGetters();
+            probed = null;
             call.state = step.inner == Inner.AUTO && !step.needsResult() ? call.now() : null;
             calls.add(call);
         }
@@ -71,11 +81,18 @@ final class ThreadCalls {
         }
     }
 
+    /** Notes a lock that this thread acquires, in case a getter does so for the agent. */
+    void noteGetterLock(@Nullable Object lock) {
+        if (probed != null && lock != null) {
+            probed.getterLocks.add(lock);
+        }
+    }
+
     /** Notes that this thread has acquired a lock; null if it is not known which. */
     void acquired(@Nullable Object lock) {
         entering = null;
-        order.acquired(lock);
-        innermost().forEach(call -> call.acquired(lock != null));
+        order.acquired(lock, variables);
+        innermost().forEach(call -> call.acquired(lock));
     }
 
     /** Notes that this thread is about to release a lock. */

@@ -4,7 +4,9 @@ import dev.synod.agent.PlannedStep.Inner;
 import dev.synod.agent.PlannedStep.Snapshot;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.Value;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,8 @@ final class TracedCall {
     /** The logged state on entry; once the step is logged, that after the last inner step. Null where it is not known. */
     @Nullable List<Value> state;
     boolean logged;
+    /** The locks that reading the step's values takes. Reading them under any other lock could deadlock the program. */
+    final List<Object> getterLocks = new ArrayList<>();
 
     private final StepOrder order;
     private final @Nullable Object self;
@@ -26,6 +30,8 @@ final class TracedCall {
     /** Whether the receiver's monitor is held until the step is logged. */
     private final boolean locked;
     private @Nullable List<Value> onAcquire;
+    /** How many critical sections the call is in. */
+    private int depth;
     private @Nullable Section section;
 
     /** The critical section in which the step has taken effect so far, with the values at its end. */
@@ -53,15 +59,34 @@ final class TracedCall {
         return step.inner == Inner.AFTER || step.inner == Inner.AUTO && state != null && (state.isEmpty() || !state.equals(now()));
     }
 
-    /** Notes the start of a critical section. Values are read only under a lock that is known to be reentrant. */
-    void acquired(boolean reentrant) {
+    /** Reads the values before the method has taken a lock, so that {@link #getterLocks} is filled. */
+    void probeGetters() {
+        if (followsLocks() && !step.timed && !step.readsWithoutLocks) {
+            Snapshot values = snapshot(arguments);
+            if (values == null || values.conditions().containsValue(false)) {
+                now();
+            } else {
+                step.readsWithoutLocks = getterLocks.isEmpty();
+            }
+        }
+    }
+
+    /** Notes the start of a critical section. No values are read if the lock is not known, because it may not be reentrant. */
+    void acquired(@Nullable Object lock) {
+        if (lock != null && (!canReadUnder(lock) || depth++ > 0)) {
+            return;
+        }
         if (section != null && !section.changed()) {
             cancelReservation();
         }
-        onAcquire = reentrant && followsLocks() ? now() : null;
+        onAcquire = lock != null && followsLocks() ? now() : null;
     }
 
     void releasing(Object lock) {
+        if (!canReadUnder(lock)) {
+            return;
+        }
+        depth = Math.max(0, depth - 1);
         Snapshot snapshot = followsLocks() ? snapshot(arguments) : null;
         if (snapshot == null) {
             cancelReservation();
@@ -71,7 +96,7 @@ final class TracedCall {
         Section last = section;
         if (last != null && order.reserve(last.reservation(), lock)) {
             section = new Section(last.reservation(), snapshot, changed || last.changed());
-        } else if (last == null || changed) {
+        } else if (last == null || changed || !last.changed()) {
             cancelReservation();
             section = new Section(new StepOrder.Reservation(), snapshot, changed);
             order.reserve(section.reservation(), lock);
@@ -92,6 +117,11 @@ final class TracedCall {
         // The values are read first: they are this thread's own only if nobody has taken the lock by the end of reading.
         Snapshot values = snapshot(given);
         if (order.settle(last.reservation())) {
+            if (!last.changed() && values != null && tookEffectAfter(last, values)) {
+                cancelReservation();
+                log(tracer, given, result);
+                return;
+            }
             values = last.snapshot();
         } else if (!last.snapshot().equals(values)) {
             step.changesOutsideLocks = true;
@@ -105,6 +135,17 @@ final class TracedCall {
             order.complete(section.reservation(), null);
             section = null;
         }
+    }
+
+    /** Returns whether a variable has changed since a critical section, and not through the threads that took its lock. */
+    private boolean tookEffectAfter(Section last, Snapshot values) {
+        return step.changesOutsideLocks || step.changes.entrySet().stream().anyMatch(change ->
+                !Objects.equals(last.snapshot().values().get(change.getValue()), values.values().get(change.getValue()))
+                        && !order.isSetByOthers(last.reservation(), change.getKey()));
+    }
+
+    private boolean canReadUnder(Object lock) {
+        return getterLocks.stream().allMatch(wanted -> StepOrder.includes(lock, wanted));
     }
 
     private boolean followsLocks() {

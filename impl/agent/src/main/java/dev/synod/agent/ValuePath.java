@@ -52,8 +52,8 @@ final class ValuePath {
         argument = !parts.isEmpty() && Character.isDigit(text.charAt(0)) ? Integer.parseInt(parts.get(0)) : 0;
     }
 
-    boolean beginsAtThis() {
-        return parts.indexOf("this") == 0;
+    boolean readsThis() {
+        return parts.indexOf("this") == 0 || operands.stream().anyMatch(ValuePath::readsThis);
     }
 
     boolean needsResult() {
