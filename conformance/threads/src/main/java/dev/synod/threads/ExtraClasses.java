@@ -1,6 +1,7 @@
 package dev.synod.threads;
 
 import java.util.Set;
+import org.jetbrains.lincheck.jvm.agent.TransformationConfiguration;
 import org.jspecify.annotations.NullMarked;
 
 /** Code with mutable state that Lincheck by itself runs without switch points, so that a race in it would pass. */
@@ -23,6 +24,19 @@ public final class ExtraClasses {
             }
         }
         return byLincheck;
+    }
+
+    /**
+     * Returns what to track in a method, given Lincheck's own answer. Some methods for dates are too long to instrument; those
+     * that they call have their own switch points. {@link LincheckPatch} inserts the call.
+     */
+    public static TransformationConfiguration trackedIn(TransformationConfiguration byLincheck, String type, String method) {
+        boolean tooLong = switch (method) {
+            case "subFormat", "subParse" -> type.equals("java.text.SimpleDateFormat");
+            case "computeFields", "computeTime", "roll", "getActualMaximum" -> type.equals("java.util.GregorianCalendar");
+            default -> false;
+        };
+        return tooLong ? new TransformationConfiguration() : byLincheck;
     }
 
     /** Returns whether a class has bulk operations on arrays, which cannot be instrumented. Each call of one is a step. */

@@ -11,6 +11,7 @@ import org.jetbrains.kotlinx.lincheck.runner.ExecutionScenarioRunner;
 import org.jetbrains.kotlinx.lincheck.strategy.ThreadScheduler;
 import org.jetbrains.kotlinx.lincheck.strategy.managed.ManagedThreadScheduler;
 import org.jetbrains.lincheck.jvm.agent.ModelCheckingDefaultTransformationProfile;
+import org.jetbrains.lincheck.jvm.agent.TransformationConfiguration;
 import org.jetbrains.lincheck.util.Logger;
 import org.jetbrains.lincheck.util.Spinner;
 import org.jspecify.annotations.NullMarked;
@@ -29,6 +30,7 @@ import org.objectweb.asm.Type;
 @NullMarked
 final class LincheckPatch implements ClassFileTransformer {
     private static final String SCHEDULER = Type.getDescriptor(ThreadScheduler.class);
+    private static final String TRACKED = Type.getDescriptor(TransformationConfiguration.class);
 
     /**
      * A call of a hook in a method, in place of the call that it names, or else before the method returns. There it gets the result, or the
@@ -48,6 +50,8 @@ final class LincheckPatch implements ClassFileTransformer {
             new Edit(ThreadScheduler.class, "abortOtherThreads", null, Turns.class, "wakeAll", "(" + SCHEDULER + ")V"),
             new Edit(ModelCheckingDefaultTransformationProfile.class, "shouldTransform", null, ExtraClasses.class, "isInstrumented",
                     "(ZLjava/lang/String;)Z"),
+            new Edit(ModelCheckingDefaultTransformationProfile.class, "getMethodConfiguration", null, ExtraClasses.class, "trackedIn",
+                    "(" + TRACKED + "Ljava/lang/String;Ljava/lang/String;)" + TRACKED),
             new Edit(Logger.class, "write", "write(Ljava/lang/String;)V", Uninstrumented.class, "log",
                     "(Ljava/io/Writer;Ljava/lang/String;)V"));
     private final Set<Edit> made = ConcurrentHashMap.newKeySet();
@@ -114,7 +118,7 @@ final class LincheckPatch implements ClassFileTransformer {
 
         @Override
         public void visitInsn(int opcode) {
-            if ((opcode == Opcodes.RETURN || opcode == Opcodes.IRETURN) && edit.replaced() == null) {
+            if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN && edit.replaced() == null) {
                 Type[] parameters = Type.getArgumentTypes(edit.descriptor());
                 for (int i = opcode == Opcodes.RETURN ? 0 : 1; i < parameters.length; i++) {
                     super.visitVarInsn(parameters[i].getOpcode(Opcodes.ILOAD), i);

@@ -1,6 +1,7 @@
 package dev.synod.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.junit.model.ThreadTest;
@@ -13,7 +14,6 @@ import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.opentest4j.AssertionFailedError;
@@ -82,17 +82,11 @@ class JdkStateTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DATE_FORMAT")
+    @EnumSource
     void theRaceIsFoundAndALockRemovesIt(Kind kind) {
         assertThatThrownBy(() -> incrementTwice(kind, false)).isInstanceOf(AssertionFailedError.class)
                 .hasMessageContainingAll("not linearizable", "JdkStateTest.java:");
-        assertThat(incrementTwice(kind, true).executions()).isGreaterThan(1);
-    }
-
-    /** Some of its methods are too long for Lincheck to instrument, so the answer is unknown unless the race shows in the others. */
-    @Test
-    void aSharedDateFormatDoesNotPass() {
-        assertThatThrownBy(() -> incrementTwice(Kind.DATE_FORMAT, false)).message()
-                .containsAnyOf("not linearizable", "could not instrument");
+        // An unknown would only abort this test.
+        assertThatCode(() -> assertThat(incrementTwice(kind, true).executions()).isGreaterThan(1)).doesNotThrowAnyException();
     }
 }
