@@ -39,6 +39,7 @@ import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,6 +94,17 @@ class MadeLabsTest {
         Subject subject = Subject.of("franklin", SPECS);
         assertThat(ProveLab.isPossible(subject)).isTrue();
         prove(subject);
+    }
+
+    @Test
+    @Tag("sweep")
+    void theModulesOfAProofLabHideNoSharedModule() throws Exception {
+        Subject subject = Subject.of("ricart-agrawala", SPECS);
+        Lab lab = written(ProveLab.of(subject), subject, "prove");
+        List<Path> generated = Lab.texts(lab.starter()).keySet().stream().map(path -> Path.of(path).getFileName()).toList();
+        try (Stream<Path> bundled = Files.walk(SPECS)) {
+            assertThat(bundled.filter(file -> generated.contains(file.getFileName()))).isEmpty();
+        }
     }
 
     @Test

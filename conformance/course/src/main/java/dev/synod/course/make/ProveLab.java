@@ -37,7 +37,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ProveLab {
-    private static final String CLAIMS = "Claims";
+    /** It would hide a shared module of the same name, such as Claims in the mutex family. */
+    private static final String CLAIMS = "LabClaims";
     private static final String SOLUTION = "Solution_proof";
     private static final int MOST_LEMMAS = 3;
     private static final int TOTAL_SECONDS = 300;
