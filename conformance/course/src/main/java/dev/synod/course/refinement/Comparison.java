@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,8 @@ public final class Comparison {
             return new Outcome(false, true, List.of(why));
         }
     }
+
+    private record Included(Outcome outcome, List<Node> counterexample) { }
 
     /** Loads the submitted module. */
     public Comparison(ModuleSource submission, Example instance) {
@@ -94,23 +97,26 @@ public final class Comparison {
         MappedSpec reference = new MappedSpec(module, instance, atoms);
         Map<Check, Outcome> outcomes = new EnumMap<>(Check.class);
         outcomes.put(Check.ALLOWS, included(reference, submitted, "The lab's specification allows this behaviour, and yours does not",
-                mostStates, seed));
-        Outcome refines = included(submitted, reference, "Yours allows this behaviour, and the lab's specification does not", mostStates,
-                seed);
+                mostStates, seed).outcome());
+        Included refinement = included(submitted, reference, "Yours allows this behaviour, and the lab's specification does not",
+                mostStates, seed);
+        Outcome refines = refinement.outcome();
         Optional<Outcome> idle = outcomes.get(Check.ALLOWS).right() ? Optional.empty() : idle(reference, mostStates);
         outcomes.put(Check.REFINES, refines.right() ? idle.orElse(refines) : refines);
-        Outcome properties = properties(reference, invariants, mostStates);
+        Outcome properties = properties(reference, invariants, mostStates, refinement.counterexample());
         outcomes.put(Check.PROPERTIES, properties.right() ? idle.orElse(properties) : properties);
         return outcomes;
     }
 
-    private Outcome included(MappedSpec included, MappedSpec including, String otherwise, int mostStates, long seed) {
+    private Included included(MappedSpec included, MappedSpec including, String otherwise, int mostStates, long seed) {
         Inclusion inclusion = new Inclusion(including);
-        return inclusion.search(included, mostStates, seed).map(found -> new Outcome(false, found.certain(),
+        Optional<Inclusion.Difference> difference = inclusion.search(included, mostStates, seed);
+        Outcome outcome = difference.map(found -> new Outcome(false, found.certain(),
                 story(otherwise + (found.certain() ? "" : ", as far as the steps that leave the mapping unchanged were followed"), included,
                         found.path())))
                 .orElseGet(() -> new Outcome(true, true, List.of(instance.name() + ": no difference in " + (inclusion.wasExhaustive()
                         ? "any behaviour." : "the first " + mostStates + " states and on random walks."))));
+        return new Included(outcome, difference.map(Inclusion.Difference::path).orElse(List.of()));
     }
 
     /** A specification that does nothing would keep every invariant and refine every other. */
@@ -123,7 +129,7 @@ public final class Comparison {
 
     private static Set<String> changing(MappedSpec spec, int mostStates) {
         Set<String> changing = new TreeSet<>();
-        path(spec, mostStates, node -> {
+        path(spec, spec.initial(), mostStates, node -> {
             Map<String, dev.synod.trace.Value> before = spec.fields(node.view);
             if (changing.size() < before.size()) {
                 spec.successors(node).forEach(next -> spec.fields(next.view).entrySet().stream()
@@ -135,17 +141,26 @@ public final class Comparison {
         return changing;
     }
 
-    private Outcome properties(MappedSpec reference, List<String> invariants, int mostStates) {
+    /** Searches from the initial states, and then from the end of a behaviour that the reference forbids, if one is known. */
+    private Outcome properties(MappedSpec reference, List<String> invariants, int mostStates, List<Node> forbidden) {
         Set<Value> seen = new HashSet<>();
         List<String> violated = new ArrayList<>();
-        return path(submitted, mostStates, node -> {
+        Predicate<Node> violates = node -> {
             if (seen.add(node.view)) {
                 invariants.stream().flatMap(invariant -> violation(reference, invariant, node.view).stream()).findFirst()
                         .ifPresent(violated::add);
             }
             return !violated.isEmpty();
-        }).map(path -> new Outcome(false, true, story(violated.get(0) + " after this behaviour", submitted, path)))
-                .orElseGet(() -> new Outcome(true, true, List.of(instance.name() + ": no violation in " + seen.size() + " states.")));
+        };
+        Optional<List<Node>> found = path(submitted, submitted.initial(), mostStates, violates);
+        if (found.isEmpty() && !forbidden.isEmpty() && !invariants.isEmpty()) {
+            int last = forbidden.size() - 1;
+            found = path(submitted, List.of(forbidden.get(last)), mostStates, violates)
+                    .map(rest -> Stream.concat(forbidden.stream().limit(last), rest.stream()).toList());
+        }
+        return found.map(path -> new Outcome(false, true, story(violated.get(0) + " after this behaviour", submitted, path)))
+                .orElseGet(() -> new Outcome(true, true,
+                        List.of(instance.name() + ": no violation was found in " + seen.size() + " states.")));
     }
 
     private static Optional<String> violation(MappedSpec reference, String invariant, Value view) {
@@ -160,9 +175,9 @@ public final class Comparison {
     }
 
     /** Returns a shortest path to a state that passes a test, among the first states in breadth-first order. */
-    private static Optional<List<Node>> path(MappedSpec spec, int mostStates, Predicate<Node> wanted) {
+    private static Optional<List<Node>> path(MappedSpec spec, List<Node> from, int mostStates, Predicate<Node> wanted) {
         Map<Node, @Nullable Node> parents = new HashMap<>();
-        Deque<Node> waiting = new ArrayDeque<>(spec.initial());
+        Deque<Node> waiting = new ArrayDeque<>(from);
         waiting.forEach(node -> parents.put(node, null));
         for (int expanded = 0; !waiting.isEmpty() && expanded < mostStates; expanded++) {
             Node node = waiting.remove();

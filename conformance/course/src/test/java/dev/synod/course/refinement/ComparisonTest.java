@@ -1,0 +1,46 @@
+package dev.synod.course.refinement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.engine.model.ModuleSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How far the invariants of a submitted specification are searched. */
+class ComparisonTest {
+    private static final int STATES = 10;
+
+    @TempDir
+    private Path folder;
+
+    private ModuleSource counter(int limit) throws IOException {
+        return ModuleSource.of(Files.writeString(folder.resolve("To" + limit + ".tla"), """
+                ---- MODULE To%1$d ----
+                EXTENDS Naturals
+                VARIABLE x
+                Spec == x = 0 /\\ [][x < %1$d /\\ x' = x + 1]_x
+                Small == x < 15
+                Mapping == [x |-> x]
+                ====
+                """.formatted(limit)), List.of());
+    }
+
+    private Comparison.Outcome properties(int limit) throws IOException {
+        return new Comparison(counter(limit), new Example("example", Map.of(), List.of())).with(counter(8), List.of("Small"), STATES, 1)
+                .get(Comparison.Check.PROPERTIES);
+    }
+
+    @Test
+    void aViolationBeyondTheFirstStatesIsFoundAfterAForbiddenStep() throws IOException {
+        Comparison.Outcome unsafe = properties(15);
+
+        assertThat(unsafe.right()).isFalse();
+        assertThat(unsafe.story()).filteredOn(line -> line.contains(" x = ")).hasSize(16).endsWith("      x = 15");
+        assertThat(properties(14).right()).isTrue();
+    }
+}
