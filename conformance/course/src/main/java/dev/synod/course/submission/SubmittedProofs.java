@@ -14,7 +14,6 @@ import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.tlc.TlaSource;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,6 +170,23 @@ final class SubmittedProofs {
         return stated;
     }
 
+    /** Returns the module's text without its claims of some properties, and without those of unnamed formulas, which get no points. */
+    private static String withoutClaims(ResolvedSpec spec, Set<String> properties) {
+        String text = String.join("\n", spec.sources().getOrDefault(spec.name(), List.of())) + "\n";
+        for (Step step : spec.statements()) {
+            if (step.position().module().equals(spec.name()) && step.claim() instanceof Step.Assert claim
+                    && claim.statement() instanceof Expr.Op implies && implies.operator() == Builtin.IMPLIES) {
+                for (Expr conjunct : Exprs.conjuncts(implies.operands().get(1))) {
+                    if (conjunct instanceof Expr.Op always && always.operator() == Builtin.ALWAYS
+                            && name(always.operands().get(0)).map(properties::contains).orElse(true)) {
+                        text = text.replaceAll(Pattern.quote(spec.text(always.position())) + "(?!\\w)", "[]TRUE");
+                    }
+                }
+            }
+        }
+        return text;
+    }
+
     /** Drops the conjuncts and the properties that fail, one by one, until the rest is proved as a whole. */
     private static Claims inductive(ResolvedSpec spec, Path module, String specification, List<String> properties, Duration limit)
             throws IOException {
@@ -208,7 +224,7 @@ final class SubmittedProofs {
                 break;
             } else if (isProperty) {
                 claimed.remove(goal);
-                OutputFile.writeString(module, Files.readString(module).replaceAll("\\[]\\s*" + Pattern.quote(goal) + "(?!\\w)", "[]TRUE"));
+                OutputFile.writeString(module, withoutClaims(spec, failed));
             }
         }
         return new Claims(Set.of(), undecided, story);

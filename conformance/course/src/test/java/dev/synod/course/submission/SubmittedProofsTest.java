@@ -78,6 +78,12 @@ class SubmittedProofsTest {
         assertThat(proved("Invariant == FALSE")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"[](Small)", "[](Rises /\\ Small)", "[]Rises /\\ [](x <\r\n  2)"})
+    void aFailedTheoremCostsOnlyItsOwnPoints(String claim) throws IOException {
+        assertThat(proved("Invariant == Rises\nTHEOREM Spec => " + claim)).containsExactly("Rises");
+    }
+
     @Test
     void aHintCostsNothing() throws IOException {
         assertThat(proved("Invariant == Rises /\\ Sums\nLEMMA Invariant => Sums' BY Rises\nTHEOREM Spec => []Sums"))
