@@ -76,7 +76,32 @@ public record Submission(String name, Map<String, String> files) {
                 }
             }
         }
+        for (String path : lab.handIn()) {
+            if (path.endsWith(".java") && !Files.exists(folder.resolve(path))) {
+                addClassesBeside(folder, path, lab.given(), files);
+            }
+        }
         return new Submission(given.toAbsolutePath().normalize().getFileName().toString(), files);
+    }
+
+    /** Adds the classes that a source outside of a project names. Others beside it may be tests or old versions. */
+    private static void addClassesBeside(Path folder, String path, Map<String, String> provided, Map<String, String> files)
+            throws IOException, RefusedSubmissionException {
+        List<String> words = List.of(files.get(path).replaceAll("(?s)/\\*.*?(?:\\*/|$)|//[^\\n]*", " ").split("\\W+"));
+        List<String> names;
+        try (Stream<Path> beside = Files.list(folder)) {
+            names = beside.map(file -> file.getFileName().toString()).filter(name -> name.matches("\\w+\\.java")).sorted()
+                    .limit(MOST_FILES).toList();
+        }
+        for (String name : names) {
+            if (words.contains(name.replace(".java", ""))
+                    && Stream.concat(provided.keySet().stream(), files.keySet().stream()).noneMatch(known -> known.endsWith("/" + name))) {
+                String helper = path.substring(0, path.lastIndexOf('/') + 1) + name;
+                if (files.putIfAbsent(helper, text(folder, folder.resolve(name))) == null) {
+                    addClassesBeside(folder, helper, provided, files);
+                }
+            }
+        }
     }
 
     /** A specification with variables of its own may consist of several modules. */

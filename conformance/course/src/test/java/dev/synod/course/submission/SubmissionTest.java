@@ -35,6 +35,19 @@ class SubmissionTest {
     }
 
     @Test
+    void ownClassesAreFoundOutsideOfAProject() throws Exception {
+        String given = Path.of(LAB.given().keySet().iterator().next()).getFileName().toString();
+        write("mutex/RicartAgrawala.java", "Helper " + given + " // see HandoutTest");
+        write("mutex/Helper.java", "Order RicartAgrawala");
+        write("mutex/Order.java", "Helper");
+        write("mutex/HandoutTest.java", "a test");
+        write("mutex/" + given, "edited");
+
+        assertThat(Submission.read(folder, LAB).files())
+                .containsOnlyKeys(FILE, "src/main/java/mutex/Helper.java", "src/main/java/mutex/Order.java");
+    }
+
+    @Test
     void twoVersionsAreRefused() throws Exception {
         write("final/" + FILE, "one");
         write("final2/RicartAgrawala.java", "another");
