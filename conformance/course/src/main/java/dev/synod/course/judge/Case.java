@@ -28,6 +28,14 @@ public record Case(Lab lab, Criterion criterion, Function<Set<String>, Algorithm
         return criterion.settings();
     }
 
+    /** Returns the submitted files, without copies of the lab's modules, which a student must not replace. */
+    Map<String, String> ownFiles() {
+        Map<String, String> given = specifications();
+        Map<String, String> own = new TreeMap<>(files);
+        own.keySet().removeIf(path -> given.containsKey(path) && !lab.handIn().contains(path));
+        return own;
+    }
+
     /** Returns the texts of the lab's specifications, by their paths in a project. */
     Map<String, String> specifications() {
         Map<String, String> texts = new TreeMap<>();

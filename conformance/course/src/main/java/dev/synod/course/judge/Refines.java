@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /** A submitted specification with its own variables agrees with the reference, when both are seen through their mappings. */
@@ -68,10 +67,7 @@ final class Refines implements Judge {
     private void judgeAll(Case one) {
         String file = one.settings().text("file", "");
         List<Check> checks = check == Check.EXAMPLES ? List.of(check) : List.of(Check.PROPERTIES, Check.REFINES, Check.ALLOWS);
-        Map<String, String> given = one.specifications();
-        Map<String, String> submitted = new TreeMap<>(one.files());
-        submitted.keySet().removeIf(path -> given.containsKey(path) && !one.lab().handIn().contains(path));
-        try (TextFolder own = TextFolder.specifications(one, submitted); TextFolder lab =
+        try (TextFolder own = TextFolder.specifications(one, one.ownFiles()); TextFolder lab =
                 TextFolder.specifications(one, one.lab().reference())) {
             Map<Check, List<Outcome>> outcomes = new HashMap<>();
             for (Path instance : instances(one, lab)) {

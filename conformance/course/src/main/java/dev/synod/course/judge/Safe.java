@@ -80,7 +80,9 @@ final class Safe implements Judge {
     private static Finding notFound(Case one, SearchResult result) {
         String searched = "No violation of an invariant was found in " + result.extent() + ".";
         Optional<SearchResult.Departure> departure = result.departure().filter(found -> found.result().verdict().exitCode() == 1);
-        if (departure.isEmpty()) {
+        if (departure.isEmpty() && result.departure().isPresent()) {
+            return Finding.right(searched + " For at least one run it is unknown whether it conforms to the specification.");
+        } else if (departure.isEmpty()) {
             return Finding.right(searched);
         }
         List<String> story = new ArrayList<>(List.of(Finding.UNCONFIRMED, searched));

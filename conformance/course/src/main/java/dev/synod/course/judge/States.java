@@ -18,7 +18,7 @@ final class States implements Judge {
         one.handedIn();
         long expected = one.settings().has("states") ? one.settings().number("states", 0)
                 : SubmittedRuns.reference(one, Map.of()).states().size();
-        try (TextFolder folder = TextFolder.specifications(one, one.files())) {
+        try (TextFolder folder = TextFolder.specifications(one, one.ownFiles())) {
             int found = one.replayers().submitted().count(folder.resolve(one.settings().text("file", "")),
                     folder.resolve(one.settings().text("model", "")), SubmittedRuns.MOST_STATES);
             return found == expected ? Finding.right("The model has " + found + " states, as it must.")

@@ -88,7 +88,7 @@ final class SubmittedRuns {
     /** Holds runs to the specification that was handed in. */
     static List<SpecificationProcess.Replayed> replay(Case one, List<Run> runs) throws SpecificationProcess.NoAnswerException {
         one.handedIn();
-        try (TextFolder folder = TextFolder.specifications(one, one.files())) {
+        try (TextFolder folder = TextFolder.specifications(one, one.ownFiles())) {
             String spec = one.settings().text("file", "").replaceFirst("^specs/", "").replaceFirst("\\.tla$", "");
             return replay(one, folder, spec, runs);
         }

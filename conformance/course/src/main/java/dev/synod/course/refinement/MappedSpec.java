@@ -76,7 +76,11 @@ public final class MappedSpec {
                 .orElseThrow(() -> new IllegalArgumentException("the constant " + constant.name() + " has no value; the lab gives "
                         + String.join(", ", instance.constants().keySet()))))));
         Engine engine = ModelLoader.of(spec, constants, atoms).engine();
-        model = Model.of(engine, Behaviour.of(engine, TemporalFormula.of(Model.formula(engine, "Spec"), engine, new Evaluator(engine))));
+        TemporalFormula formula = TemporalFormula.of(Model.formula(engine, "Spec"), engine, new Evaluator(engine));
+        if (!formula.parts(TemporalFormula.When.ALWAYS).isEmpty()) {
+            throw new IllegalArgumentException("Spec has a conjunct []P; express it by Init and the guards of the actions");
+        }
+        model = Model.of(engine, Behaviour.of(engine, formula));
         if (model.behaviour().initial().isEmpty() || model.behaviour().next().size() != 1) {
             throw new IllegalArgumentException("Spec does not have the form Init /\\ [][Next]_vars");
         }

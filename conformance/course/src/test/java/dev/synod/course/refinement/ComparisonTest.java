@@ -1,6 +1,7 @@
 package dev.synod.course.refinement;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.engine.model.ModuleSource;
 import java.io.IOException;
@@ -33,6 +34,15 @@ class ComparisonTest {
     private Comparison.Outcome properties(int limit) throws IOException {
         return new Comparison(counter(limit), new Example("example", Map.of(), List.of())).with(counter(8), List.of("Small"), STATES, 1)
                 .get(Comparison.Check.PROPERTIES);
+    }
+
+    @Test
+    void anInvariantAsAConjunctOfTheSpecificationIsRefused() throws IOException {
+        ModuleSource source = counter(8);
+        Path file = folder.resolve("To8.tla");
+        Files.writeString(file, Files.readString(file).replace("]_x", "]_x /\\ [](x < 3)"));
+        Example instance = new Example("example", Map.of(), List.of());
+        assertThatThrownBy(() -> new MappedSpec(source, instance, MappedSpec.atoms(instance))).hasMessageContaining("a conjunct []P");
     }
 
     @Test
