@@ -1,8 +1,5 @@
 package dev.synod.spec.sany;
 
-import java.lang.reflect.Field;
-import tla2sany.semantic.InstanceNode;
-import tla2sany.semantic.NonLeafProofNode;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
@@ -10,6 +7,7 @@ import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol.Bound;
 import dev.synod.spec.resolved.Symbol.Declared;
+import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.AtNode;
 import tla2sany.semantic.FormalParamNode;
+import tla2sany.semantic.InstanceNode;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.NonLeafProofNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
 import tla2sany.semantic.OpDeclNode;
@@ -65,7 +65,7 @@ final class Nodes {
                 .filter(mark -> others.stream().noneMatch(other -> other.contains(mark))).toList();
     }
 
-    private static Stream<TreeNode> tokens(TreeNode node) {
+    static Stream<TreeNode> tokens(TreeNode node) {
         return node.heirs().length == 0 ? Stream.of(node) : Arrays.stream(node.heirs()).flatMap(Nodes::tokens);
     }
 

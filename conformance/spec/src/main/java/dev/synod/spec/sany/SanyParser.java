@@ -58,7 +58,16 @@ public final class SanyParser {
      * @param use   what to do
      * @return what that returns
      */
-    public static synchronized <T> T parse(String name, FilenameToStream files, Function<Parsed, T> use) {
+    public static <T> T parse(String name, FilenameToStream files, Function<Parsed, T> use) {
+        return parse(name, files, (spec, sink) -> SANY.frontEndMain(spec, name, sink), use);
+    }
+
+    /** Runs the stages of the parser, which leave their errors in the specification. */
+    interface Stages {
+        void run(SpecObj spec, PrintStream sink) throws FrontEndException;
+    }
+
+    static synchronized <T> T parse(String name, FilenameToStream files, Stages stages, Function<Parsed, T> use) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream before = ToolIO.out;
         PrintStream sink = new PrintStream(printed, true, StandardCharsets.UTF_8);
@@ -67,10 +76,10 @@ public final class SanyParser {
         // What it prints there about a missing file is among its errors too.
         ToolIO.err = new PrintStream(OutputStream.nullOutputStream());
         try {
-            Parsed parsed = parse(name, files, sink, printed);
+            Parsed parsed = parse(name, files, stages, sink, printed);
             if (BundledModules.isClash(parsed.errors()) && files instanceof ModuleFiles ours && ours.hideImports()) {
                 printed.reset();
-                parsed = parse(name, files, sink, printed);
+                parsed = parse(name, files, stages, sink, printed);
             }
             return use.apply(parsed);
         } finally {
@@ -125,11 +134,11 @@ public final class SanyParser {
         }
     }
 
-    private static Parsed parse(String name, FilenameToStream files, PrintStream sink, ByteArrayOutputStream printed) {
+    private static Parsed parse(String name, FilenameToStream files, Stages stages, PrintStream sink, ByteArrayOutputStream printed) {
         SpecObj spec = new SpecObj(name, files);
         String errors;
         try {
-            SANY.frontEndMain(spec, name, sink);
+            stages.run(spec, sink);
             errors = errors(spec).collect(Collectors.joining("\n"));
         } catch (FrontEndException e) {
             errors = e.getMessage() == null ? "" : e.getMessage();

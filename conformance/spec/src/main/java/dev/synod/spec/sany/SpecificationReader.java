@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import tla2sany.semantic.ModuleNode;
 
@@ -36,22 +37,24 @@ public final class SpecificationReader {
      * @throws UnusableInputException if it does not parse, or contains something that {@link Formula} has no place for
      */
     public static Specification read(Path module, List<Path> library) {
-        return parse(module, library, parsed -> {
-            if (parsed.root() == null) {
-                throw new UnusableInputException(module.toString(), "a module that does not parse: " + parsed.errors(),
-                        "a module that SANY accepts", ParseRemedy.of(parsed.errors()));
+        return parse(module, library, parsed -> of(module, parsed));
+    }
+
+    static Specification of(Path module, SanyParser.Parsed parsed) {
+        if (parsed.root() == null) {
+            throw new UnusableInputException(module.toString(), "a module that does not parse: " + parsed.errors(),
+                    "a module that SANY accepts", ParseRemedy.of(parsed.errors()));
+        }
+        Map<String, Module> modules = new LinkedHashMap<>();
+        Set<String> standard = new HashSet<>();
+        for (ModuleNode each : parsed.modules()) {
+            Module read = TreeReader.read(each, false);
+            modules.put(read.name(), read);
+            if (each.isStandard()) {
+                standard.add(read.name());
             }
-            Map<String, Module> modules = new LinkedHashMap<>();
-            Set<String> standard = new HashSet<>();
-            for (ModuleNode each : parsed.modules()) {
-                Module read = TreeReader.read(each, false);
-                modules.put(read.name(), read);
-                if (each.isStandard()) {
-                    standard.add(read.name());
-                }
-            }
-            return new Specification(parsed.root().getName().toString(), modules, standard);
-        });
+        }
+        return new Specification(parsed.root().getName().toString(), modules, standard);
     }
 
     /**
@@ -65,12 +68,17 @@ public final class SpecificationReader {
     }
 
     private static <T> T parse(Path module, List<Path> library, Function<SanyParser.Parsed, T> use) {
+        return withFiles(module, library, (name, files) -> SanyParser.parse(name, files, use));
+    }
+
+    /** Calls a function with the module's name and the files that it can use. */
+    static <T> T withFiles(Path module, List<Path> library, BiFunction<String, ModuleFiles, T> use) {
         String file = module.getFileName().toString();
         String name = file.endsWith(EXTENSION) ? file.substring(0, file.length() - EXTENSION.length()) : file;
         List<Path> folders = new ArrayList<>(List.of(module.toAbsolutePath().normalize().getParent()));
         SharedModules.library(module, library).stream().filter(Files::isDirectory).forEach(folders::add);
         try (ModuleFiles files = ModuleFiles.unpacking(folders, packed -> null)) {
-            return SanyParser.parse(name, files, use);
+            return use.apply(name, files);
         }
     }
 }
