@@ -9,7 +9,9 @@ import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.Suggestion;
 import dev.synod.prove.instance.Walks;
+import dev.synod.prove.language.Outlines;
 import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.reports.ProofSession;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.WorkFiles;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -94,17 +97,30 @@ final class ProveCommand implements Callable<Integer> {
             description = "Also check structured proofs with the TLA+ proof system, and show its verdicts. Default: ${FALLBACK-VALUE}")
     private String tlapm;
 
+    @Option(names = "--watch", description = "Keep running, and check the changed leaves whenever a module is saved.")
+    private boolean watch;
+
+    private final Map<Path, ProofSession> sessions = new HashMap<>();
+
     @Override
     public Integer call() throws IOException {
         if (kernelOnly && (needed || refute || suggest || !bounds.isEmpty())) {
             throw new ParameterException(spec.commandLine(), "--kernel-only checks the module as it is written, so it cannot be combined "
                     + "with --needed, --refute, --suggest or --bound. Run it separately");
         }
+        if (watch) {
+            new ProofWatch(modules(), library, module -> check(List.of(module)), spec.commandLine().getOut()).run();
+            return ExitCode.UNDECIDED.status();
+        }
+        return check(modules());
+    }
+
+    private int check(List<Path> modules) throws IOException {
         Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).within(Duration.ofSeconds(seconds)).without(without)
                 .bounded(bounds).of(invariant).remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
         PrintWriter out = spec.commandLine().getOut();
         ProofVerdict worst = ProofVerdict.PROVED;
-        for (Path module : modules()) {
+        for (Path module : modules) {
             out.println(module.getFileName().toString().replace(".tla", ""));
             if (needed || refute || suggest) {
                 worst = worse(worst, needed ? needed(prover, module, out) : refute ? refute(prover, module, out)
@@ -115,7 +131,10 @@ final class ProveCommand implements Callable<Integer> {
             if (ProofChecker.isFor(module, library)) {
                 ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).within(Duration.ofSeconds(seconds))
                         .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
-                ProofVerdict verdict = WrittenProofs.check(export == null ? checker : checker.exporting(export), module, library, tlapm, out);
+                ProofSession session = sessions.computeIfAbsent(module, key -> new ProofSession());
+                ProofVerdict verdict = WrittenProofs.check(export == null ? checker : checker.exporting(export), module, library, tlapm,
+                        session, out);
+                attempt.outline(session.outline());
                 attempt.record(ProofResults.Result.valueOf(verdict.name()));
                 worst = worse(worst, verdict);
                 continue;
@@ -142,6 +161,7 @@ final class ProveCommand implements Callable<Integer> {
             out.flush();
             // With these options something else is proved than the module states.
             if (without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || result.verdict() == ProofVerdict.PROVED)) {
+                attempt.outline(Outlines.of(result));
                 attempt.record(ProofResults.Result.valueOf(result.verdict().name()));
             }
             worst = worse(worst, result.verdict());

@@ -6,6 +6,7 @@ import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.language.Tlapm;
+import dev.synod.prove.reports.ProofSession;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -26,8 +27,13 @@ final class WrittenProofs {
      *
      * @param tlapm the TLA+ proof system's program, whose verdicts are laid beside; null if nobody wants them
      */
-    static ProofVerdict check(ProofChecker checker, Path module, List<Path> library, String tlapm, PrintWriter out) throws IOException {
-        CheckedProof proof = checker.check(module, library, new Progress(out).andThen(leaf -> tell(leaf, out)));
+    static ProofVerdict check(ProofChecker checker, Path module, List<Path> library, String tlapm, ProofSession session,
+            PrintWriter out) throws IOException {
+        CheckedProof proof = checker.check(module, library, new Progress(out).andThen(leaf -> tell(leaf, out)), session);
+        session.warnings().forEach(warning -> out.println("  warning: " + warning));
+        if (session.reused() > 0) {
+            out.println("  Failed leaves that are unchanged, and were not tried again: " + session.reused());
+        }
         for (CheckedTheorem theorem : proof.theorems()) {
             long proved = theorem.leaves().stream().filter(l -> l.standing() == CheckedLeaf.Standing.PROVED).count();
             out.println("  " + theorem.name() + (!theorem.isProved() ? " is not proved: " + proved + " of " + theorem.leaves().size()

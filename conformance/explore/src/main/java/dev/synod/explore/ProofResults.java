@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,6 +47,11 @@ public final class ProofResults {
         private Attempt(Path file, ObjectNode record) {
             this.file = file;
             this.record = record;
+        }
+
+        /** Adds the theorems with their steps, which are recorded with the verdict. */
+        public void outline(List<? extends Record> theorems) {
+            record.set("outline", JSON.valueToTree(theorems));
         }
 
         /**
@@ -91,11 +97,25 @@ public final class ProofResults {
         }
     }
 
+    /** Returns the recorded outline of a module's proof, which may be stale; empty if there is none. */
+    public Optional<JsonNode> outline(Path module) {
+        try {
+            return Optional.ofNullable(JSON.readTree(file(module).toFile()).get("outline")).filter(JsonNode::isArray);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
     private Path file(Path module) throws IOException {
         return folder.resolve(new ContentHash().add("module", module.toRealPath().toString()).hex() + ".json");
     }
 
-    private static String inputs(Path module, List<Path> library) throws IOException {
+    /**
+     * Returns a hash of the modules on which a proof may depend.
+     *
+     * @throws IOException if one cannot be read
+     */
+    public static String inputs(Path module, List<Path> library) throws IOException {
         Path real = module.toRealPath();
         List<Path> folders = new ArrayList<>(List.of(real.resolveSibling("")));
         folders.addAll(SharedModules.library(real, library));

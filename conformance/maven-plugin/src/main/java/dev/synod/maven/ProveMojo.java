@@ -7,7 +7,9 @@ import dev.synod.prove.Prover;
 import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
+import dev.synod.prove.language.Outlines;
 import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.reports.ProofSession;
 import dev.synod.tlc.ModuleReport;
 import dev.synod.tlc.ModuleReport.Status;
 import dev.synod.tlc.process.ModuleTools;
@@ -60,7 +62,7 @@ public final class ProveMojo extends AbstractModulesMojo {
     @Override
     ModuleReport apply(ModuleTools tools, Path module) throws IOException, InterruptedException {
         ProofResults.Attempt attempt = new ProofResults(work()).begin(module, library());
-        ModuleReport report = module.getFileName().toString().endsWith(Prover.PROOF) ? prove(module) : tools.prove(module, tlapm);
+        ModuleReport report = module.getFileName().toString().endsWith(Prover.PROOF) ? prove(module, attempt) : tools.prove(module, tlapm);
         if (report.status() != Status.SKIPPED && report.status() != Status.NOTHING_TO_DO) {
             attempt.record(report.status() == Status.DONE ? ProofResults.Result.PROVED
                     : report.status() == Status.WRONG ? ProofResults.Result.REFUTED : ProofResults.Result.UNKNOWN);
@@ -68,22 +70,26 @@ public final class ProveMojo extends AbstractModulesMojo {
         return report;
     }
 
-    private ModuleReport prove(Path module) throws IOException {
+    private ModuleReport prove(Path module, ProofResults.Attempt attempt) throws IOException {
         if (!Z3Download.isPresent()) {
             Z3Download.add(plugin, repositories, session().getRepositorySession(), project().getRemotePluginRepositories());
         }
         Path known = work().resolve("proofs");
         if (ProofChecker.isFor(module, library())) {
             ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).remembering(known);
-            CheckedProof proof = timeLimit().map(checker::within).orElse(checker).check(module, library(), each -> { });
+            ProofSession last = new ProofSession();
+            CheckedProof proof = timeLimit().map(checker::within).orElse(checker).check(module, library(), each -> { }, last);
+            last.warnings().forEach(getLog()::warn);
+            attempt.outline(last.outline());
             List<CheckedLeaf> leaves = proof.theorems().stream().flatMap(t -> t.leaves().stream()).toList();
             return report(module, proof.verdict(), leaves.size() + " leaves" + unconfirmed(proof.rests()),
                     Stream.concat(leaves.stream().flatMap(ProveMojo::lines), proof.theorems().stream().flatMap(ProveMojo::lines)));
         }
         Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).remembering(known);
         ProofResult result = timeLimit().map(prover::within).orElse(prover).prove(module, library(), each -> { });
+        attempt.outline(Outlines.of(result));
         return report(module, result.verdict(), result.proved() + " obligations" + unconfirmed(result.rests()),
-                result.obligations().stream().flatMap(o -> o.story().stream()));
+                Stream.concat(result.obligations().stream().flatMap(o -> o.story().stream()), result.notes().stream()));
     }
 
     /** Returns the parts of a proof that the kernel has not confirmed, as the end of a sentence. */

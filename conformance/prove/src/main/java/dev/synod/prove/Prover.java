@@ -3,6 +3,7 @@ package dev.synod.prove;
 import dev.synod.prove.counterexamples.Examples;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.UntranslatableException;
+import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.Induction;
@@ -144,6 +145,7 @@ public final class Prover {
     private ProofResult prove(Path module, List<Path> library, boolean refuting, Consumer<ProofResult.Judged> each) {
         FlatModule specification = FlatModule.read(module, library, replaced);
         Induction induction = new Induction(specification, invariant, without, sizes);
+        boolean explaining = whole && refuting && sizes.isEmpty() && replaced.isEmpty() && without.isEmpty();
         try (Proving proof = new Proving(specification, module, library, induction, cache, (int) limit.toMillis(), refuting)) {
             Confirmation confirmation = new Confirmation(induction, invariant, sizes, cache, limit);
             boolean completing = whole && refuting;
@@ -153,6 +155,9 @@ public final class Prover {
                 }
             });
             result = completing ? confirmation.completed(result, each) : result;
+            if (explaining) {
+                result = Retesting.explained(result, specification.resolved(), invariant, Kinds.admissible(induction), module, library, limit);
+            }
             result = Retesting.consistent(result, induction, module, library, each);
             result = new StepLemmas(induction, limit, cache, kernelOnly).added(result, invariant, each);
             result = refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
@@ -168,7 +173,9 @@ public final class Prover {
             ProofResult.Judged judged = new ProofResult.Judged("the specification has a translation", "", "", ProofVerdict.UNKNOWN,
                     e.place() + " " + e.getMessage(), Optional.empty());
             each.accept(judged);
-            return new ProofResult(specification.root(), List.of(judged), List.of(), List.of());
+            ProofResult result = new ProofResult(specification.root(), List.of(judged), List.of(), List.of());
+            return !explaining ? result
+                    : Retesting.explained(result, specification.resolved(), invariant, (constant, value) -> true, module, library, limit);
         }
     }
 

@@ -1,19 +1,27 @@
 package dev.synod.prove;
 
+import dev.synod.engine.value.Value;
+import dev.synod.prove.instance.FalseInvariant;
 import dev.synod.prove.instance.InferredKinds;
+import dev.synod.prove.instance.Instances;
 import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.SpotCheck;
 import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Tests the properties of a proof by induction on a small instance before they are reported as proved. */
+/** Tests the properties of a proof by induction on a small instance before they are reported as proved, or when the proof fails. */
 @NullMarked
 final class Retesting {
     private Retesting() {
@@ -34,6 +42,23 @@ final class Retesting {
             Consumer<ProofResult.Judged> each) {
         return result.verdict() != ProofVerdict.PROVED ? result : doubted(result, "the inferred kinds satisfy the assumptions",
                 InferredKinds.conflict(induction, induction.specification(), module, library), each);
+    }
+
+    /** Returns a failed result with notes that show a path to a violation, unless a counterexample already names one. */
+    static ProofResult explained(ProofResult result, ResolvedSpec spec, String invariant, BiPredicate<String, Value> admissible,
+            Path module, List<Path> library, Duration limit) {
+        List<SafetyClaim> claims = SafetyClaim.of(spec);
+        if (result.verdict() == ProofVerdict.PROVED || claims.isEmpty() || result.obligations().stream()
+                .flatMap(each -> each.against().stream())
+                .anyMatch(step -> step.before().isEmpty() || step.reached().contains("is false in a reachable state"))) {
+            return result;
+        }
+        List<Expr> predicates = new ArrayList<>(claims.stream().flatMap(claim -> claim.properties().stream()).toList());
+        spec.definition(invariant).ifPresent(definition -> predicates.addAll(Exprs.conjuncts(definition.body())));
+        List<String> path = new FalseInvariant(spec, predicates).search(new Instances(spec, claims.get(0).behaviour(), admissible), module,
+                library, limit.dividedBy(2));
+        return new ProofResult(result.module(), result.obligations(), result.rests(),
+                Stream.concat(result.notes().stream(), path.stream()).toList());
     }
 
     private static ProofResult doubted(ProofResult result, String obligation, Optional<String> reason, Consumer<ProofResult.Judged> each) {

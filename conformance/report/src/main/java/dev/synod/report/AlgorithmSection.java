@@ -158,7 +158,11 @@ final class AlgorithmSection {
     }
 
     private void proof(ArrayNode proofs, Path file, ProofResults.Result result) {
-        proofs.addObject().put("module", file.getFileName().toString()).put("result", result.name()).put("text", page.modules().key(file));
+        ObjectNode proof = proofs.addObject().put("module", file.getFileName().toString()).put("result", result.name())
+                .put("text", page.modules().key(file));
+        if (result != ProofResults.Result.STALE && result != ProofResults.Result.NOT_RUN) {
+            new ProofResults(work).outline(file).ifPresent(outline -> proof.set("outline", outline));
+        }
     }
 
     /** Adds the proofs in the family's library whose headers name the algorithm's lesson. They say nothing about its correctness. */

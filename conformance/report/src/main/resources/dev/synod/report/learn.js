@@ -128,6 +128,7 @@ function LessonProof({ proof }) {
   return h("article", null, h("h3", null, h(Link, { to: "module/" + proof.text }, module.name)),
     paragraphs.length ? h(Chapter, { chapter: { heading: null, paragraphs } }) : null,
     h("p", { class: "note" }, h("code", null, "synod prove " + module.path), ": " + PROOFS[proof.result][1]),
+    proof.outline ? h(ProofSteps, { steps: proof.outline, module: proof.text }) : null,
     h("details", { onToggle: (e) => setOpen(e.currentTarget.open) },
       h("summary", null, isInSteps(proof.text) ? "The proof, step by step" : "The inductive invariant"),
       open ? h(ModuleText, { module: proof.text, first: 1, last: moduleLines(proof.text).length }) : null));

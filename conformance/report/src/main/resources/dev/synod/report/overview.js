@@ -177,6 +177,7 @@ function AlgorithmPage({ algorithm }) {
             : m.expected.distinctStates === undefined ? "" : h("small", null, count(m.expected.distinctStates) + " pinned")),
           h("td", { class: "number" }, outcome ? (outcome.millis / 1000).toFixed(1) + " s" : ""));
       }))))),
+    h(AlgorithmProofs, { algorithm }),
     recorded.length ? h("section", null, h("h2", null, "Recorded traces"), h(TraceList, { traces: recorded })) : null,
     algorithm.machine ? h("section", null, h("h2", null, "Explorer"), algorithm.explorations.length
       ? algorithm.explorations.map((e, i) => h(ExplorationStory, { key: i, exploration: e }))

@@ -11,6 +11,7 @@ import dev.synod.engine.model.Behaviour;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.Transition;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
@@ -36,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -196,6 +198,12 @@ public final class FiniteInstance {
     /** Returns some of the successors of a state. */
     public List<State> successors(State state) {
         return states(sink -> states.successors(state, sink));
+    }
+
+    /** Returns the action of a step, with its arguments. */
+    String action(State from, State to) {
+        List<Transition> steps = Objects.requireNonNullElse(attempt(() -> states.transitions(from)), List.of());
+        return steps.stream().filter(step -> step.to().equals(to)).map(step -> step.instance().shown()).findFirst().orElse("a step");
     }
 
     private List<State> states(Function<Evaluator.Sink, Boolean> enumeration) {

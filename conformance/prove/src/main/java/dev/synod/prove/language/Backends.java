@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,8 @@ final class Backends {
     private final @Nullable Path cache;
     private final Duration limit;
     private final Portfolio portfolio;
+    /** For the place and purpose of a leaf, whether its last search ended for another reason than time. */
+    private final Map<String, Boolean> finished = new ConcurrentHashMap<>();
 
     /** What a leaf's proof rests on. */
     enum Basis {
@@ -75,6 +79,11 @@ final class Backends {
         return proof.isProved() ? Basis.KERNEL : bySorts ? Basis.SORTED : Basis.NONE;
     }
 
+    /** Returns whether the time limit ended the search on a leaf that is not proved. */
+    boolean timedOut(Leaf leaf) {
+        return !finished.getOrDefault(leaf.position() + leaf.what(), false);
+    }
+
     /** Works on a proof. Returns true only if the sorted encoding has proved the leaf instead. */
     private boolean attempt(LeafProof cited, Duration time, @Nullable Consumer<List<String>> scripts) {
         LeafProof proof = ModalLemmas.instantiated(cited);
@@ -96,6 +105,7 @@ final class Backends {
         // A counterexample saves the longer attempts.
         if (!unsorted && scripts == null && portfolio.equals(Portfolio.ALL)
                 && Deadline.within(time.dividedBy(8), () -> refuter.refute(leaf).isPresent(), false)) {
+            finished.put(leaf.position() + leaf.what(), true);
             return false;
         }
         if (!unsorted && leaf.goal().level() == Level.TEMPORAL
@@ -107,6 +117,7 @@ final class Backends {
                 && Deadline.within(time.dividedBy(6), () -> sorted.proves(cited.leaf(), AddedFacts::holdForSampledValues), false);
         // What the sorted encoding has proved is unconfirmed unless the kernel proves it too.
         Deadline.within(time, search::prove, false);
+        finished.put(leaf.position() + leaf.what(), search.isSaturated());
         if (scripts != null) {
             scripts.accept(Deadline.unlimited(proof::scripts));
         }

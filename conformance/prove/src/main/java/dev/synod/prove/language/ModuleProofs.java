@@ -13,6 +13,7 @@ import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.obligations.Walk;
 import dev.synod.prove.reports.Diagnosis;
+import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.search.Solving;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
@@ -24,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,6 +55,7 @@ final class ModuleProofs {
     private final Backends backends;
     private final Settings settings;
     private final ExecutorService pool;
+    private final @Nullable ProofSession session;
     private final Map<Position, Walk.Theorem> theorems = new LinkedHashMap<>();
     private final Map<Position, List<Future<CheckedLeaf>>> started = new HashMap<>();
     /** The leaves that have been started, by their positions. */
@@ -72,7 +75,8 @@ final class ModuleProofs {
         }
     }
 
-    ModuleProofs(ResolvedSpec spec, Specification syntax, Settings settings, ExecutorService pool) {
+    ModuleProofs(ResolvedSpec spec, Specification syntax, Settings settings, ExecutorService pool, @Nullable ProofSession session) {
+        this.session = session;
         this.spec = spec;
         this.settings = settings;
         this.pool = pool;
@@ -160,9 +164,18 @@ final class ModuleProofs {
             if (!leaf.obstacle().isEmpty()) {
                 return result.apply(leaf.omitted() ? Standing.OMITTED : Standing.UNCHECKED, diagnosis.obstacle(leaf.obstacle()));
             }
+            // An unnamed theorem is called by its line, which an edit may change.
+            String key = theorem.replaceFirst(":\\d+$", "") + leaf.step();
+            Diagnosis.Result known = session == null ? null : session.recall(key, diagnosis).orElse(null);
+            if (known != null) {
+                return result.apply(known.refuted() ? Standing.WRONG : Standing.OPEN, known.lines());
+            }
             Backends.Basis basis = backends.prove(leaf, settings.export() == null ? null : scripts -> export(leaf, scripts));
             if (basis == Backends.Basis.NONE) {
-                Diagnosis.Result failure = diagnosis.explain();
+                Diagnosis.Result failure = diagnosis.explain(backends.timedOut(leaf));
+                if (session != null) {
+                    session.remember(key, diagnosis, failure);
+                }
                 return result.apply(failure.refuted() ? Standing.WRONG : Standing.OPEN, failure.lines());
             } else if (basis == Backends.Basis.SORTED) {
                 bySorts.add(leaf.position());
@@ -173,6 +186,18 @@ final class ModuleProofs {
         } catch (StackOverflowError e) {
             return result.apply(Standing.UNCHECKED, List.of("The formulas of this step are nested too deeply to be checked"));
         }
+    }
+
+    /** Returns the result of a theorem in which the story of each proved leaf is its obligation. */
+    CheckedTheorem withObligations(Walk.Theorem theorem, CheckedTheorem result) {
+        List<CheckedLeaf> all = new ArrayList<>(result.leaves());
+        for (int i = 0; i < theorem.leaves().size(); i++) {
+            CheckedLeaf leaf = all.get(i);
+            if (leaf.standing() == Standing.PROVED) {
+                all.set(i, leaf.withStory(new Diagnosis(spec, refuter, Duration.ZERO, theorem.leaves().get(i), fact -> true).obligation()));
+            }
+        }
+        return new CheckedTheorem(result.name(), all, result.upTo());
     }
 
     /** Returns whether only the sorted encoding has proved a leaf that is checked. */

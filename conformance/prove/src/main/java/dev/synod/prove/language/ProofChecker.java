@@ -1,7 +1,8 @@
 package dev.synod.prove.language;
 
+import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.search.Search;
-import dev.synod.spec.sany.SpecificationReader;
+import dev.synod.spec.sany.ProofReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class ProofChecker {
      * @param library folders with other modules
      */
     public static boolean isFor(Path module, List<Path> library) {
-        return ProofModules.hasWrittenProofs(SpecificationReader.read(module, library));
+        return ProofModules.hasWrittenProofs(ProofReader.syntax(module, library));
     }
 
     /**
@@ -70,9 +71,18 @@ public final class ProofChecker {
      * @throws dev.synod.tlc.UnusableInputException if the module does not parse
      */
     public CheckedProof check(Path module, List<Path> library, Consumer<CheckedLeaf> each) {
+        return check(module, library, each, null);
+    }
+
+    /**
+     * Checks the proofs of a module for one of Synod's front ends.
+     *
+     * @param session receives the outline and the parser's warnings, and keeps failed leaves for the next check; may be null
+     */
+    public CheckedProof check(Path module, List<Path> library, Consumer<CheckedLeaf> each, ProofSession session) {
         ExecutorService pool = Search.pool();
         try {
-            return new ProofRun(module, library, settings, pool, each).check();
+            return new ProofRun(module, library, settings, pool, each, session).check();
         } finally {
             pool.shutdownNow();
         }

@@ -4,7 +4,10 @@ import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.instance.FalseInvariant;
 import dev.synod.prove.instance.InferredKinds;
+import dev.synod.prove.instance.Instances;
+import dev.synod.prove.instance.IntendedInvariants;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.SpotCheck;
 import dev.synod.prove.language.CheckedLeaf.Standing;
@@ -16,15 +19,15 @@ import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.Walk;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.reports.Diagnosis;
+import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
-import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.Position;
-import dev.synod.spec.resolved.ResolutionException;
-import dev.synod.spec.sany.ResolvedReader;
-import dev.synod.spec.sany.SpecificationReader;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.sany.ProofReader;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import java.nio.file.Files;
@@ -42,7 +45,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** One run of the checker: a module's theorems, and the theorems of other modules that these use. */
 @NullMarked
@@ -53,6 +58,7 @@ final class ProofRun {
     private final List<Path> folders = new ArrayList<>();
     private final ModuleProofs.Settings settings;
     private final ExecutorService pool;
+    private final @Nullable ProofSession session;
     private final Consumer<CheckedLeaf> each;
     private final Map<String, ModuleProofs> modules = new HashMap<>();
     private final Map<Position, CheckedTheorem> checked = new HashMap<>();
@@ -64,25 +70,27 @@ final class ProofRun {
     private final ModuleProofs root;
     private final Path rootFile;
 
-    ProofRun(Path module, List<Path> library, ModuleProofs.Settings settings, ExecutorService pool, Consumer<CheckedLeaf> each) {
+    ProofRun(Path module, List<Path> library, ModuleProofs.Settings settings, ExecutorService pool, Consumer<CheckedLeaf> each,
+            @Nullable ProofSession session) {
+        this.session = session;
         this.settings = settings;
         this.pool = pool;
         this.each = each;
         rootFile = module;
         folders.add(Objects.requireNonNull(module.toAbsolutePath().normalize().getParent()));
         SharedModules.library(module, library).stream().filter(Files::isDirectory).forEach(folders::add);
-        syntax = SpecificationReader.read(module, library);
-        root = read(module, syntax);
+        ProofReader.Read read = ProofReader.read(module, library);
+        syntax = read.syntax();
+        root = new ModuleProofs(read.resolved(), syntax, settings, pool, session);
         modules.put(syntax.root(), root);
+        if (session != null) {
+            session.begin(read.warnings());
+        }
     }
 
-    private ModuleProofs read(Path file, Specification parsed) {
-        try {
-            return new ModuleProofs(ResolvedReader.read(file, folders, Overrides.NONE, true), parsed, settings, pool);
-        } catch (ResolutionException e) {
-            throw new UnusableInputException(file.toString(), String.valueOf(e.getMessage()), "a module that the proof checker can read",
-                    "correct the module");
-        }
+    private ModuleProofs read(Path file) {
+        ProofReader.Read read = ProofReader.read(file, folders);
+        return new ModuleProofs(read.resolved(), read.syntax(), settings, pool, session);
     }
 
     CheckedProof check() {
@@ -102,6 +110,12 @@ final class ProofRun {
         });
         conflicts.forEach(why -> all.add(unchecked(CONSISTENCY, syntax.module().origin(), why)));
         rests.addAll(IgnoredModules.of(root.spec(), rootFile, folders));
+        if (session != null) {
+            List<Walk.Theorem> written = List.copyOf(root.theorems().values());
+            session.end(IntStream.range(0, all.size())
+                    .mapToObj(i -> i < written.size() ? root.withObligations(written.get(i), all.get(i)) : all.get(i))
+                    .map(theorem -> Outlines.of(root.spec(), theorem)).toList());
+        }
         return new CheckedProof(syntax.root(), all, List.copyOf(rests));
     }
 
@@ -125,6 +139,15 @@ final class ProofRun {
         }).orElse(result);
     }
 
+    /** Returns a path to a state that violates an invariant of a theorem; empty if none is found. */
+    private List<String> violation(Walk.Theorem theorem) {
+        ResolvedSpec spec = root.spec();
+        return IntendedInvariants.of(spec, theorem.source().position()).filter(claim -> !settings.diagnosis().isZero())
+                .map(claim -> new FalseInvariant(spec, claim.properties()).search(
+                        new Instances(spec, claim.behaviour(), (constant, value) -> true), rootFile, folders,
+                        settings.diagnosis().dividedBy(2))).orElse(List.of());
+    }
+
     private CheckedTheorem unchecked(String name, Origin place, String why) {
         CheckedLeaf leaf = new CheckedLeaf(name, "", place, Standing.UNCHECKED, List.of(why));
         each.accept(leaf);
@@ -137,10 +160,23 @@ final class ProofRun {
             return known;
         }
         List<CheckedLeaf> leaves = new ArrayList<>();
-        for (Future<CheckedLeaf> leaf : module.start(theorem)) {
-            leaves.add(ModuleProofs.result(leaf));
+        List<String> violation = null;
+        for (Future<CheckedLeaf> future : module.start(theorem)) {
+            CheckedLeaf leaf = ModuleProofs.result(future);
+            if (module.equals(root) && leaf.standing() != Standing.PROVED) {
+                List<String> story = new ArrayList<>(leaf.story());
+                if (violation == null) {
+                    violation = violation(theorem);
+                    story.addAll(violation);
+                }
+                if (!violation.isEmpty()) {
+                    story.remove(Diagnosis.MORE_TIME);
+                }
+                leaf = leaf.withStory(story);
+            }
+            leaves.add(leaf);
             if (module.equals(root)) {
-                each.accept(leaves.get(leaves.size() - 1));
+                each.accept(leaf);
             }
         }
         theorem.leaves().stream().filter(module::isProvedBySorts)
@@ -174,7 +210,7 @@ final class ProofRun {
             return false;
         }
         return inductions.computeIfAbsent(name, key -> file(name).filter(file -> name.endsWith("_proof")
-                && !ProofModules.hasWrittenProofs(SpecificationReader.read(file, folders))).map(this::induction).orElse(false));
+                && !ProofModules.hasWrittenProofs(ProofReader.syntax(file, folders))).map(this::induction).orElse(false));
     }
 
     private boolean induction(Path file) {
@@ -218,7 +254,7 @@ final class ProofRun {
     private Set<String> unproved(Fact.Source source, ModuleProofs user) {
         String name = source.position().module();
         if (!modules.containsKey(name)) {
-            file(name).ifPresent(file -> modules.put(name, read(file, SpecificationReader.read(file, folders))));
+            file(name).ifPresent(file -> modules.put(name, read(file)));
         }
         ModuleProofs home = modules.get(name);
         Walk.Theorem theorem = home == null ? null : home.theorems().get(source.position());

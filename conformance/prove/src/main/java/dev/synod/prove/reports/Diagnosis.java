@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /** Explains why a leaf is not proved: by a confirmed counterexample, or by the facts and definitions with which it would follow. */
 @NullMarked
 public final class Diagnosis {
+    /** The advice for a leaf whose search the time limit has ended. */
+    public static final String MORE_TIME = "Check the step, split it, cite fewer facts, or raise the time limit";
+
     private static final int ROUNDS = 6;
     private static final int WIDTH = 100;
     private static final int LINES = 12;
@@ -67,16 +71,9 @@ public final class Diagnosis {
         return lines;
     }
 
-    /** Returns the report for a leaf that was tried in vain. */
-    public Result explain() {
-        // A counterexample has only one step. A fact of an instance is weakened by assumptions that the proof may take for granted.
-        if (!limit.isZero() && !leaf.isTemporal() && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
-            Deadline.within(limit.dividedBy(2), this::refute, false);
-        }
-        String help = excluded && !limit.isZero() ? help() : "";
-        List<String> lines = new ArrayList<>(List.of((counterexample != null ? "This step does not follow from the facts that it uses"
-                : "No proof was found") + (leaf.what().isEmpty() ? "" : " (" + leaf.what() + ")")));
-        lines.addAll(lines("to show", text(leaf.goal(), Position.NONE)));
+    /** Returns the goal and the usable facts. */
+    public List<String> obligation() {
+        List<String> lines = new ArrayList<>(lines("to show", text(leaf.goal(), Position.NONE)));
         List<String> known = leaf.facts().stream().map(this::text).distinct().toList();
         for (int i = 0; i < known.size(); i++) {
             lines.addAll(lines(i == 0 ? "known" : "", known.get(i)));
@@ -84,6 +81,35 @@ public final class Diagnosis {
         if (known.isEmpty()) {
             lines.add("known     nothing: no fact is cited, and none is usable without citation");
         }
+        return lines;
+    }
+
+    /** Returns a text that changes with anything on which the verdict or the advice depends, but not with positions. */
+    public String signature() {
+        Stream<String> facts = Stream.concat(leaf.allFacts().stream(), uncited())
+                .map(fact -> fact.label() + fact.isAlways() + fact.holdsForAnyNextState() + signature(fact.formula()));
+        return List.of(signature(leaf.goal()), leaf.facts().size(), leaf.reserve().size(), facts.toList(), new TreeSet<>(leaf.pragmas()),
+                leaf.definitions().stream().map(Name::toString).sorted().toList()).toString();
+    }
+
+    private String signature(@Nullable Term term) {
+        return term == null ? "" : leaf.expand(term) + " " + Leaf.expand(term, name -> true) + " " + term.level();
+    }
+
+    /**
+     * Returns the report for a leaf that was tried in vain.
+     *
+     * @param timedOut whether the time limit ended the search
+     */
+    public Result explain(boolean timedOut) {
+        // A counterexample has only one step. A fact of an instance is weakened by assumptions that the proof may take for granted.
+        if (!limit.isZero() && !leaf.isTemporal() && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
+            Deadline.within(limit.dividedBy(2), this::refute, false);
+        }
+        String help = excluded && !limit.isZero() ? help() : "";
+        List<String> lines = new ArrayList<>(List.of((counterexample != null ? "This step does not follow from the facts that it uses"
+                : "No proof was found") + (leaf.what().isEmpty() ? "" : " (" + leaf.what() + ")")));
+        lines.addAll(obligation());
         if (Repairs.formulas(leaf)
                 .anyMatch(formula -> leaf.expand(formula).has(part -> part.op().isSet() && part.hint().equals(Term.AMBIGUOUS)))) {
             lines.add("SUBSET A \\cup B is read as (SUBSET A) \\cup B, and likewise with \\cap and \\. "
@@ -103,17 +129,19 @@ public final class Diagnosis {
         }
         leaf.facts().stream().filter(fact -> fact.formula() == null)
                 .forEach(fact -> lines.add("The solver cannot use " + called(fact) + ", so the step may still be valid"));
-        lines.add(help.isEmpty() ? advice() : help);
+        lines.add(help.isEmpty() ? advice(timedOut) : help);
         return new Result(false, lines);
     }
 
-    private String advice() {
+    private String advice(boolean timedOut) {
+        String general = timedOut ? MORE_TIME
+                : "The solver found nothing more to derive. Check the step, cite a further fact, or give a witness or an intermediate step";
         CommonMistakes mistakes = new CommonMistakes(leaf, repairs, term -> text(term, Position.NONE));
         return Deadline.within(limit.dividedBy(4), mistakes::advice, Optional.<String>empty()).orElseGet(() ->
                 Deadline.within(limit.dividedBy(4), this::isBeyondTemporalLogic, false)
                         ? "It does not follow by propositional temporal logic. Check the step, and prove the facts about states and steps "
                                 + "that it needs in steps of their own"
-                        : "Check the step, split it, cite fewer facts, or raise the time limit");
+                        : general);
     }
 
     /** The tableau is a decision procedure: once it has ended, more time does not change its answer. */

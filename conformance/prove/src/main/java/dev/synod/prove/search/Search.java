@@ -75,6 +75,12 @@ public final class Search {
             return !goal.isProved() && parts != null && (parts.isEmpty() ? attempts.isEmpty() : parts.stream().anyMatch(Task::isExhausted));
         }
 
+        boolean isSaturated() {
+            return !goal.isProved() && parts != null
+                    && (parts.isEmpty() ? all.stream().anyMatch(each -> !attempts.contains(each)) && attempts.stream().allMatch(Attempt::models)
+                            : parts.stream().anyMatch(Task::isSaturated));
+        }
+
         boolean prove(Duration slice) {
             List<Attempt> untried = new ArrayList<>(attempts);
             if (parts == null) {
@@ -158,6 +164,11 @@ public final class Search {
             alternatives.add(new Task(form.with(Stream.concat(ofLemmas.stream(), instances.stream().flatMap(List::stream)).toList()),
                     attempts));
         }
+    }
+
+    /** Returns whether the solver has run out of instances for some part of the goal. Only its search for a model may still go on. */
+    public boolean isSaturated() {
+        return alternatives.stream().allMatch(Task::isSaturated);
     }
 
     /** Searches until it succeeds, has nothing left to try, or the current {@link Deadline} ends it. It can be resumed. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.Prover;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,12 +87,53 @@ class AdviceTest {
             Integers, TLAPS;                     Integers;        add TLAPS to EXTENDS
             <1> QED BY <1>1, <1>2, PTL DEF Spec; ``;              with a QED step
             <2> QED BY <2>1, <2>2, <2>3 DEF Next; ``;             with a QED step
+            """)
+    void aModuleThatDoesNotParseGetsItsRepair(String right, String wrong, String remedy) {
+        assertThatThrownBy(() -> check("Lock", PROOF.replace(right, wrong))).hasMessageContaining(remedy);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
             Idle == free =>;                     Idle == free => free =>; a => (b => c)
             A c \\in Client : ~holds[c];          A free \\in Client : TRUE; rename one of the two called free
             [][Next]_vars;                       []Next;          write [][A]_vars
             """)
-    void aModuleThatDoesNotParseGetsItsRepair(String right, String wrong, String remedy) {
-        assertThatThrownBy(() -> check("Lock", PROOF.replace(right, wrong))).hasMessageContaining(remedy);
+    void automaticInductionNamesTheRepairOfWhatOnlyTlapsReads(String right, String wrong, String remedy) throws IOException {
+        Path module = Files.writeString(folder.resolve("Lock.tla"), PROOF.replace(right, wrong));
+        assertThatThrownBy(() -> new Prover().prove(module, List.of(), each -> { })).hasMessageContaining(remedy);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            THEOREM Spec => []Inv OMITTED
+            THEOREM Spec => []TypeOK <1>1. Init => Inv <1>2. Inv /\\ [Next]_vars => Inv' <1> QED
+            LEMMA Init => Inv OMITTED LEMMA ASSUME Inv, Next PROVE Inv' THEOREM Spec => []TypeOK
+            """)
+    void aFalseInvariantIsShownWithAPath(String theorems) throws IOException {
+        String right = PROOF.substring(0, PROOF.indexOf("THEOREM")) + theorems + "\n====\n";
+        assertThat(String.join("\n", report(check("Lock", right.replace("Take(c) == free /\\", "Take(c) ==")))))
+                .containsSubsequence("Inv is false in a reachable state", "1. Take(", "2. Take(", "there this is false: Mutex");
+        assertThat(report(check("Lock", right))).noneMatch(line -> line.contains("reachable"));
+    }
+
+    @Test
+    void aFalseInvariantIsShownEvenIfItHasNoTranslation() throws IOException {
+        Path module = Files.writeString(folder.resolve("Count.tla"), """
+                ---- MODULE Count ----
+                EXTENDS Naturals
+                VARIABLE n
+                Up == n < 3 /\\ n' = n + 1
+                Invariant == n \\in Nat /\\ ENABLED Up
+                THEOREM n = 0 /\\ [][Up]_n => []Invariant
+                ====
+                """);
+        assertThat(new Prover().prove(module, List.of(), each -> { }).notes()).contains("  3. Up: n = 3");
+    }
+
+    @Test
+    void aSearchThatHasEndedGetsNoAdviceToWait() throws IOException {
+        assertThat(report(check("Sets", "---- MODULE Sets ----\nTHEOREM ASSUME NEW TEMPORAL F PROVE <>F => F OBVIOUS\n====\n")))
+                .anyMatch(line -> line.contains("nothing more to derive")).noneMatch(line -> line.contains("time limit"));
     }
 
     @ParameterizedTest

@@ -1,0 +1,111 @@
+package dev.synod.prove.instance;
+
+import dev.synod.engine.State;
+import dev.synod.engine.value.BoolValue;
+import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.ResolvedSpec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Searches small instances for a path to a state that violates a supposed invariant. No change to a proof can help then. */
+@NullMarked
+public final class FalseInvariant {
+    private static final List<Integer> SIZES = List.of(2, 3, 1);
+    private static final int STATES = 5000;
+
+    private final ResolvedSpec spec;
+    private final List<Expr> predicates;
+
+    /** Prepares the search for a state in which one of some state predicates is false. */
+    public FalseInvariant(ResolvedSpec spec, List<Expr> predicates) {
+        this.spec = spec;
+        this.predicates = predicates;
+    }
+
+    /** Returns the report of a shortest path in the first instance that has one; empty if none is found in time. */
+    public List<String> search(Instances instances, Path module, List<Path> library, Duration limit) {
+        Random random = new Random(Walks.SEED);
+        List<Supplier<List<FiniteInstance>>> sources = new ArrayList<>();
+        SIZES.forEach(size -> sources.add(() -> instances.guess(size, true, random).stream().toList()));
+        sources.add(() -> instances.ofModels(module, library));
+        Set<Map<String, Value>> searched = new HashSet<>();
+        for (Supplier<List<FiniteInstance>> source : sources) {
+            List<Sample> path = Deadline.within(limit.dividedBy(sources.size()), () -> source.get().stream()
+                    .filter(instance -> searched.add(instance.constants())).map(this::path).filter(found -> !found.isEmpty()).findFirst()
+                    .orElse(List.of()), List.of());
+            if (!path.isEmpty()) {
+                return Deadline.unlimited(() -> report(path));
+            }
+        }
+        return List.of();
+    }
+
+    private List<Sample> path(FiniteInstance instance) {
+        Map<Sample, Sample> parents = new LinkedHashMap<>();
+        instance.initialStates().stream().map(state -> new Sample(instance, state)).forEach(first -> parents.put(first, first));
+        Deque<Sample> open = new ArrayDeque<>(parents.keySet());
+        while (!open.isEmpty()) {
+            Deadline.checkNow();
+            Sample at = open.remove();
+            if (violated(predicates, at).isPresent()) {
+                List<Sample> path = new ArrayList<>(List.of(at));
+                while (!path.get(0).equals(parents.get(path.get(0)))) {
+                    path.add(0, Objects.requireNonNull(parents.get(path.get(0))));
+                }
+                return path;
+            } else if (parents.size() < STATES) {
+                at.successors().stream().filter(next -> parents.putIfAbsent(next, at) == null).forEach(open::add);
+            }
+        }
+        return List.of();
+    }
+
+    private static Optional<Expr> violated(List<Expr> formulas, Sample sample) {
+        return formulas.stream().filter(formula -> BoolValue.FALSE.equals(sample.value(formula))).findFirst();
+    }
+
+    private List<String> report(List<Sample> path) {
+        Sample last = path.get(path.size() - 1);
+        Expr wrong = violated(predicates, last).orElseThrow();
+        List<String> lines = new ArrayList<>();
+        lines.add(text(wrong) + " is false in a reachable state, so it is not an invariant (seed " + Walks.SEED + "):");
+        lines.add("  initially " + path.get(0).describe());
+        for (int i = 1; i < path.size(); i++) {
+            State from = path.get(i - 1).state();
+            State to = path.get(i).state();
+            lines.add("  " + i + ". " + last.instance().action(from, to) + ": " + last.instance().engine().variables().stream()
+                    .filter(variable -> !from.get(variable).equals(to.get(variable)))
+                    .map(variable -> variable.name() + " = " + ValueText.brief(to.get(variable))).collect(Collectors.joining(", ")));
+        }
+        if (wrong instanceof Expr.Call call && call.arguments().isEmpty() && call.symbol() instanceof Definition definition
+                && definition.body().is(Builtin.AND)) {
+            violated(Exprs.conjuncts(definition.body()), last).ifPresent(part -> lines.add("  there this is false: " + text(part)));
+        }
+        lines.add("Correct the invariant or the specification; no change to the proof can help");
+        return lines;
+    }
+
+    private String text(Expr formula) {
+        return spec.text(formula.position()).replaceAll("\\s+", " ");
+    }
+}

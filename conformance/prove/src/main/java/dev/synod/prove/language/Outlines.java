@@ -1,0 +1,91 @@
+package dev.synod.prove.language;
+
+import dev.synod.prove.ProofResult;
+import dev.synod.prove.reports.Outline;
+import dev.synod.prove.reports.Outline.Status;
+import dev.synod.spec.Origin;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import dev.synod.tlc.TlaSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Arranges the results of a proof as a tree. */
+@NullMarked
+public final class Outlines {
+    private Outlines() {
+    }
+
+    /** Returns the obligations of an automatic proof, grouped by conjunct or property. */
+    public static List<Outline> of(ProofResult result) {
+        Map<String, List<Outline>> groups = new LinkedHashMap<>();
+        for (ProofResult.Judged each : result.obligations()) {
+            Status status = switch (each.verdict()) {
+                case PROVED -> Status.PROVED;
+                case REFUTED -> Status.WRONG;
+                case UNKNOWN -> Status.OPEN;
+            };
+            groups.computeIfAbsent(each.goal().isEmpty() ? "The specification" : each.goal(), goal -> new ArrayList<>())
+                    .add(new Outline(each.name(), 0, status, each.story().stream().skip(1).toList(), List.of()));
+        }
+        List<Outline> all = new ArrayList<>();
+        groups.forEach((goal, steps) -> all.add(new Outline(goal, 0, worst(steps.stream().map(Outline::status)), List.of(), steps)));
+        if (!result.notes().isEmpty()) {
+            all.add(new Outline("Notes", 0, Status.NONE, result.notes(), List.of()));
+        }
+        return all;
+    }
+
+    /** Returns the outline of a written theorem, whose leaves all have their obligation as their story. */
+    static Outline of(ResolvedSpec spec, CheckedTheorem theorem) {
+        Outline whole = spec.statements().stream().filter(unit -> !(unit.claim() instanceof Step.Assume))
+                .filter(unit -> theorem.leaves().stream().anyMatch(leaf -> contains(unit, leaf))).findFirst()
+                .map(unit -> step(spec, unit, theorem.leaves())).orElseGet(() -> node(theorem.name(), 0, theorem.leaves(), List.of()));
+        if (theorem.upTo().isEmpty()) {
+            return whole;
+        }
+        List<String> details = new ArrayList<>(whole.details());
+        details.add("It relies on unproved statements: " + String.join(", ", new TreeSet<>(theorem.upTo())));
+        return new Outline(whole.text(), whole.line(), worst(Stream.of(whole.status(), Status.CONDITIONAL)), details, whole.steps());
+    }
+
+    private static Outline step(ResolvedSpec spec, Step step, List<CheckedLeaf> leaves) {
+        List<CheckedLeaf> own = new ArrayList<>(leaves);
+        List<Outline> below = new ArrayList<>();
+        Position at = step.position();
+        if (step.proof() instanceof Step.Steps proof) {
+            for (Step inner : proof.steps()) {
+                below.add(step(spec, inner, own.stream().filter(leaf -> contains(inner, leaf)).toList()));
+                own.removeIf(leaf -> contains(inner, leaf));
+            }
+            at = new Position(at.module(), at.line(), at.column(), proof.position().line(), proof.position().column() - 1);
+        }
+        String text = (" ".repeat(Math.max(0, at.column() - 1)) + TlaSource.withoutComments(spec.text(at))).stripTrailing().stripIndent();
+        text = text.lines().filter(line -> !line.isBlank()).collect(Collectors.joining("\n"));
+        return node(text.strip().startsWith("<") ? text : (step.label() + " " + text).strip(), at.line(), own, below);
+    }
+
+    private static Outline node(String text, int line, List<CheckedLeaf> leaves, List<Outline> steps) {
+        Stream<Status> own = leaves.stream().map(leaf -> Status.valueOf(leaf.standing().name()));
+        return new Outline(text, line, worst(Stream.concat(own, steps.stream().map(Outline::status))),
+                leaves.stream().flatMap(leaf -> leaf.story().stream()).toList(), steps);
+    }
+
+    private static boolean contains(Step step, CheckedLeaf leaf) {
+        Origin at = leaf.place();
+        Position start = new Position(at.module(), at.beginLine(), at.beginColumn(), at.beginLine(), at.beginColumn());
+        return step.position().contains(start) || step.proof() != null && step.proof().position().contains(start);
+    }
+
+    private static Status worst(Stream<Status> all) {
+        return all.min(Comparator.naturalOrder()).orElse(Status.NONE);
+    }
+}
