@@ -47,6 +47,8 @@ class TlapsDialectTest {
     void provesWhatIsTrueInTlaps() throws IOException {
         String theorems = """
                 FALSE => TRUE => FALSE OBVIOUS
+                FALSE /\\ TRUE \\/ TRUE OBVIOUS
+                ~(TRUE \\lor TRUE \\land FALSE) OBVIOUS
                 \\A c \\in {c + 1} : c = 1 OBVIOUS
                 \\A c \\in {1}, d \\in {c} : d = 0 OBVIOUS
                 (\\E c : c = 1) /\\ c = 0 OBVIOUS
@@ -74,6 +76,8 @@ class TlapsDialectTest {
     void provesNothingThatIsFalseInTlaps() throws IOException {
         assertThat(proved("""
                 ~(FALSE => TRUE => FALSE) OBVIOUS
+                TRUE \\/ TRUE /\\ FALSE OBVIOUS
+                ~(FALSE /\\ TRUE \\/ TRUE) OBVIOUS
                 \\A c : c = 0 OBVIOUS
                 \\A c \\in {1}, d \\in {c} : d = 1 OBVIOUS
                 \\A c \\in {1} : \\A c \\in {2} : c = 1 OBVIOUS
@@ -105,10 +109,23 @@ class TlapsDialectTest {
             THEOREM \\A c : LET I == INSTANCE Naturals IN TRUE OBVIOUS;        rename the inner c
             THEOREM \\A c : c_2 = c OBVIOUS;                                   Unknown operator
             c == 1 THEOREM c = 0 OBVIOUS;                                     already defined
-            THEOREM TRUE => TRUE => TRUE /\\ TRUE \\/ TRUE OBVIOUS;             add parentheses
+            THEOREM TRUE => TRUE => TRUE <=> TRUE <=> TRUE OBVIOUS;             add parentheses
             """)
     void refusesWhatHasNoSingleMeaning(String units, String message) {
         assertThatThrownBy(() -> check(units, 300)).isInstanceOf(UnusableInputException.class).hasMessageContaining(message);
+    }
+
+    @Test
+    void bulletsKeepTheirMeaning() throws IOException {
+        assertThat(check("""
+                THEOREM \\/ /\\ FALSE
+                           /\\ TRUE \\/ TRUE /\\ TRUE
+                        \\/ TRUE
+                        \\/ FALSE
+                OBVIOUS
+                THEOREM /\\ FALSE
+                        /\\ TRUE \\/ TRUE
+                OBVIOUS""", 1000).theorems()).extracting(CheckedTheorem::isProved).containsExactly(true, false);
     }
 
     @Test
@@ -119,7 +136,7 @@ class TlapsDialectTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"c => c => c", "\\A c : c", "[](v' = v)"})
+    @ValueSource(strings = {"c => c => c", "c /\\ c \\/ c", "\\A c : c", "[](v' = v)"})
     void otherToolsStillRefuseIt(String formula) throws IOException {
         check("THEOREM " + formula + " OMITTED", 300);
         assertThat(SpecificationReader.parses(folder.resolve("M.tla"), List.of())).isFalse();

@@ -4,6 +4,7 @@ import dev.synod.spec.resolved.Position;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,13 +32,16 @@ import tla2sany.st.TreeNode;
 import util.UniqueString;
 
 /**
- * Runs SANY so that it reads three things as tlapm does: a chain of implications, a name that hides another, and an action in a
+ * Runs SANY so that it reads three things as tlapm does: a chain of connectives, a name that hides another, and an action in a
  * temporal formula. The text is not rewritten, so every position is the user's.
  */
 @NullMarked
 final class TlapsDialect {
     private static final String PLACE = "line (\\d+), col (\\d+) to line (\\d+), col (\\d+) of module (\\w+)\\s+";
-    private static final Pattern CHAIN = Pattern.compile("Precedence conflict between ops => in block .* and =>");
+    private static final Pattern CHAIN = Pattern.compile("Precedence conflict between ops (=>|\\\\land|\\\\lor) in block");
+    private static final Set<String> AND = Set.of("/\\", "\\land");
+    private static final Set<String> OR = Set.of("\\/", "\\lor");
+    private static final Set<String> IMPLIES = Set.of("=>");
     private static final Pattern CLASH = Pattern.compile(PLACE
             + "(?:Multiply-defined symbol '|Multiple declarations or definitions for symbol "
             + "|(?:Operator |Function name `)(?=\\w+'? already defined))(\\w+)");
@@ -119,28 +123,42 @@ final class TlapsDialect {
         }
     }
 
-    /** In tlapm an operator without associativity is shifted and not reduced, so a chain nests to the right. */
+    /**
+     * In tlapm an operator without associativity is shifted and not reduced, so implications nest to the right. Conjunctions and
+     * disjunctions nest to the left, which SANY does too while both have one entry in its table of precedences.
+     */
     private void parseChains(SpecObj spec, PrintStream sink) throws ReflectiveOperationException {
         Object implies = Operators.getOperator(UniqueString.uniqueStringOf("=>"));
         Field associativity = implies.getClass().getField("Associativity");
         Object before = associativity.get(implies);
+        Method define = Operators.class.getMethod("addOperator", UniqueString.class, implies.getClass());
+        Object or = Operators.getOperator(UniqueString.uniqueStringOf("\\lor"));
         associativity.set(implies, Operators.class.getField("assocRight").get(null));
         try {
+            for (String symbol : OR) {
+                define.invoke(null, UniqueString.uniqueStringOf(symbol), Operators.getOperator(UniqueString.uniqueStringOf("\\land")));
+            }
             SANY.class.getMethod("frontEndParse", SpecObj.class, PrintStream.class).invoke(null, spec, sink);
         } finally {
             associativity.set(implies, before);
+            for (String symbol : OR) {
+                define.invoke(null, UniqueString.uniqueStringOf(symbol), or);
+            }
         }
     }
 
     private void noteChains(TreeNode node) {
-        if (isImplication(node) && isImplication(node.heirs()[2])) {
+        if (isInfix(node, IMPLIES) && isInfix(node.heirs()[2], IMPLIES)) {
             warnings.put(Nodes.position(node.heirs()[1]), "a => b => c is read as a => (b => c), as in TLAPS. SANY and TLC need parentheses");
+        } else if (isInfix(node, AND) && isInfix(node.heirs()[0], OR) || isInfix(node, OR) && isInfix(node.heirs()[0], AND)) {
+            warnings.put(Nodes.position(node.heirs()[1]), "/\\ and \\/ are applied from left to right, as in TLAPS: a \\/ b /\\ c is "
+                    + "(a \\/ b) /\\ c. SANY and TLC need parentheses or aligned bullets");
         }
         Arrays.stream(node.heirs()).forEach(this::noteChains);
     }
 
-    private static boolean isImplication(TreeNode node) {
-        return node.isKind(SyntaxTreeConstants.N_InfixExpr) && Nodes.tokens(node.heirs()[1]).anyMatch(token -> token.getImage().equals("=>"));
+    private static boolean isInfix(TreeNode node, Set<String> symbols) {
+        return node.isKind(SyntaxTreeConstants.N_InfixExpr) && Nodes.tokens(node.heirs()[1]).map(TreeNode::getImage).anyMatch(symbols::contains);
     }
 
     /**
