@@ -186,7 +186,8 @@ final class ProveCommand implements Callable<Integer> {
      * step that no suggestion forbids.
      */
     private ProofVerdict suggest(Prover prover, Path module, PrintWriter out) {
-        Suggestion found = prover.suggest(module, library);
+        List<String> reasons = new ArrayList<>();
+        Suggestion found = prover.suggest(module, library, reasons::add);
         out.println("  " + found.candidates() + " formulas were tried, and " + found.reached()
                 + " of them hold in the sampled reachable states (seed " + Walks.SEED + ")");
         if (found.conjuncts().isEmpty()) {
@@ -198,6 +199,7 @@ final class ProveCommand implements Callable<Integer> {
             out.println("    " + invariant + " ==");
             found.invariant().forEach(c -> out.print("      /\\ " + c.indent(9).stripLeading()));
         }
+        reasons.forEach(line -> out.println("  " + line));
         found.unchecked().forEach(theorem -> out.println("  Not checked, because only the form Spec => []P is: " + theorem));
         found.open().ifPresent(step -> {
             out.println("  No candidate excludes this counterexample:");

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,6 +47,7 @@ final class Confirmation {
     private final @Nullable Path cache;
     private final Duration limit;
     private @Nullable List<String> open;
+    private BooleanSupplier inTime = () -> true;
 
     /**
      * Prepares the confirmation.
@@ -60,6 +62,12 @@ final class Confirmation {
         this.sizes = sizes;
         this.cache = cache;
         this.limit = limit;
+    }
+
+    /** Leaves the proof unconfirmed as soon as a condition is false after a lemma. */
+    Confirmation asLongAs(BooleanSupplier condition) {
+        inTime = condition;
+        return this;
     }
 
     /** Returns whether an obligation is open only because the search in the sorted encoding has run out of time or instances. */
@@ -163,7 +171,7 @@ final class Confirmation {
     private List<String> open() {
         if (open == null) {
             List<String> failed = new ArrayList<>();
-            boolean proved = proves(typedClaim(), (lemma, holds) -> holds || !failed.add(lemma));
+            boolean proved = proves(typedClaim(), (lemma, holds) -> holds && inTime.getAsBoolean() || !failed.add(lemma));
             open = proved || !failed.isEmpty() ? failed : List.of("the theorems hold");
         }
         return open;

@@ -338,8 +338,17 @@ public final class Prover {
      * @throws dev.synod.tlc.UnusableInputException as above, or if the specification has no translation or no small instance
      */
     public Suggestion suggest(Path module, List<Path> library) {
+        return suggest(module, library, line -> { });
+    }
+
+    /**
+     * Infers conjuncts likewise, and explains a failure.
+     *
+     * @param why receives, line by line, why the result is not proved
+     */
+    public Suggestion suggest(Path module, List<Path> library, Consumer<String> why) {
         try {
-            return new Suggesting(FlatModule.read(module, library, Map.of()), module, library, limit).suggest(invariant, without);
+            return new Suggesting(FlatModule.read(module, library, Map.of()), module, library, limit, why).suggest(invariant, without);
         } catch (UntranslatableException e) {
             throw untranslatable(module, e);
         }

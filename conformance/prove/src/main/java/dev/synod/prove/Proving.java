@@ -12,6 +12,8 @@ import dev.synod.prove.solver.ProofCache;
 import dev.synod.prove.solver.Z3Library;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +51,8 @@ final class Proving implements AutoCloseable {
     /** Whether to look for counterexamples to what is not proved. */
     private final boolean refuting;
     private boolean reaching = true;
+    private int batch = Integer.MAX_VALUE;
+    private Runnable beforeBatch = () -> { };
     private final ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     private final Semaphore room = new Semaphore(Runtime.getRuntime().availableProcessors() * 2);
     private final Digests digests = new Digests();
@@ -81,6 +85,16 @@ final class Proving implements AutoCloseable {
     /** Leaves open whether the first state of a counterexample is reachable, which takes long to find out. */
     Proving withoutReachability() {
         reaching = false;
+        return this;
+    }
+
+    /** Gets to a failure early: begins at the obligation that failed last time, and asks about a few at a time while a budget lasts. */
+    Proving resuming(String obligation, Budget budget) {
+        List<Obligation> order = new ArrayList<>(translation.obligations);
+        Collections.rotate(order, -Math.max(0, order.stream().map(Obligation::name).toList().indexOf(obligation)));
+        translation.obligations = order;
+        batch = Runtime.getRuntime().availableProcessors();
+        beforeBatch = budget::check;
         return this;
     }
 
@@ -130,19 +144,21 @@ final class Proving implements AutoCloseable {
     private boolean settle(Map<Obligation, ProofResult.Judged> judged, int time, int search, boolean last, boolean whole,
             Consumer<ProofResult.Judged> each) {
         Map<Obligation, List<Future<Boolean>>> asked = new LinkedHashMap<>();
-        judged.forEach((obligation, verdict) -> {
-            if (verdict == null) {
-                asked.put(obligation, obligation.tasks().stream().map(t -> ask(t, obligation.likely(t), time, obligation.name())).toList());
-            }
-        });
+        List<Obligation> pending = judged.keySet().stream().filter(obligation -> judged.get(obligation) == null).toList();
         boolean done = true;
-        for (Map.Entry<Obligation, List<Future<Boolean>>> open : asked.entrySet()) {
-            ProofResult.Judged one = judged(open.getKey(), open.getValue(), search);
-            if (one.verdict() == ProofVerdict.UNKNOWN && !last && open.getKey().obstacle() == null) {
+        for (int i = 0; i < pending.size(); i++) {
+            beforeBatch.run();
+            while (asked.size() < pending.size() && asked.size() - i < batch) {
+                Obligation next = pending.get(asked.size());
+                asked.put(next, next.tasks().stream().map(t -> ask(t, next.likely(t), time, next.name())).toList());
+            }
+            Obligation open = pending.get(i);
+            ProofResult.Judged one = judged(open, asked.get(open), search);
+            if (one.verdict() == ProofVerdict.UNKNOWN && !last && open.obstacle() == null) {
                 done = false;
                 continue;
             }
-            judged.put(open.getKey(), one);
+            judged.put(open, one);
             each.accept(one);
             if (!whole && one.verdict() != ProofVerdict.PROVED) {
                 return true;

@@ -10,6 +10,7 @@ import dev.synod.files.TemporaryFiles;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.inference.Inference;
 import dev.synod.prove.inference.Lemma;
+import dev.synod.prove.instance.FalseInvariant;
 import dev.synod.prove.instance.FiniteInstance;
 import dev.synod.prove.instance.Instances;
 import dev.synod.prove.instance.Kinds;
@@ -19,9 +20,13 @@ import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.solver.Z3Library;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
@@ -30,12 +35,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,9 +56,10 @@ import java.util.stream.Stream;
  */
 final class Suggesting {
     private static final String NAME = "SynodSuggestion";
-    private static final int ROUNDS = 20;
-    /** The time for the whole inference, in limits for one formula. */
-    private static final int WHOLE = 10;
+    /** When the search, the minimisation and the confirmation end, in limits for one formula. */
+    private static final int SEARCH = 9;
+    private static final int MINIMISATION = 10;
+    private static final int WHOLE = 11;
 
     /** What is wanted of the prover if it fails, and its time for one formula. */
     private enum Effort {
@@ -64,12 +76,16 @@ final class Suggesting {
     private final Path module;
     private final List<Path> folders = new ArrayList<>();
     private final Duration limit;
+    private final Consumer<String> why;
+    private final Budget budget = new Budget();
+    private String lastFailed = "";
     private List<String> given = List.of();
     private List<String> properties = List.of();
     private List<ProofModule.Theorem> others = List.of();
     private Optional<Counterexample> open = Optional.empty();
 
-    Suggesting(FlatModule specification, Path module, List<Path> library, Duration limit) {
+    Suggesting(FlatModule specification, Path module, List<Path> library, Duration limit, Consumer<String> why) {
+        this.why = why;
         this.specification = specification;
         this.module = module.toAbsolutePath().normalize();
         this.limit = limit;
@@ -95,7 +111,7 @@ final class Suggesting {
         Path folder = null;
         try {
             folder = TemporaryFiles.directory("synod-suggest");
-            return suggest(folder.resolve(NAME + ".tla"));
+            return suggest(folder.resolve(NAME + ".tla"), invariant);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -107,7 +123,7 @@ final class Suggesting {
         return conjuncts.stream().map(ProofModule.Conjunct::name).toList();
     }
 
-    private Suggestion suggest(Path file) {
+    private Suggestion suggest(Path file, String invariant) {
         Induction alone = induction(file, given);
         alone.translate(Z3Library::open, null, true).logic.z3.close();
         properties = names(alone.proof().properties());
@@ -117,7 +133,7 @@ final class Suggesting {
         List<Lemma> stated = IntStream.range(0, formulas.size()).<Lemma>mapToObj(i -> {
             Expr formula = formulas.get(i);
             return new Lemma.Stated(i < given.size() ? given.get(i) : properties.get(i - given.size()),
-                    sample -> BoolValue.TRUE.equals(sample.value(formula)));
+                    sample -> BoolValue.TRUE.equals(sample.instance().estimate(formula, top -> top, sample.state())));
         }).toList();
         Optional<Expr> behaviour = SafetyClaim.of(spec).stream().map(SafetyClaim::behaviour).findFirst();
         behaviour.ifPresent(formulas::add);
@@ -130,20 +146,35 @@ final class Suggesting {
                     "a small instance whose states can be enumerated",
                             "put a TLC model beside it: X.cfg, or MCX.tla and MCX.cfg, for a module X");
         }
-        Inference inference = Deadline.within(limit.multipliedBy(WHOLE), () -> new Inference(formulas, reached,
+        List<Expr> violated = formulas.subList(0, stated.size()).stream()
+                .filter(formula -> reached.stream().anyMatch(sample -> BoolValue.FALSE.equals(sample.value(formula)))).toList();
+        if (!violated.isEmpty()) {
+            List<String> path = new FalseInvariant(spec, violated)
+                    .search(new Instances(spec, behaviour.orElseThrow(), Kinds.admissible(alone)), module, folders, limit);
+            (path.isEmpty() ? List.of(stated.get(formulas.indexOf(violated.get(0))).text() + " is false in a sampled state") : path)
+                    .forEach(why);
+        }
+        List<Definition> helpers = spec.names().values().stream().filter(Definition.class::isInstance).map(Definition.class::cast)
+                .filter(each -> each.arity() > 0 && each.level() == Level.STATE && !uses(each.body(), invariant)).toList();
+        Inference inference = budget.until(limit.multipliedBy(SEARCH), () -> new Inference(formulas, helpers, reached,
                 stated.subList(0, given.size()), stated.subList(given.size(), stated.size()), limit.multipliedBy(2)), null);
         if (inference == null) {
+            why.accept("The time ran out while the candidates were evaluated" + (violated.isEmpty() ? ". Raise --within" : ""));
             return new Suggestion(List.of(), 0, 0, given, Optional.empty());
         }
-        boolean proved = Deadline.within(limit.multipliedBy(WHOLE), () -> converge(inference, spec, file), false)
-                // As after any proof, the properties are tested on reachable states.
-                && formulas.subList(given.size(), stated.size()).stream()
-                        .noneMatch(property -> reached.stream().anyMatch(sample -> BoolValue.FALSE.equals(sample.value(property))));
+        IntStream.range(given.size(), stated.size()).filter(i -> uses(formulas.get(i), invariant)).mapToObj(stated::get)
+                .forEach(inference::reject);
+        Optional<String> failure = budget.until(limit.multipliedBy(SEARCH), () -> converge(inference, spec, file),
+                Optional.of("The time ran out before the invariant was proved. Add the conjuncts that you know, or raise --within"));
+        failure.filter(reason -> violated.isEmpty()).ifPresent(why);
+        boolean proved = failure.isEmpty() && violated.isEmpty();
         if (proved) {
-            Deadline.within(limit.multipliedBy(2), () -> {
+            budget.until(Collections.min(List.of(limit.multipliedBy(MINIMISATION), budget.spent().plus(limit.multipliedBy(2)))), () -> {
                 inference.minimise(() -> failed(file, conjuncts(inference), Effort.GLANCE).isEmpty());
                 return true;
             }, false);
+        } else {
+            rejectUnparsable(inference, file);
         }
         List<String> all = conjuncts(inference);
         proved = proved && isConfirmed(file, all);
@@ -159,29 +190,77 @@ final class Suggesting {
                 .flatMap(texts -> texts).toList();
     }
 
-    /** Alternates between inference and proof, and returns whether the invariant is proved. */
-    private boolean converge(Inference inference, ResolvedSpec spec, Path file) {
-        long end = System.nanoTime() + limit.multipliedBy(WHOLE).toNanos();
-        for (int round = 0; round < ROUNDS && (round == 0 || System.nanoTime() < end); round++) {
-            inference.strengthen();
+    /** A formula that uses the invariant cannot be a part of its definition. */
+    private static boolean uses(Expr formula, String invariant) {
+        Set<Definition> used = new HashSet<>();
+        Exprs.reach(formula, used, part -> { });
+        return used.stream().anyMatch(definition -> definition.name().equals(invariant));
+    }
+
+    private static Stream<Lemma> chosen(Inference inference) {
+        return Stream.concat(inference.chosenTypes().stream(), inference.chosenLemmas().stream());
+    }
+
+    /** Rejects the lemmas that need a name which the module does not have, such as an operator of a LOCAL INSTANCE. */
+    private void rejectUnparsable(Inference inference, Path file) {
+        if (!parses(file, conjuncts(inference))) {
+            chosen(inference).filter(lemma -> !parses(file, List.of(lemma.text()))).forEach(inference::reject);
+        }
+    }
+
+    private boolean parses(Path file, List<String> conjuncts) {
+        write(file, conjuncts);
+        return SpecificationReader.parses(file, folders);
+    }
+
+    /** Alternates between inference and proof. Returns why it has failed; empty if the invariant is proved. */
+    private Optional<String> converge(Inference inference, ResolvedSpec spec, Path file) {
+        while (true) {
+            budget.check();
+            budget.run(inference::strengthen);
+            rejectUnparsable(inference, file);
             List<String> texts = conjuncts(inference);
             Optional<ProofResult.Judged> failed = failed(file, texts, Effort.COUNTEREXAMPLE)
                     .flatMap(first -> first.verdict() == ProofVerdict.REFUTED ? Optional.of(first) : failed(file, texts, Effort.PROOF));
             if (failed.isEmpty()) {
-                return true;
+                return Optional.empty();
             }
             open = failed.get().against().filter(step -> failed.get().verdict() == ProofVerdict.REFUTED);
-            Optional<Lemma> culprit = Stream.concat(inference.chosenTypes().stream(), inference.chosenLemmas().stream())
+            Optional<Lemma> culprit = chosen(inference).filter(lemma -> !properties.contains(lemma.text()))
                     .filter(lemma -> name(texts, texts.indexOf(lemma.text())).equals(failed.get().goal())).findFirst();
-            boolean changed = open.isPresent() ? inference.exclude(List.of(failure(open.get(), spec)))
-                    : culprit.filter(inference::discard).isPresent() || !hasTypes() && inference.chooseTypes();
+            boolean changed = open.isPresent()
+                    ? inference.exclude(failure(open.get(), spec), unread(failed.get().goal(), spec)) || inference.widen()
+                    : adapt(inference, failed.get().reason(), culprit);
             if (!changed) {
                 open = open.map(step -> failed(file, texts, Effort.EXPLANATION).flatMap(ProofResult.Judged::against).orElse(step));
-                return false;
+                return Optional.of(open.isPresent() ? "The proof needs a conjunct that is not among the candidates. Add one that excludes "
+                        + "the counterexample, and run --suggest again"
+                        : "This is neither proved nor refuted: " + named(failed.get().name(), texts) + ". " + failed.get().reason());
             }
             open = Optional.empty();
         }
-        return false;
+    }
+
+    /** Returns the variables that a conjunct does not read; none if it has no name in the module. */
+    private static Set<String> unread(String conjunct, ResolvedSpec spec) {
+        return spec.definition(conjunct).map(definition -> Exprs.declared(definition.body())).stream()
+                .flatMap(read -> spec.variables().stream().filter(variable -> !read.contains(variable))).map(Symbol::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Replaces the names of the temporary module by the conjuncts. */
+    private static String named(String message, List<String> conjuncts) {
+        return Pattern.compile(NAME + "(\\d+)").matcher(message)
+                .replaceAll(name -> Matcher.quoteReplacement(conjuncts.get(Integer.parseInt(name.group(1)))));
+    }
+
+    /** Reacts to an obligation that is open without a counterexample, and returns whether another round may succeed. */
+    private boolean adapt(Inference inference, String reason, Optional<Lemma> culprit) {
+        if (reason.contains("cardinality of an infinite set") && inference.chooseFiniteness()) {
+            return true;
+        }
+        return !hasTypes() && inference.chooseTypes() || culprit.filter(inference::reject).isPresent()
+                || !reason.startsWith(Proving.NO_PROOF) && inference.requireDefinedness();
     }
 
     private boolean hasTypes() {
@@ -196,8 +275,11 @@ final class Suggesting {
             Induction induction = induction(file, conjuncts);
             try (Proving proof = new Proving(induction.specification(), file, folders, induction, file.resolveSibling("proofs"),
                     milliseconds, effort != Effort.GLANCE)) {
-                return (effort == Effort.EXPLANATION ? proof : proof.withoutReachability()).prove(false, each -> { }).obligations().stream()
+                Optional<ProofResult.Judged> first = (effort == Effort.EXPLANATION ? proof : proof.withoutReachability())
+                        .resuming(lastFailed, budget).prove(false, each -> { }).obligations().stream()
                         .filter(each -> each.verdict() != ProofVerdict.PROVED).findFirst();
+                first.ifPresent(each -> lastFailed = each.name());
+                return first;
             }
         });
     }
@@ -207,7 +289,9 @@ final class Suggesting {
         Induction induction = induction(file, conjuncts);
         induction.translate(Z3Library::open, null, true).logic.z3.close();
         ProofResult proved = new ProofResult(NAME, List.of(), List.of("the solver"), List.of());
-        return new Confirmation(induction, NAME, Map.of(), null, limit).attempted(proved, module, folders, each -> { })
+        return new Confirmation(induction, NAME, Map.of(), null, limit.dividedBy(3))
+                .asLongAs(() -> budget.spent().compareTo(limit.multipliedBy(WHOLE)) < 0)
+                .attempted(proved, module, folders, doubt -> why.accept(named(doubt.reason(), conjuncts)))
                 .verdict() == ProofVerdict.PROVED;
     }
 

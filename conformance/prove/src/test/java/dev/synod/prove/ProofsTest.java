@@ -218,7 +218,7 @@ class ProofsTest {
     @Tag("deep")
     @Test
     void findsTheEighthInvariantOfTheSynod() {
-        Suggestion suggestion = new Prover().within(Duration.ofSeconds(8)).without(Set.of("QuorumsPromised"))
+        Suggestion suggestion = new Prover().without(Set.of("QuorumsPromised"))
                 .suggest(SPECS.resolve("paxos/synod/Synod_proof.tla"), List.of());
 
         assertThat(suggestion.conjuncts()).anyMatch(text -> text.contains(".qrm") && text.contains(".bal <= nextBal["));

@@ -3,11 +3,13 @@ package dev.synod.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -63,10 +65,101 @@ class SuggestionTest {
     @Test
     @Tag("sweep")
     void reportsAPropertyThatIsFalse() throws IOException {
-        Suggestion found = suggest(election("TRUE", ""));
+        List<String> why = new ArrayList<>();
+        Suggestion found = new Prover().within(Duration.ofSeconds(3)).suggest(election("TRUE", ""), List.of(), why::add);
 
         assertThat(found.proved()).isFalse();
         assertThat(found.open().orElseThrow().reached()).contains("OneChair is false in a reachable state");
+        assertThat(why).anyMatch(line -> line.contains(". Win(")).noneMatch(line -> line.contains("--within"));
+    }
+
+    private Path module(String name, String units) throws IOException {
+        return Files.writeString(folder.resolve(name + ".tla"), "---- MODULE " + name + " ----\n" + units + "\n====\n");
+    }
+
+    private List<String> inferred(String units) throws IOException {
+        List<String> why = new ArrayList<>();
+        Suggestion found = new Prover().suggest(module("M", units + "THEOREM Spec => []Safe"), List.of(), why::add);
+        assertThat(found.proved()).as("%s %s", found, why).isTrue();
+        return found.conjuncts();
+    }
+
+    @Test
+    @Tag("sweep")
+    void looksIntoASequence() throws IOException {
+        assertThat(inferred("""
+                EXTENDS Naturals, Sequences
+                CONSTANT Client
+                VARIABLES paid, queue, served
+                Pay(c) == paid' = paid \\cup {c} /\\ queue' = Append(queue, [from |-> c]) /\\ UNCHANGED served
+                Serve == queue # <<>> /\\ served' = served \\cup {Head(queue).from} /\\ queue' = Tail(queue) /\\ UNCHANGED paid
+                Spec == paid = {} /\\ queue = <<>> /\\ served = {} /\\ [][Serve \\/ \\E c \\in Client : Pay(c)]_<<paid, queue, served>>
+                Safe == served \\subseteq paid
+                """)).anyMatch(text -> text.contains("DOMAIN queue"));
+    }
+
+    @Test
+    @Tag("deep")
+    void looksIntoABag() throws IOException {
+        assertThat(inferred("""
+                EXTENDS Naturals, Bags
+                CONSTANT Client
+                VARIABLES paid, net, served
+                Pay(c) == paid' = paid \\cup {c} /\\ net' = net (+) SetToBag({c}) /\\ UNCHANGED served
+                Serve(c) == BagIn(c, net) /\\ served' = served \\cup {c} /\\ net' = net (-) SetToBag({c}) /\\ UNCHANGED paid
+                Spec == paid = {} /\\ net = EmptyBag /\\ served = {} /\\ [][\\E c \\in Client : Pay(c) \\/ Serve(c)]_<<paid, net, served>>
+                Safe == served \\subseteq paid
+                """)).anyMatch(text -> text.contains("DOMAIN net"));
+    }
+
+    @Test
+    @Tag("sweep")
+    void findsALongClauseAboutOrder() throws IOException {
+        assertThat(inferred("""
+                EXTENDS Naturals
+                CONSTANT N
+                ASSUME N \\in Nat /\\ N > 0
+                VARIABLES at, dirty, spilt, blown
+                Room == 1..N
+                Init == at = 1 /\\ dirty \\in [Room -> BOOLEAN] /\\ spilt = FALSE /\\ blown = FALSE
+                Sweep == at < N /\\ at' = at + 1 /\\ dirty' = [dirty EXCEPT ![at] = FALSE] /\\ UNCHANGED <<spilt, blown>>
+                Soil(r) == dirty' = [dirty EXCEPT ![r] = TRUE] /\\ spilt' \\in BOOLEAN /\\ blown' = ~spilt' /\\ UNCHANGED at
+                Spec == Init /\\ [][Sweep \\/ \\E r \\in Room : Soil(r)]_<<at, dirty, spilt, blown>>
+                Safe == \\A r \\in Room : at = N /\\ dirty[r] => r = N \\/ spilt \\/ blown
+                """)).anyMatch(text -> text.contains("at <= ") && text.contains("spilt") && text.contains("blown"));
+    }
+
+    @Test
+    @Tag("sweep")
+    void groupsTheLabelsOfAProgram() throws IOException {
+        assertThat(inferred("""
+                CONSTANT Process
+                VARIABLES pc, turn
+                Go(p, a, b) == pc[p] = a /\\ pc' = [pc EXCEPT ![p] = b]
+                Step(p) == \\/ (Go(p, "a", "b") \\/ (turn = p /\\ Go(p, "b", "c")) \\/ Go(p, "c", "d") \\/ Go(p, "d", "e")) /\\ UNCHANGED turn
+                           \\/ Go(p, "e", "a") /\\ turn' \\in Process
+                Spec == pc = [p \\in Process |-> "a"] /\\ turn \\in Process /\\ [][\\E p \\in Process : Step(p)]_<<pc, turn>>
+                Safe == \\A p, q \\in Process : pc[p] = "e" /\\ pc[q] = "e" => p = q
+                """)).anyMatch(text -> text.contains("\\in {\"c\", \"d\", \"e\"}"));
+    }
+
+    @Test
+    @Tag("sweep")
+    void usesNoOperatorThatTheModuleLacks() throws IOException {
+        module("Chase", """
+                LOCAL INSTANCE Naturals
+                VARIABLES a, b
+                Spec == a = 0 /\\ b = 0 /\\ [][(a' = a + 1 /\\ b' = b) \\/ (a # b /\\ b' = b + 1 /\\ a' = a)]_<<a, b>>
+                Safe == b # a + 5
+                """);
+        List<String> why = new ArrayList<>();
+        Suggestion found = new Prover().within(Duration.ofSeconds(2))
+                .suggest(module("M", "EXTENDS Chase\nTHEOREM Spec => []Safe"), List.of(), why::add);
+
+        assertThat(found.proved()).isFalse();
+        assertThat(why).isNotEmpty();
+        assertThat(SpecificationReader.parses(module("M", "EXTENDS Chase\nInvariant ==\n  /\\ " + String.join("\n  /\\ ", found.invariant())),
+                List.of())).isTrue();
     }
 
     @Test

@@ -36,6 +36,11 @@ final class Clause implements Lemma {
         return cube;
     }
 
+    /** Returns the number of its variables, and one more for each literal with a quantifier. */
+    int width() {
+        return Long.bitCount(used) + (int) Arrays.stream(cube).filter(literal -> condition(literal).isExistential()).count();
+    }
+
     /** Returns how hard it is to read. */
     int cost() {
         int cost = Long.bitCount(used);

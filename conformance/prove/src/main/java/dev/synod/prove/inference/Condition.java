@@ -46,6 +46,26 @@ record Condition(Term term, String negated) {
         return new Condition(new Term(text, all.variables(), 1, all.code()), "~(" + text + ")");
     }
 
+    /** Returns the conjunction with a formula that need be defined only where this one is true. */
+    Condition andThen(Condition next) {
+        Term second = next.term();
+        return of(new Term("(" + term.text() + " /\\ " + second.text() + ")", term.variables() | second.variables(),
+                Math.max(term.cost(), second.cost()), (sample, bound) -> {
+                    Value first = term.code().value(sample, bound);
+                    return BoolValue.TRUE.equals(first) ? second.code().value(sample, bound) : first;
+                }));
+    }
+
+    Condition not() {
+        return new Condition(Term.of(negated, 0, List.of(term), values -> BoolValue.of(BoolValue.FALSE.equals(values[0]))), term.text());
+    }
+
+    /** Returns that this formula holds for some element of a set that has no universal variables. It is useful as a premise too. */
+    Condition forSome(Variable variable, Term set) {
+        Term some = quantified("\\E " + variable.name() + " \\in " + set.text() + " : ", variable, set, BoolValue.TRUE).term();
+        return of(new Term("(" + some.text() + ")", some.variables(), some.cost(), some.code()));
+    }
+
     /** Returns this formula with an existential quantifier. */
     Condition exists(Variable variable) {
         String guard = variable.guard().map(text -> text + " /\\ ").collect(Collectors.joining());
@@ -60,7 +80,7 @@ record Condition(Term term, String negated) {
     private Condition quantified(String prefix, Variable variable, Term set, Value decisive) {
         long free = term.variables() & ~(1L << variable.index()) | set.variables();
         return of(new Term(prefix + term.text(), free, term.cost() + 1, (sample, bound) -> {
-            boolean found = set.code().value(sample, bound) instanceof SetValue all && all.anyMatch(element -> {
+            boolean found = set.elements(sample, bound).anyMatch(element -> {
                 bound[variable.index()] = element;
                 return decisive.equals(term.code().value(sample, bound));
             });

@@ -5,15 +5,21 @@ import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
+import dev.synod.prove.instance.FiniteInstance;
 import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /** Walks at random through the states that satisfy an invariant, by copying parts of reachable states into them. */
@@ -22,16 +28,24 @@ final class Mutation {
     private static final int ATTEMPTS_PER_STATE = 20;
     private static final int LONGEST_WALK = 24;
     private static final int MOST_CHANGES = 3;
+    private static final int LOCAL_ONE_IN = 3;
     private static final int WHOLE_ONE_IN = 6;
 
     private final List<List<Sample>> reached;
     private final Random random;
+    private final Map<FiniteInstance, Map<Value, List<List<Value>>>> localStates = new HashMap<>();
 
     /** Takes reachable states of some instances. */
     Mutation(List<Sample> samples, Random random) {
         this.reached = List.copyOf(samples.stream()
                 .collect(Collectors.groupingBy(Sample::instance, LinkedHashMap::new, Collectors.toList())).values());
         this.random = random;
+    }
+
+    /** Returns a walk in the same instances, with more states to copy from. */
+    Mutation with(List<Sample> samples) {
+        Set<FiniteInstance> instances = reached.stream().map(some -> some.get(0).instance()).collect(Collectors.toSet());
+        return new Mutation(samples.stream().filter(sample -> instances.contains(sample.instance())).toList(), random);
     }
 
     /**
@@ -67,11 +81,47 @@ final class Mutation {
 
     private Sample changed(Sample sample, List<Sample> donors) {
         Value[] values = sample.state().toArray();
+        Map<Value, List<List<Value>>> locals = localStates.computeIfAbsent(sample.instance(), instance -> localStates(donors));
+        if (!locals.isEmpty() && random.nextInt(LOCAL_ONE_IN) == 0) {
+            Value process = any(List.copyOf(locals.keySet()));
+            List<Value> local = any(Objects.requireNonNull(locals.get(process)));
+            for (int i = 0; i < values.length; i++) {
+                if (keys(values[i]).contains(process) && keys(local.get(i)).contains(process)) {
+                    values[i] = ((FunctionValue) values[i]).with(process, ((FunctionValue) local.get(i)).apply(process));
+                }
+            }
+            return new Sample(sample.instance(), new State(values));
+        }
         for (int changes = 1 + random.nextInt(MOST_CHANGES); changes > 0 && values.length > 0; changes--) {
             int variable = random.nextInt(values.length);
             values[variable] = changed(values[variable], any(donors).state().toArray()[variable]);
         }
         return new Sample(sample.instance(), new State(values));
+    }
+
+    /**
+     * Returns, for each key of the variables that are functions, one state for each combination of their values at that key. Copying
+     * such a local state keeps a process consistent, and makes a rare label of its program as likely as a common one.
+     */
+    private static Map<Value, List<List<Value>>> localStates(List<Sample> samples) {
+        Map<Value, List<List<Value>>> found = new LinkedHashMap<>();
+        Set<List<Value>> seen = new HashSet<>();
+        for (Sample sample : samples) {
+            List<Value> state = List.of(sample.state().toArray());
+            Map<Value, List<Value>> locals = new LinkedHashMap<>();
+            for (Value value : state) {
+                keys(value).forEach(key -> locals.computeIfAbsent(key, first -> new ArrayList<>(List.of(key)))
+                        .add(((FunctionValue) value).apply(key)));
+            }
+            locals.values().stream().filter(seen::add)
+                    .forEach(local -> found.computeIfAbsent(local.get(0), key -> new ArrayList<>()).add(state));
+        }
+        return found;
+    }
+
+    private static List<Value> keys(Value value) {
+        ArraySet keys = value instanceof FunctionValue function && function.domain().isEnumerable() ? function.keys() : ArraySet.EMPTY;
+        return IntStream.range(0, keys.size()).mapToObj(keys::get).toList();
     }
 
     private Value changed(Value value, Value donor) {

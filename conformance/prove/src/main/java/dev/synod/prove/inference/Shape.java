@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -50,6 +51,12 @@ final class Shape {
     @Nullable Shape element;
     @Nullable Shape key;
     @Nullable Shape range;
+    /** The items of a sequence, or the keys of a function whose domain varies, such as a bag. */
+    @Nullable Shape item;
+    /** The elements, if only some of the values are sets. */
+    @Nullable Shape optional;
+    /** The distinct values that are neither named nor such sets. */
+    final List<Seen> plain;
 
     /** A value, with a state of the instance in which it occurs. */
     record Seen(Sample instance, Value value) {
@@ -72,7 +79,13 @@ final class Shape {
         List<Seen> rest = new ArrayList<>(new LinkedHashSet<>(seen));
         named.stream().filter(name -> rest.removeIf(each -> each.value().equals(name.code().value(each.instance(), new Value[0]))))
                 .forEach(literals::add);
-        boolean mixed = !literals.isEmpty();
+        List<Seen> sets = rest.stream().filter(each -> each.value() instanceof SetValue set && set.isEnumerable()).toList();
+        if (!sets.isEmpty() && (sets.size() < rest.size() || !literals.isEmpty())) {
+            optional = new Shape(parts(sets, value -> elements(((SetValue) value).explicit())), known, named);
+            rest.removeAll(Set.copyOf(sets));
+        }
+        plain = rest;
+        boolean mixed = !literals.isEmpty() || optional != null;
         known.stream().filter(sort -> isOf(sort, rest)).forEach(sorts::add);
         List<Value> distinct = rest.stream().map(Seen::value).distinct().toList();
         truth = !mixed && all(rest, BoolValue.class::isInstance);
@@ -97,6 +110,7 @@ final class Shape {
         long domains = seen.stream().map(each -> function(each.value()).keys()).distinct().count();
         if (!onSort && all(seen, TupleValue.class::isInstance)) {
             sequence = domains > 1;
+            item = sequence ? inner.apply(value -> Stream.of(function(value).values())) : null;
             IntStream.range(0, sequence ? 0 : function(seen.get(0).value()).keys().size())
                     .forEach(i -> components.add(inner.apply(value -> Stream.of(function(value).values()[i]))));
         } else if (!onSort && all(seen, value -> ValueText.isRecord(function(value).keys()))) {
@@ -105,6 +119,8 @@ final class Shape {
                 == seen.stream().map(Seen::instance).distinct().count()) {
             key = inner.apply(value -> elements(function(value).keys()));
             range = inner.apply(value -> Stream.of(function(value).values()));
+        } else {
+            item = inner.apply(value -> elements(function(value).keys()));
         }
     }
 
@@ -160,10 +176,15 @@ final class Shape {
         } else if (covered) {
             Stream<Term> listed = literals.isEmpty() ? Stream.of()
                     : Stream.of(Term.of("{" + Term.joined(literals, ", ") + "}", 0, literals, ArraySet::of));
-            return Optional.of(union(Stream.concat(sorts.stream().map(Sort::set), listed).toList()));
-        } else if (number || sequence) {
+            List<Term> sets = new ArrayList<>(Stream.concat(sorts.stream().map(Sort::set), listed).toList());
+            subsets(spec).ifPresent(sets::add);
+            return optional != null && subsets(spec).isEmpty() ? Optional.empty() : Optional.of(union(sets));
+        } else if (sequence && item != null) {
+            return item.type(spec)
+                    .map(set -> Term.of("Seq(" + set.text() + ")", 0, List.of(set), sets -> Sets.sequences((SetValue) sets[0])));
+        } else if (number) {
             String name = negative ? "Int" : "Nat";
-            return spec.definition(name).filter(set -> number).map(set -> Term.constant(name, Exprs.name(set)));
+            return spec.definition(name).map(set -> Term.constant(name, Exprs.name(set)));
         } else if (inSet != null) {
             return inSet.type(spec).map(set -> Term.of("SUBSET " + set.text(), 0, List.of(set), sets -> Sets.subsets((SetValue) sets[0])));
         } else if (key != null && range != null) {
@@ -177,6 +198,12 @@ final class Shape {
         List<Term> kinds = variants.stream().flatMap(variant -> types(variant.fields(), spec)
                 .map(sets -> product(Term.fields(variant.names(), " : ", sets), variant.names(), sets)).stream()).toList();
         return kinds.isEmpty() || kinds.size() < variants.size() ? Optional.empty() : Optional.of(union(kinds));
+    }
+
+    /** Returns the type of the values that are sets, if others are not. */
+    Optional<Term> subsets(ResolvedSpec spec) {
+        return Optional.ofNullable(optional).flatMap(shape -> shape.type(spec))
+                .map(set -> Term.of("(SUBSET " + set.text() + ")", 0, List.of(set), sets -> Sets.subsets((SetValue) sets[0])));
     }
 
     private static Optional<List<Term>> types(List<Shape> shapes, ResolvedSpec spec) {

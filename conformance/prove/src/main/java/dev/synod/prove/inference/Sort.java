@@ -38,7 +38,7 @@ record Sort(Term set, String guard) {
         formulas.forEach(formula -> Exprs.reach(formula, entered, part -> {
             if (part instanceof Expr.Bind bind) {
                 bind.ranges().stream().map(Expr.Range::set).filter(Objects::nonNull).filter(set -> isNameable(spec, set)
-                        && (bind.binder() == Binder.FUNCTION || !Exprs.declared(set).isEmpty())).forEach(sets::add);
+                        && (bind.binder() == Binder.FUNCTION || !Exprs.declared(set).isEmpty() || isCounter(set))).forEach(sets::add);
             } else if (part.is(Builtin.IN) && part.parts().get(1) instanceof Expr.Call set && isNameable(spec, set)
                     && set.arguments().isEmpty() && !Exprs.declared(set).isEmpty()) {
                 sets.add(set);
@@ -50,12 +50,19 @@ record Sort(Term set, String guard) {
         for (Expr set : sets) {
             Term term = Term.constant(set instanceof Expr.Call call && call.arguments().isEmpty() ? call.symbol().name()
                     : "(" + spec.text(set.position()).replaceAll("\\s+", " ") + ")", set);
-            if (instances.stream().allMatch(each -> each.instance().constant(set) instanceof SetValue value && value.bound() <= LARGEST
-                    && value.allMatch(element -> !(element instanceof FunctionValue)))) {
+            if (isCounter(set) || instances.stream().allMatch(each -> each.instance().constant(set) instanceof SetValue value
+                    && value.bound() <= LARGEST && value.allMatch(element -> !(element instanceof FunctionValue)))) {
                 distinct.putIfAbsent(instances.stream().map(term::elements).toList(), new Sort(term, ""));
             }
         }
         return List.copyOf(distinct.values());
+    }
+
+    /** Returns whether a set is Nat under a name that gives the numbers a role, such as ballots or rounds. */
+    private static boolean isCounter(Expr set) {
+        return set instanceof Expr.Call call && call.arguments().isEmpty() && call.symbol() instanceof Definition name
+                && name.body() instanceof Expr.Call body && body.symbol() instanceof Definition numbers && numbers.source().builtIn()
+                && numbers.source().name().equals("Nat");
     }
 
     /** Returns whether a set is constant and means the same if its text is written in the root module. */

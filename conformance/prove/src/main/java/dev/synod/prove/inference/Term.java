@@ -2,8 +2,11 @@ package dev.synod.prove.inference;
 
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atom;
+import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.prove.instance.Sample;
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record Term(String text, long variables, int cost, Code code) {
+    private static final ArraySet SMALL_NUMBERS = Sets.interval(IntValue.of(0), IntValue.of(3)).explicit();
+
     /** Evaluates a term. */
     @FunctionalInterface
     interface Code {
@@ -57,7 +62,11 @@ record Term(String text, long variables, int cost, Code code) {
                 }
                 values[i] = value;
             }
-            return function.apply(values);
+            try {
+                return function.apply(values);
+            } catch (EvalException e) {
+                return null;
+            }
         });
     }
 
@@ -82,8 +91,25 @@ record Term(String text, long variables, int cost, Code code) {
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 
-    /** Returns the elements of this set; none if it is undefined. */
+    /** Returns this term with a higher cost. */
+    Term dearer(int more) {
+        return new Term(text, variables, cost + more, code);
+    }
+
+    /** Returns the elements of this closed set. */
     ArraySet elements(Sample sample) {
-        return code.value(sample, new Value[0]) instanceof SetValue set && set.isEnumerable() ? set.explicit() : ArraySet.EMPTY;
+        return elements(sample, new Value[0]);
+    }
+
+    /** Returns the elements of this set: none if it is undefined, and the small numbers in it if it is infinite. */
+    ArraySet elements(Sample sample, Value[] bound) {
+        try {
+            if (code.value(sample, bound) instanceof SetValue set) {
+                return set.isEnumerable() ? set.explicit() : SMALL_NUMBERS.filter(set::contains);
+            }
+        } catch (EvalException e) {
+            // Its elements are not numbers.
+        }
+        return ArraySet.EMPTY;
     }
 }

@@ -6,9 +6,11 @@ import dev.synod.engine.value.Value;
 import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -117,15 +119,47 @@ final class TruthTable {
         return (literals[literal][row / Long.SIZE] >> row & 1) != 0;
     }
 
-    /** Returns the states, of the first 64, in which one to three literals are true together, as bits. */
+    /** Returns the states, of the first 64, in which some literals are true together, as bits. */
     long states(int[] cube) {
-        long[] first = literals[cube[0]];
         long found = 0;
-        for (int state = 0; state * words < first.length; state++) {
-            if (row(first, literals[cube[cube.length / 2]], literals[cube[cube.length - 1]], state * words, (state + 1) * words) >= 0) {
-                found |= 1L << state;
+        for (int word = 0; word < literals[cube[0]].length; word++) {
+            if (together(cube, word) != 0) {
+                found |= 1L << word / words;
             }
         }
         return found;
+    }
+
+    private long together(int[] cube, int word) {
+        long common = -1L;
+        for (int i = 0; i < cube.length && common != 0; i++) {
+            common &= literals[cube[i]][word];
+        }
+        return common;
+    }
+
+    /**
+     * Finds a row that satisfies a cube and a maximal set of some other literals, preferring the earlier ones.
+     *
+     * @return the others that are not true there; empty if no row satisfies the cube
+     */
+    Optional<BitSet> nearestDifference(int[] cube, int[] others) {
+        int[] live = IntStream.range(0, literals[0].length).filter(word -> together(cube, word) != 0).toArray();
+        long[] masks = Arrays.stream(live).mapToLong(word -> together(cube, word)).toArray();
+        int count = live.length;
+        BitSet difference = new BitSet();
+        for (int literal : others) {
+            int kept = 0;
+            for (int i = 0; i < count; i++) {
+                long mask = masks[i] & literals[literal][live[i]];
+                if (mask != 0) {
+                    masks[kept] = mask;
+                    live[kept++] = live[i];
+                }
+            }
+            difference.set(literal, kept == 0);
+            count = kept == 0 ? count : kept;
+        }
+        return count == 0 ? Optional.empty() : Optional.of(difference);
     }
 }

@@ -1,6 +1,5 @@
 package dev.synod.prove.inference;
 
-import dev.synod.engine.compile.Context;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.BoolValue;
@@ -18,12 +17,12 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
-import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -64,10 +63,15 @@ final class Vocabulary {
     /** Variables of the specification and fields of records that can be used as keys. */
     private final Map<Term, Shape> derived = new LinkedHashMap<>();
     private final List<Lemma> types = new ArrayList<>();
+    /** The constant functions on a sort, and those of them whose values occur in the state. */
+    private final Map<Term, Sort> labellings = new LinkedHashMap<>();
+    private final Map<Term, Sort> identities = new LinkedHashMap<>();
+    /** The sorts on which variables of the specification are functions. */
+    private final Set<Sort> indices = new HashSet<>();
     private int slots;
 
     /** Derives the vocabulary from reachable states, and from the formulas of the specification and its properties. */
-    Vocabulary(ResolvedSpec spec, List<Expr> formulas, List<Sample> reached) {
+    Vocabulary(ResolvedSpec spec, List<Expr> formulas, List<Definition> helpers, List<Sample> reached) {
         this.spec = spec;
         this.reached = reached;
         taken.addAll(spec.names().keySet());
@@ -78,12 +82,18 @@ final class Vocabulary {
         List<Term> named = spec.names().values().stream().filter(name -> FiniteInstance.isOutsider(name) || spec.constants().contains(name))
                 .sorted(Comparator.comparing(Symbol::name)).map(name -> Term.constant(name.name(), Exprs.name(name)))
                 .filter(name -> name.code().value(reached.get(0), new Value[0]) instanceof Atom).toList();
+        for (Symbol constant : spec.constants().stream().filter(each -> each.arity() == 0).toList()) {
+            Term function = Term.constant(constant.name(), Exprs.name(constant));
+            sorts.stream().filter(sort -> function.code().value(reached.get(0), new Value[0]) instanceof FunctionValue values
+                    && values.domain().equals(sort.set().elements(reached.get(0)))).findFirst().ifPresent(sort -> labellings.put(function, sort));
+        }
         Map<Term, Shape> roots = new LinkedHashMap<>();
         for (dev.synod.engine.Variable variable : reached.get(0).instance().engine().variables()) {
             Term term = new Term(variable.name(), 0, 0, (sample, bound) -> sample.state().get(variable));
             Shape shape = new Shape(reached.stream().map(sample -> new Shape.Seen(Objects.requireNonNull(instances.get(sample.instance())),
                     sample.state().get(variable))).toList(), sorts, named);
             roots.put(term, shape);
+            indices.addAll(shape.key == null ? List.of() : shape.key.sorts);
             shape.type(spec).map(type -> Condition.in(term, type).term()).ifPresent(typed -> types.add(new Lemma.Stated(typed.text(),
                     sample -> BoolValue.TRUE.equals(typed.code().value(sample, new Value[0])))));
         }
@@ -94,8 +104,15 @@ final class Vocabulary {
             }
         });
         roots.forEach(this::describe);
+        List<Condition> described = List.copyOf(basic.values());
+        compared.forEach((term, shape) -> {
+            if (isUniversal(term)) {
+                Regions.of(term, shape.literals, described, variables(), reached).forEach(this::add);
+            }
+        });
         compare();
-        predicates(formulas);
+        sorts.forEach(sort -> order(sort, described));
+        predicates(formulas, helpers);
     }
 
     private void declare(List<Sort> sorts, Sample first) {
@@ -152,6 +169,7 @@ final class Vocabulary {
     private List<Term> keys(Shape shape) {
         List<Term> keys = new ArrayList<>(shape.literals);
         shape.sorts.forEach(sort -> keys.addAll(variables(sort)));
+        keys.addAll(identities(shape));
         derived.forEach((term, other) -> {
             if (!Collections.disjoint(other.sorts, shape.sorts)) {
                 keys.add(term);
@@ -165,6 +183,19 @@ final class Vocabulary {
         return keys;
     }
 
+    /** Returns the terms such as {@code Id[p]} if all values of a type are numbers that such a constant assigns. */
+    private List<Term> identities(Shape shape) {
+        List<Term> terms = new ArrayList<>();
+        labellings.forEach((function, sort) -> {
+            if (shape.number && shape.plain.stream().allMatch(seen -> function.code().value(seen.instance(), new Value[0])
+                    instanceof FunctionValue labels && List.of(labels.values()).contains(seen.value()))) {
+                identities.put(function, sort);
+                variables(sort).forEach(variable -> terms.add(function.at("[" + variable.text() + "]", variable)));
+            }
+        });
+        return terms;
+    }
+
     private List<Term> keys(Shape.Variant variant) {
         boolean small = variant.fields().stream().allMatch(field -> field.covered && field.element == null)
                 && variant.fields().stream().filter(field -> !field.sorts.isEmpty()).count() <= MOST_PARAMETERS;
@@ -172,9 +203,9 @@ final class Vocabulary {
                 Term.fields(variant.names(), " |-> ", parts), 0, parts, values -> FunctionValue.of(variant.names(), values))).toList();
     }
 
-    private static List<List<Term>> combinations(List<List<Term>> choices) {
-        List<List<Term>> all = List.of(List.of());
-        for (List<Term> next : choices) {
+    private static <T> List<List<T>> combinations(List<List<T>> choices) {
+        List<List<T>> all = List.of(List.of());
+        for (List<T> next : choices) {
             all = all.stream().flatMap(some -> next.stream().map(one -> Stream.concat(some.stream(), Stream.of(one)).toList()))
                     .limit(MOST_KEYS).toList();
         }
@@ -185,6 +216,8 @@ final class Vocabulary {
     private void describe(Term term, Shape shape) {
         Shape element = shape.element;
         Shape range = shape.range;
+        Shape item = shape.item;
+        Shape optional = shape.optional;
         if (shape.truth) {
             add(Condition.of(new Term(term.text(), term.variables(), term.cost() + 1, term.code())));
         } else if (element != null) {
@@ -196,9 +229,18 @@ final class Vocabulary {
                 add(Condition.of(Term.of(text, 2, List.of(term), values -> BoolValue.of(SetValue.cast(values[0]).explicit().size() <= 1))));
             }
         } else if (shape.key != null && range != null) {
-            keys(shape.key).forEach(key -> describe(term.at("[" + key.text() + "]", key), range));
-        } else if (shape.sequence) {
-            add(Condition.equal(term, Term.literal(TupleValue.EMPTY)));
+            // A field as a key stands for one more variable and an equation.
+            keys(shape.key).forEach(key -> describe(term.at("[" + key.text() + "]", key)
+                    .dearer(isField(key) && key.variables() != 0 ? 2 : 0), range));
+        } else if (item != null) {
+            Channels channels = new Channels(new Variable(SLOTS - 1, fresh("x"), new Sort(term, "")), this::keys);
+            (shape.sequence ? channels.ofSequence(term, item) : channels.ofBag(term, item)).forEach(this::add);
+        } else if (optional != null) {
+            shape.sorts.forEach(sort -> add(Condition.in(term, sort.set())));
+            shape.subsets(spec).map(sets -> Condition.in(term, sets)).ifPresent(isSet -> {
+                add(isSet);
+                keys(optional).forEach(key -> add(isSet.andThen(Condition.in(key, term))));
+            });
         } else if (shape.variants.size() == 1) {
             Map<Term, Shape> fields = new LinkedHashMap<>();
             fields(term, shape.variants.get(0), fields);
@@ -208,6 +250,7 @@ final class Vocabulary {
                     .forEach(i -> describe(term.at("[" + i + "]", Term.literal(IntValue.of(i))), shape.components.get(i - 1)));
             shape.literals.forEach(literal -> add(Condition.equal(term, literal)));
             shape.sorts.forEach(sort -> variables(sort).forEach(variable -> add(Condition.equal(term, variable))));
+            identities(shape).forEach(identity -> add(Condition.equal(term, identity)));
             if (shape.number && !shape.covered) {
                 add(Condition.atMost(term, Term.literal(IntValue.of(shape.negative ? -1 : 0))));
             }
@@ -221,13 +264,12 @@ final class Vocabulary {
 
     /** Adds comparisons: of variables, of numbers and other terms, and of records with their counterparts. */
     private void compare() {
-        List<Term> terms = compared.keySet().stream().filter(term -> inner.values().stream().noneMatch(v -> v.isIn(term.variables())))
-                .toList();
+        List<Term> terms = compared.keySet().stream().filter(this::isUniversal).toList();
         for (int i = 0; i < terms.size(); i++) {
             for (Term right : terms.subList(i + 1, terms.size())) {
                 Shape one = Objects.requireNonNull(compared.get(terms.get(i)));
                 Shape other = Objects.requireNonNull(compared.get(right));
-                boolean numbers = one.number && other.number && !(one.covered && other.covered);
+                boolean numbers = one.number && other.number && areComparable(one, other);
                 if (numbers || !Collections.disjoint(one.sorts, other.sorts) && (isField(right) || isField(terms.get(i)))) {
                     add(Condition.equal(terms.get(i), right));
                 }
@@ -252,24 +294,55 @@ final class Vocabulary {
         }));
     }
 
+    /** The number of a process is not compared with a counter. */
+    private boolean areComparable(Shape one, Shape other) {
+        if (one.covered && other.covered) {
+            return !Collections.disjoint(one.sorts, other.sorts);
+        }
+        return Collections.disjoint(one.sorts, indices) && Collections.disjoint(other.sorts, indices);
+    }
+
+    private boolean isUniversal(Term term) {
+        return inner.values().stream().noneMatch(variable -> variable.isIn(term.variables()));
+    }
+
+    private void order(Sort sort, List<Condition> described) {
+        Orders orders = new Orders(Objects.requireNonNull(universal.get(sort)), Objects.requireNonNull(inner.get(sort)), described);
+        if (sort.set().elements(reached.get(0)).anyMatch(IntValue.class::isInstance)) {
+            orders.ofNumbers(compared.entrySet().stream().filter(each -> each.getValue().number && isUniversal(each.getKey()))
+                    .filter(each -> each.getKey().variables() == 0 || !indices.contains(sort))
+                    .filter(each -> each.getValue().sorts.contains(sort) || !each.getValue().covered).map(Map.Entry::getKey).toList());
+        }
+        identities.keySet().stream().filter(function -> sort.equals(identities.get(function))).forEach(orders::ofIdentities);
+        orders.found().forEach(this::add);
+    }
+
     private boolean isField(Term term) {
         return derived.containsKey(term);
     }
 
     /** Adds the state predicates that the specification defines, with arguments of each sort for which they are not constant. */
-    private void predicates(List<Expr> formulas) {
+    private void predicates(List<Expr> formulas, List<Definition> helpers) {
         Set<Definition> used = new LinkedHashSet<>();
         formulas.forEach(formula -> Exprs.reach(formula, used, part -> { }));
-        List<Term> firsts = universal.entrySet().stream().filter(each -> !kinds.containsKey(each.getKey()))
-                .flatMap(each -> each.getValue().stream().limit(2)).map(Variable::term).toList();
+        used.addAll(helpers);
+        List<Variable> firsts = universal.entrySet().stream().filter(each -> !kinds.containsKey(each.getKey()))
+                .flatMap(each -> each.getValue().stream().limit(2)).toList();
         for (Definition definition : used) {
             boolean usable = definition.level() == Level.STATE && definition.equals(spec.names().get(definition.name()))
                     && definition.name().matches("[\\w!]+") && definition.arity() <= MOST_PARAMETERS
                     && definition.parameters().stream().allMatch(parameter -> parameter.arity() == 0);
             // A predicate without parameters is useful only as the condition of an action.
             if (usable && (definition.arity() > 0 || !isConjunct(definition, formulas))) {
-                combinations(Collections.nCopies(definition.arity(), firsts)).stream().map(arguments -> applied(definition, arguments))
-                        .filter(this::varies).forEach(term -> add(Condition.of(term)));
+                DefinedPredicate predicate = new DefinedPredicate(definition);
+                Map<List<?>, Boolean> patterns = new HashMap<>();
+                for (List<Variable> arguments : combinations(Collections.nCopies(definition.arity(), firsts))) {
+                    Term term = predicate.applied(arguments);
+                    List<?> pattern = arguments.stream().map(each -> List.of(each.sort(), arguments.indexOf(each))).toList();
+                    if (patterns.computeIfAbsent(pattern, key -> varies(term))) {
+                        add(Condition.of(term));
+                    }
+                }
             }
         }
     }
@@ -277,19 +350,6 @@ final class Vocabulary {
     private static boolean isConjunct(Definition definition, List<Expr> formulas) {
         return formulas.stream().flatMap(formula -> Exprs.conjuncts(formula).stream()).anyMatch(part -> part instanceof Expr.Call call
                 && call.symbol() instanceof Definition used && (used.equals(definition) || isConjunct(definition, List.of(used.body()))));
-    }
-
-    private static Term applied(Definition definition, List<Term> arguments) {
-        List<Symbol.Bound> names = arguments.stream().map(argument -> new Symbol.Bound(argument.text(), 0, Position.NONE)).toList();
-        Expr call = new Expr.Call(definition, names.stream().map(Exprs::name).toList(), definition.position());
-        String text = definition.name() + (arguments.isEmpty() ? "" : "(" + Term.joined(arguments, ", ") + ")");
-        return new Term(text, arguments.stream().mapToLong(Term::variables).reduce(0, (a, b) -> a | b), 2, (sample, bound) -> {
-            Context context = sample.instance().engine().top();
-            for (int i = 0; i < names.size(); i++) {
-                context = context.bind(names.get(i), Objects.requireNonNull(arguments.get(i).code().value(sample, bound)));
-            }
-            return sample.instance().value(call, context, sample.state());
-        });
     }
 
     /** Returns whether a formula is defined in reachable states and depends on the state and on each of its variables. */
@@ -359,7 +419,17 @@ final class Vocabulary {
                 }
             });
         }
-        return all.stream().sorted(Comparator.comparing(condition -> condition.term().cost() + Long.bitCount(condition.term().variables())))
-                .limit(MOST_CONDITIONS).toList();
+        return all.stream().sorted(Comparator.comparing(condition -> size(condition) + (isRenaming(condition) ? 1 : 0)))
+                .limit(MOST_CONDITIONS).sorted(Comparator.comparing(Vocabulary::size)).toList();
+    }
+
+    private static int size(Condition condition) {
+        return condition.term().cost() + Long.bitCount(condition.term().variables());
+    }
+
+    /** A condition that skips the first variable of a sort is a copy of another, and must not crowd out one of a new kind. */
+    private boolean isRenaming(Condition condition) {
+        long free = condition.term().variables();
+        return universal.values().stream().anyMatch(some -> !some.get(0).isIn(free) && some.stream().anyMatch(each -> each.isIn(free)));
     }
 }

@@ -19,6 +19,7 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.prove.logic.Deadline;
@@ -31,6 +32,7 @@ import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -42,6 +44,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +59,9 @@ public final class FiniteInstance {
     private static final long EVALUATION_NANOS = 2_000_000_000L;
     /** The elements that stand for an infinite set in an existential quantifier. */
     private static final List<Value> ELEMENTS = List.of(IntValue.of(0), IntValue.of(1), IntValue.of(2), TupleValue.EMPTY);
+    /** A filter such as {@code {n \in Nat : n > old}} needs room above those elements. */
+    private static final List<Value> FILTERED = Stream.concat(ELEMENTS.stream(), Stream.of(IntValue.of(3))).toList();
+    private static final int LARGEST_ESTIMATED = 4;
 
     private final Map<String, Value> constants;
     private final Engine engine;
@@ -64,15 +71,21 @@ public final class FiniteInstance {
     /** Whether {@code x \in S} is narrowed too. That loses states where it is a test, so it is the last resort. */
     private boolean narrowsVariables;
     private ModelEvaluator states;
+    private @Nullable FiniteInstance truncated;
+    private final Set<Expr> estimated = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** Creates an instance without behaviours. A definition {@code None == CHOOSE v : v \notin S} gets a model value of its own. */
     public FiniteInstance(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms) {
+        this(spec, constants, atoms, Map.of());
+    }
+
+    private FiniteInstance(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms, Map<String, Value> builtIn) {
         this.constants = new LinkedHashMap<>(constants);
         Map<Definition.Source, Value> outsiders = new HashMap<>();
         spec.names().values().stream().filter(FiniteInstance::isOutsider).map(Definition.class::cast)
                 .forEach(name -> outsiders.put(name.source(), constants.getOrDefault(name.name(), atoms.model(name.source().name()))));
         engine = ModelLoader.of(spec, constants, atoms).with(source -> {
-            Value outsider = outsiders.get(source);
+            Value outsider = source.builtIn() && builtIn.containsKey(source.name()) ? builtIn.get(source.name()) : outsiders.get(source);
             return outsider == null ? null : arguments -> outsider;
         }).engine();
         evaluator = new Evaluator(engine);
@@ -129,6 +142,9 @@ public final class FiniteInstance {
         Definition definition = engine.definition(expr);
         if (expr instanceof Expr.Op op && (op.is(Builtin.AND) || op.is(Builtin.OR))) {
             return new Expr.Op(op.operator(), op.operands().stream().map(part -> bounded(part, samples)).toList(), op.position());
+        } else if (expr instanceof Expr.Op op && op.is(Builtin.IF)) {
+            return new Expr.Op(Builtin.IF, List.of(op.operand(0), bounded(op.operand(1), samples), bounded(op.operand(2), samples)),
+                    op.position());
         } else if (narrowsVariables && expr instanceof Expr.Op in && in.is(Builtin.IN)) {
             return new Expr.Op(Builtin.IN, List.of(in.operand(0), narrowed(in.operand(1), samples)), in.position());
         } else if (expr instanceof Expr.Let let) {
@@ -151,6 +167,15 @@ public final class FiniteInstance {
 
     /** Returns a finite subset of an infinite constant set, and any other set as it is. */
     private Expr narrowed(Expr set, Map<Symbol.Bound, Value> samples) {
+        if (set instanceof Expr.Bind filter && filter.binder() == Binder.FILTER) {
+            Expr.Range range = filter.ranges().get(0);
+            Expr base = narrowed(Objects.requireNonNull(range.set()), FILTERED, samples);
+            return new Expr.Bind(Binder.FILTER, List.of(new Expr.Range(range.symbols(), range.tuple(), base)), filter.body(), set.position());
+        }
+        return narrowed(set, ELEMENTS, samples);
+    }
+
+    private Expr narrowed(Expr set, List<Value> elements, Map<Symbol.Bound, Value> samples) {
         if (set.level() != Level.CONSTANT || !Exprs.free(set).isEmpty() || !(constant(set) instanceof SetValue all) || all.isEnumerable()) {
             return set;
         }
@@ -166,7 +191,7 @@ public final class FiniteInstance {
             return narrowed(Exprs.unfold(definition, set.parts()), samples);
         }
         Symbol.Bound name = new Symbol.Bound("sample", 0, set.position());
-        samples.put(name, ArraySet.of(ELEMENTS.stream().filter(one -> Boolean.TRUE.equals(attempt(() -> all.contains(one)))).toList()));
+        samples.put(name, ArraySet.of(elements.stream().filter(one -> Boolean.TRUE.equals(attempt(() -> all.contains(one)))).toList()));
         return Exprs.name(name);
     }
 
@@ -190,6 +215,28 @@ public final class FiniteInstance {
         return attempt(() -> evaluator.value(expr, context, state, engine.unknown()));
     }
 
+    /**
+     * Returns the value of an expression, if necessary with a few numbers in place of Nat and Int. The result may then be wrong, so it
+     * can only guide a search.
+     *
+     * @param arguments binds the free names
+     */
+    public @Nullable Value estimate(Expr expr, UnaryOperator<Context> arguments, State state) {
+        Value exact = estimated.contains(expr) ? null : value(expr, arguments.apply(engine.top()), state);
+        if (exact != null) {
+            return exact;
+        } else if (truncated == null) {
+            IntValue largest = IntValue.of(LARGEST_ESTIMATED);
+            truncated = new FiniteInstance(engine.spec(), constants, engine.atoms(),
+                    Map.of("Nat", Sets.interval(IntValue.of(0), largest), "Int", Sets.interval(IntValue.of(-1), largest)));
+        }
+        Value estimate = truncated.value(expr, arguments.apply(truncated.engine.top()), state);
+        if (estimate != null) {
+            estimated.add(expr);
+        }
+        return estimate;
+    }
+
     /** Returns some of the initial states. */
     public List<State> initialStates() {
         return states(sink -> states.initialStates(engine.unknown(), sink));
@@ -198,6 +245,11 @@ public final class FiniteInstance {
     /** Returns some of the successors of a state. */
     public List<State> successors(State state) {
         return states(sink -> states.successors(state, sink));
+    }
+
+    /** Returns whether the engine evaluates the next-state relation in a state without an error. */
+    public boolean isDefined(State state) {
+        return attempt(() -> states.successors(state, next -> false)) != null;
     }
 
     /** Returns the action of a step, with its arguments. */

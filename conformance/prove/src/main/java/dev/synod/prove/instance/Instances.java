@@ -9,6 +9,7 @@ import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
@@ -29,6 +30,8 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -169,6 +172,10 @@ public final class Instances {
         Expr bound = bounds.get(constant);
         if (bound != null && new FiniteInstance(spec, earlier, words).constant(bound.parts().get(1)) instanceof SetValue set) {
             try {
+                List<Value> labels = bound.is(Builtin.IN) && !set.isEnumerable() ? labellings(set, earlier, size, random) : List.of();
+                if (!labels.isEmpty()) {
+                    return labels;
+                }
                 return bound.is(Builtin.IN) ? elements(set, small, random) : subsets(set, size, random);
             } catch (EvalException | LimitException e) {
                 return List.of();
@@ -195,6 +202,25 @@ public final class Instances {
                     }
                 }));
         return found.stream();
+    }
+
+    /** Returns functions in an infinite set that assign distinct numbers in random order. These are not mistaken for indices. */
+    private static List<Value> labellings(SetValue functions, Map<String, Value> earlier, int size, Random random) {
+        List<Value> domains = new ArrayList<>(earlier.values());
+        Stream.of(1, 0).forEach(low -> domains.add(Sets.interval(IntValue.of(low), IntValue.of(low + size - 1L)).explicit()));
+        List<Value> found = new ArrayList<>();
+        for (ArraySet domain : domains.stream().filter(ArraySet.class::isInstance).map(ArraySet.class::cast).toList()) {
+            Value[] labels = IntStream.rangeClosed(1, domain.size()).mapToObj(i -> IntValue.of(10L * i)).toArray(Value[]::new);
+            try {
+                if (functions.contains(FunctionValue.of(domain, labels.clone()))) {
+                    Collections.shuffle(Arrays.asList(labels), random);
+                    found.add(FunctionValue.of(domain, labels));
+                }
+            } catch (EvalException e) {
+                // The set's elements are of another kind.
+            }
+        }
+        return found;
     }
 
     private static List<Value> elements(SetValue set, List<Value> small, Random random) {

@@ -4,6 +4,7 @@ import dev.synod.engine.State;
 import dev.synod.prove.logic.Deadline;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +40,17 @@ public final class Walks {
                 at = step(at, weights, random);
             }
             fruitless = found.size() == before ? fruitless + 1 : 0;
+        }
+    }
+
+    /** Adds up to about so many descendants of some states to a set, in random order. That completes a small state space. */
+    public static void expand(List<Sample> from, int count, Random random, Set<Sample> found) {
+        List<Sample> open = new ArrayList<>(from);
+        int enough = found.size() + count;
+        while (!open.isEmpty() && found.size() < enough) {
+            Deadline.checkNow();
+            Collections.swap(open, random.nextInt(open.size()), open.size() - 1);
+            open.remove(open.size() - 1).successors().stream().filter(found::add).forEach(open::add);
         }
     }
 
