@@ -156,7 +156,8 @@ public final class Prover {
             });
             result = completing ? confirmation.completed(result, each) : result;
             if (explaining) {
-                result = Retesting.explained(result, specification.resolved(), invariant, Kinds.admissible(induction), module, library, limit);
+                result = Retesting.explained(result, specification.resolved(), invariant, Kinds.admissible(induction), module,
+                        library, limit);
             }
             result = Retesting.consistent(result, induction, module, library, each);
             result = new StepLemmas(induction, limit, cache, kernelOnly).added(result, invariant, each);

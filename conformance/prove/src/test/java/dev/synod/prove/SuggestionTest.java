@@ -136,7 +136,8 @@ class SuggestionTest {
                 CONSTANT Process
                 VARIABLES pc, turn
                 Go(p, a, b) == pc[p] = a /\\ pc' = [pc EXCEPT ![p] = b]
-                Step(p) == \\/ (Go(p, "a", "b") \\/ (turn = p /\\ Go(p, "b", "c")) \\/ Go(p, "c", "d") \\/ Go(p, "d", "e")) /\\ UNCHANGED turn
+                Step(p) == \\/ (Go(p, "a", "b") \\/ (turn = p /\\ Go(p, "b", "c")) \\/ Go(p, "c", "d") \\/ Go(p, "d", "e"))
+                              /\\ UNCHANGED turn
                            \\/ Go(p, "e", "a") /\\ turn' \\in Process
                 Spec == pc = [p \\in Process |-> "a"] /\\ turn \\in Process /\\ [][\\E p \\in Process : Step(p)]_<<pc, turn>>
                 Safe == \\A p, q \\in Process : pc[p] = "e" /\\ pc[q] = "e" => p = q
@@ -158,7 +159,8 @@ class SuggestionTest {
 
         assertThat(found.proved()).isFalse();
         assertThat(why).isNotEmpty();
-        assertThat(SpecificationReader.parses(module("M", "EXTENDS Chase\nInvariant ==\n  /\\ " + String.join("\n  /\\ ", found.invariant())),
+        assertThat(SpecificationReader.parses(module("M",
+                "EXTENDS Chase\nInvariant ==\n  /\\ " + String.join("\n  /\\ ", found.invariant())),
                 List.of())).isTrue();
     }
 

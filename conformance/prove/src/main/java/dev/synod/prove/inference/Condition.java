@@ -60,7 +60,7 @@ record Condition(Term term, String negated) {
         return new Condition(Term.of(negated, 0, List.of(term), values -> BoolValue.of(BoolValue.FALSE.equals(values[0]))), term.text());
     }
 
-    /** Returns that this formula holds for some element of a set that has no universal variables. It is useful as a premise too. */
+    /** Returns that this formula holds for some element of a set that is not a sort. It may be a premise. */
     Condition forSome(Variable variable, Term set) {
         Term some = quantified("\\E " + variable.name() + " \\in " + set.text() + " : ", variable, set, BoolValue.TRUE).term();
         return of(new Term("(" + some.text() + ")", some.variables(), some.cost(), some.code()));

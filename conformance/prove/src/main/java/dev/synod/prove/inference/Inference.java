@@ -213,8 +213,7 @@ public final class Inference {
         Set<Sample> all = new LinkedHashSet<>(reached);
         List<List<Sample>> instances = reached.stream()
                 .collect(Collectors.groupingBy(Sample::instance, LinkedHashMap::new, Collectors.toList())).values().stream()
-                .sorted(Comparator.comparingInt(some -> variables.stream().mapToInt(v -> v.sort().set().elements(some.get(0)).size()).sum()))
-                .toList();
+                .sorted(Comparator.comparingInt(some -> size(some.get(0)))).toList();
         // The smallest instances come first, because a complete state space refutes every accident about so many processes.
         Deadline.within(limit.dividedBy(2), () -> {
             instances.forEach(some -> Walks.expand(some, (MORE_STATES - all.size()) * 2 / 3, random, all));
@@ -229,6 +228,10 @@ public final class Inference {
         candidates.addAll(enumerated);
         chosen.removeIf(Clause.class::isInstance);
         return true;
+    }
+
+    private int size(Sample sample) {
+        return variables.stream().mapToInt(variable -> variable.sort().set().elements(sample).size()).sum();
     }
 
     /** Gives up a lemma, and returns whether it was one that may be given up. */

@@ -85,7 +85,8 @@ final class Vocabulary {
         for (Symbol constant : spec.constants().stream().filter(each -> each.arity() == 0).toList()) {
             Term function = Term.constant(constant.name(), Exprs.name(constant));
             sorts.stream().filter(sort -> function.code().value(reached.get(0), new Value[0]) instanceof FunctionValue values
-                    && values.domain().equals(sort.set().elements(reached.get(0)))).findFirst().ifPresent(sort -> labellings.put(function, sort));
+                    && values.domain().equals(sort.set().elements(reached.get(0)))).findFirst()
+                            .ifPresent(sort -> labellings.put(function, sort));
         }
         Map<Term, Shape> roots = new LinkedHashMap<>();
         for (dev.synod.engine.Variable variable : reached.get(0).instance().engine().variables()) {

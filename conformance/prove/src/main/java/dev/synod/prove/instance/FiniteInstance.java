@@ -170,7 +170,8 @@ public final class FiniteInstance {
         if (set instanceof Expr.Bind filter && filter.binder() == Binder.FILTER) {
             Expr.Range range = filter.ranges().get(0);
             Expr base = narrowed(Objects.requireNonNull(range.set()), FILTERED, samples);
-            return new Expr.Bind(Binder.FILTER, List.of(new Expr.Range(range.symbols(), range.tuple(), base)), filter.body(), set.position());
+            return new Expr.Bind(Binder.FILTER, List.of(new Expr.Range(range.symbols(), range.tuple(), base)), filter.body(),
+                    set.position());
         }
         return narrowed(set, ELEMENTS, samples);
     }

@@ -32,7 +32,8 @@ public final class ProofSession {
     /** Keeps the report of a failed leaf, without the positions that an edit may move. Proved leaves are in the kernel's cache. */
     public void remember(String step, Diagnosis leaf, Diagnosis.Result report) {
         List<String> lines = report.lines().stream().map(line -> line.replaceAll(" \\([\\w.]+:\\d+:\\d+\\)", "")).toList();
-        failures.computeIfAbsent(step, key -> new ConcurrentHashMap<>()).put(leaf.signature(), new Diagnosis.Result(report.refuted(), lines));
+        failures.computeIfAbsent(step, key -> new ConcurrentHashMap<>())
+                .put(leaf.signature(), new Diagnosis.Result(report.refuted(), lines));
     }
 
     /** Ends a check. */

@@ -76,9 +76,11 @@ public final class Search {
         }
 
         boolean isSaturated() {
-            return !goal.isProved() && parts != null
-                    && (parts.isEmpty() ? all.stream().anyMatch(each -> !attempts.contains(each)) && attempts.stream().allMatch(Attempt::models)
-                            : parts.stream().anyMatch(Task::isSaturated));
+            if (goal.isProved() || parts == null) {
+                return false;
+            }
+            return parts.isEmpty() ? attempts.size() < all.size() && attempts.stream().allMatch(Attempt::models)
+                    : parts.stream().anyMatch(Task::isSaturated);
         }
 
         boolean prove(Duration slice) {

@@ -131,7 +131,8 @@ class TlapsDialectTest {
     @Test
     void positionsAreThoseOfTheWrittenText() throws IOException {
         CheckedProof proof = check("THEOREM \\A c : c => c => [](v' = c) OMITTED", 300);
-        assertThat(session.warnings()).extracting(warning -> warning.split(" ", 2)[0]).containsExactly("M.tla:4:12", "M.tla:4:18", "M.tla:4:26");
+        assertThat(session.warnings()).extracting(warning -> warning.split(" ", 2)[0])
+                .containsExactly("M.tla:4:12", "M.tla:4:18", "M.tla:4:26");
         assertThat(proof.theorems().get(0).leaves().get(0).place().beginColumn()).isEqualTo(37);
     }
 

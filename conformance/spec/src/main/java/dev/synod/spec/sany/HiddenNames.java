@@ -105,7 +105,8 @@ final class HiddenNames {
     private void visit(TreeNode node, Map<String, String> scope) {
         List<TreeNode> parts = heirs(node);
         switch (node.getKind()) {
-            case N_BoundQuant, N_UnboundQuant, N_UnboundOrBoundChoose, N_FcnConst, N_SetOfAll, N_Lambda -> bind(parts, new HashMap<>(scope));
+            case N_BoundQuant, N_UnboundQuant, N_UnboundOrBoundChoose, N_FcnConst, N_SetOfAll, N_Lambda ->
+                    bind(parts, new HashMap<>(scope));
             case N_TakeStep, N_PickStep -> bind(parts, scope);
             case N_SubsetOf -> {
                 visit(parts.get(3), scope);
@@ -119,7 +120,8 @@ final class HiddenNames {
             }
             case N_OperatorDefinition, N_FunctionDefinition -> definition(node, scope, true);
             case N_LetIn, N_AssumeProve, N_Proof, N_InnerProof -> visitAll(parts, new HashMap<>(scope));
-            case N_Theorem, N_AssertStep -> parts.forEach(part -> visitAll(part.isKind(N_AssumeProve) ? heirs(part) : List.of(part), scope));
+            case N_Theorem, N_AssertStep -> parts.forEach(part ->
+                    visitAll(part.isKind(N_AssumeProve) ? heirs(part) : List.of(part), scope));
             case N_ProofStep -> step(parts.get(1), parts.subList(2, parts.size()), scope);
             case N_RecordComponent -> visit(parts.get(0), scope);
             case N_FieldVal, N_FieldSet -> visit(parts.get(2), scope);
@@ -200,7 +202,8 @@ final class HiddenNames {
     }
 
     private boolean hides(TreeNode token) {
-        return clashes.stream().anyMatch(clash -> clash.name().equals(token.getImage()) && clash.position().contains(Nodes.position(token)));
+        return clashes.stream().anyMatch(clash -> clash.name().equals(token.getImage())
+                && clash.position().contains(Nodes.position(token)));
     }
 
     private void declare(TreeNode names, Map<String, String> scope) {

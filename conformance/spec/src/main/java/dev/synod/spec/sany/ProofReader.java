@@ -28,7 +28,8 @@ public final class ProofReader {
         TlapsDialect dialect = new TlapsDialect();
         try {
             return SpecificationReader.withFiles(module, library, (name, files) -> dialect.parse(name, files, parsed -> new Read(
-                    SpecificationReader.of(module, parsed), ResolvedReader.resolve(parsed, files, Overrides.NONE, true), dialect.warnings())));
+                    SpecificationReader.of(module, parsed), ResolvedReader.resolve(parsed, files, Overrides.NONE, true),
+                            dialect.warnings())));
         } catch (ResolutionException e) {
             throw new UnusableInputException(module.toString(), String.valueOf(e.getMessage()), "a module that the proof checker can read",
                     "correct the module");

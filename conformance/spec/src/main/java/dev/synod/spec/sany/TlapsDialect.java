@@ -149,7 +149,8 @@ final class TlapsDialect {
 
     private void noteChains(TreeNode node) {
         if (isInfix(node, IMPLIES) && isInfix(node.heirs()[2], IMPLIES)) {
-            warnings.put(Nodes.position(node.heirs()[1]), "a => b => c is read as a => (b => c), as in TLAPS. SANY and TLC need parentheses");
+            warnings.put(Nodes.position(node.heirs()[1]),
+                    "a => b => c is read as a => (b => c), as in TLAPS. SANY and TLC need parentheses");
         } else if (isInfix(node, AND) && isInfix(node.heirs()[0], OR) || isInfix(node, OR) && isInfix(node.heirs()[0], AND)) {
             warnings.put(Nodes.position(node.heirs()[1]), "/\\ and \\/ are applied from left to right, as in TLAPS: a \\/ b /\\ c is "
                     + "(a \\/ b) /\\ c. SANY and TLC need parentheses or aligned bullets");
@@ -158,7 +159,8 @@ final class TlapsDialect {
     }
 
     private static boolean isInfix(TreeNode node, Set<String> symbols) {
-        return node.isKind(SyntaxTreeConstants.N_InfixExpr) && Nodes.tokens(node.heirs()[1]).map(TreeNode::getImage).anyMatch(symbols::contains);
+        return node.isKind(SyntaxTreeConstants.N_InfixExpr) && Nodes.tokens(node.heirs()[1]).map(TreeNode::getImage)
+                .anyMatch(symbols::contains);
     }
 
     /**
@@ -192,7 +194,8 @@ final class TlapsDialect {
     }
 
     private static Stream<HiddenNames.Clash> clashes(String[] messages, boolean fatal) {
-        return CLASH.matcher(String.join("\n", messages)).results().map(found -> new HiddenNames.Clash(found.group(6), position(found), fatal));
+        return CLASH.matcher(String.join("\n", messages)).results()
+                .map(found -> new HiddenNames.Clash(found.group(6), position(found), fatal));
     }
 
     private static Position position(MatchResult place) {
