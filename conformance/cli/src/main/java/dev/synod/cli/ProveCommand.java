@@ -131,7 +131,7 @@ final class ProveCommand implements Callable<Integer> {
             if (ProofChecker.isFor(module, library)) {
                 ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).within(Duration.ofSeconds(seconds))
                         .remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
-                ProofSession session = sessions.computeIfAbsent(module, key -> new ProofSession());
+                ProofSession session = sessions.computeIfAbsent(module, key -> new ProofSession(watch));
                 ProofVerdict verdict = WrittenProofs.check(export == null ? checker : checker.exporting(export), module, library, tlapm,
                         session, out);
                 attempt.outline(session.outline());
