@@ -120,8 +120,14 @@ final class ProveCommand implements Callable<Integer> {
                 .bounded(bounds).of(invariant).remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
         PrintWriter out = spec.commandLine().getOut();
         ProofVerdict worst = ProofVerdict.PROVED;
+        List<Path> written = (needed || refute || suggest) && modules.size() > 1
+                ? modules.stream().filter(module -> ProofChecker.isFor(module, library)).toList() : List.of();
         for (Path module : modules) {
             out.println(module.getFileName().toString().replace(".tla", ""));
+            if (written.contains(module) && written.size() < modules.size() && !paths.contains(module.toString())) {
+                out.println("  skipped, because it has written proofs and the options are for automatic induction");
+                continue;
+            }
             if (needed || refute || suggest) {
                 worst = worse(worst, needed ? needed(prover, module, out) : refute ? refute(prover, module, out)
                         : suggest(prover, module, out));

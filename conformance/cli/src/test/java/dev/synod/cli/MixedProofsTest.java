@@ -1,0 +1,27 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MixedProofsTest {
+    @Test
+    void anOptionOfAutomaticInductionSkipsTheWrittenProofsOfAFolder(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("A_proof.tla"), "---- MODULE A_proof ----\nTHEOREM TRUE\n<1> QED OBVIOUS\n====\n");
+        Files.writeString(folder.resolve("B_proof.tla"), """
+                ---- MODULE B_proof ----
+                EXTENDS Naturals
+                VARIABLE x
+                Invariant == x \\in 0..2
+                Spec == x = 0 /\\ [][x' = x + 1]_x
+                THEOREM Spec => []Invariant
+                ====
+                """);
+        assertThat(CommandRun.of("prove", folder.toString(), "--specs", folder.toString(), "--refute").ending(1))
+                .containsSubsequence("A_proof", "skipped", "B_proof");
+    }
+}
