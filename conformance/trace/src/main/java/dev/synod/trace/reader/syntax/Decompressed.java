@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +77,7 @@ final class Decompressed extends InputStream {
         String magic = new String(head, StandardCharsets.ISO_8859_1);
         if (magic.startsWith("\u001f\u008b")) {
             format = "gzip";
-            return new GZIPInputStream(all, BUFFER);
+            return new GzipMembers(new BufferedInputStream(all, BUFFER));
         } else if (magic.matches("BZh[1-9](1A|\u0017r)")) {
             format = "bzip2";
             return Libraries.bzip2(all);
@@ -170,7 +169,7 @@ final class Decompressed extends InputStream {
             return count;
         }
 
-        /** Never 0, since GZIPInputStream would then ignore the further members of a concatenated file. */
+        /** Never 0, since a decoder might then ignore the further members of a concatenated file. */
         @Override
         public int available() {
             return 1;
