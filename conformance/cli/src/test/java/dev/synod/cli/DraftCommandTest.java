@@ -49,6 +49,39 @@ class DraftCommandTest {
         }
     }
 
+    private String draftOfCounter(String text) throws IOException {
+        Path module = Files.writeString(folder.resolve("Counter.tla"), """
+                ---- MODULE Counter ----
+                EXTENDS Integers
+                VARIABLE total
+                Init == total = 0
+                Add(k) == total' = total + k
+                Take(k) == total >= k /\\ total' = total - k
+                Next == \\E k \\in 1..3 : Add(k) \\/ Take(k)
+                ====
+                """);
+        Path log = Files.writeString(folder.resolve("counter.log"), text.replace('\'', '"'));
+        return CommandRun.of(List.of("draft", log, "--spec", module, "--out", folder.resolve("counter.json"))).ending(0);
+    }
+
+    @Test
+    void aFieldThatIsCheckedInSomeLinesOnlyIsListed() throws IOException {
+        assertThat(draftOfCounter("""
+                {'op':'Add','k':2,'host':'x'}
+                {'op':'Take','k':3,'host':'y'}
+                stopped
+                """)).containsPattern("not checked: .*/k \\(in \"(Add|Take)\"\\)").contains("/host", "lines of other text");
+    }
+
+    @Test
+    void aSortedLogIsNotSaidToBeExplainedFurtherThanItWasReplayed() throws IOException {
+        StringBuilder log = new StringBuilder();
+        for (int i = 1; i <= 2_001; i++) {
+            log.append("{'op':'Take','host':'a','clock':{'a':").append(i).append(",'b':1}}\n");
+        }
+        assertThat(draftOfCounter(log + "{'op':'Add','host':'b','clock':{'b':1}}\n")).contains("no guess explains the log up to line");
+    }
+
     /** Returns the draft for a log of workers, which it must accept, and reject once a text is replaced. */
     private String draftOfWorkers(String text, String right, String wrong) throws IOException {
         Path module = Files.writeString(folder.resolve("Pool.tla"), """

@@ -16,7 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
@@ -58,8 +60,39 @@ public final class ValidatedDraft {
             if (shape.constants().isEmpty() && draft.improve(text -> trials.score(text, SHORT), SHORT, trials::mayGoOn)) {
                 draft.improve(text -> trials.score(text, LONG), LONG, trials::mayGoOn);
             }
+            if (shape.constants().isEmpty()) {
+                draft.replayed(trials.outcome(draft.text()));
+            }
         }
         return draft;
+    }
+
+    /** Replays the finished draft. Lines are counted, because the number of a line says nothing of its place in a sorted log. */
+    private String outcome(String mapping) {
+        String unusable = "it could not be replayed; synod replay says why";
+        try (TraceSource whole = open(mapping)) {
+            Set<Long> lines = new HashSet<>();
+            ReplayResult result = replayer.replay(new ForwardingTrace(whole) {
+                @Override
+                public @Nullable TraceEvent next() {
+                    TraceEvent event = source.next();
+                    if (event != null) {
+                        lines.add(source.line());
+                    }
+                    return lines.size() > LONG ? null : event;
+                }
+            }, ReplayListener.NONE);
+            if (result.exitCode() == 0) {
+                return lines.size() > LONG ? "it explains the first " + LONG + " lines that are steps" : "it explains the log";
+            }
+            return whole.line() == 0 ? unusable : "no guess explains the log up to line " + whole.line();
+        } catch (TraceFormatException | UncheckedIOException e) {
+            return unusable;
+        }
+    }
+
+    private TraceSource open(String mapping) {
+        return TraceFormats.of(Mapping.of(mapping.getBytes(StandardCharsets.UTF_8), "the draft"), configuration.constants()).open(log);
     }
 
     private boolean mayGoOn() {
@@ -72,8 +105,7 @@ public final class ValidatedDraft {
 
     /** Returns the first line that a mapping does not explain; 0 if it cannot be used, and the greatest long if there is none. */
     private long firstUnexplained(String mapping, int lines) {
-        try (TraceSource whole = TraceFormats.of(Mapping.of(mapping.getBytes(StandardCharsets.UTF_8), "the draft"),
-                configuration.constants()).open(log)) {
+        try (TraceSource whole = open(mapping)) {
             AtomicLong reached = new AtomicLong();
             ReplayResult result = replayer.replay(new ForwardingTrace(whole) {
                 @Override

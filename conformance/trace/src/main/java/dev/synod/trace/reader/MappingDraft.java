@@ -12,11 +12,13 @@ import dev.synod.trace.reader.SpecShape.Shape;
 import dev.synod.trace.reader.mapping.DraftChoices;
 import dev.synod.trace.reader.mapping.DraftText;
 import dev.synod.trace.reader.mapping.NameMatch;
+import dev.synod.trace.reader.mapping.UncheckedFields;
 import dev.synod.trace.reader.syntax.LogSample;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,7 +58,8 @@ public final class MappingDraft {
     private final @Nullable JsonPointer actionField;
     private final DraftChoices choices = new DraftChoices();
     private DraftText text = new DraftText();
-    private List<String> unchecked = List.of();
+    /** Whether guesses are being tried, for which the comments do not matter. */
+    private boolean trying;
     /** What the last replay showed; null if there was none. */
     private @Nullable String replayed;
     /** The fields that are read in every line, and those that are read in the lines of some actions. */
@@ -64,6 +67,10 @@ public final class MappingDraft {
     private final Set<JsonPointer> arguments = new HashSet<>();
     /** The fields that give arguments of the action that is being written. */
     private final Set<JsonPointer> taken = new HashSet<>();
+    /** The fields that give arguments of each action. */
+    private final Map<String, Set<JsonPointer>> argumentsOf = new LinkedHashMap<>();
+    /** Whether the node selects an entry of a variable or of a clock. */
+    private boolean nodeSelects;
     /** The records of each action that the log has. */
     private final Map<String, List<JsonNode>> byAction = new LinkedHashMap<>();
     private List<JsonNode> events;
@@ -93,22 +100,39 @@ public final class MappingDraft {
      */
     public boolean improve(ToLongFunction<String> replay, long lines, BooleanSupplier goOn) {
         replayed = null;
+        trying = true;
         long reached = choices.improve(() -> {
             write();
             return replay.applyAsLong(text());
         }, lines, goOn);
-        if (reached == DraftChoices.ALL) {
-            boolean whole = line(log.records.get(log.records.size() - 1)) <= lines;
-            replayed = "it explains " + (whole ? "the log" : "the first " + lines + " lines");
-        } else {
-            replayed = reached == 0 ? "it could not be replayed; synod replay says why" : "no guess explains the log up to line " + reached;
-        }
+        trying = false;
         write();
         return reached == DraftChoices.ALL;
     }
 
+    /** Notes what a replay of the finished draft showed. */
+    public void replayed(String outcome) {
+        replayed = outcome;
+        write();
+    }
+
     /** Returns what a replay of the draft showed, and which fields it does not check. */
     public List<String> summary() {
+        UncheckedFields fields = new UncheckedFields(actionField);
+        IdentityHashMap<JsonNode, Set<JsonPointer>> checked = new IdentityHashMap<>();
+        Set<JsonPointer> common = new HashSet<>(read);
+        common.removeIf(field -> field.equals(node) && !nodeSelects);
+        events.forEach(record -> checked.put(record, common));
+        byAction.forEach((action, records) -> {
+            Set<JsonPointer> all = new HashSet<>(common);
+            all.addAll(argumentsOf.getOrDefault(action, Set.of()));
+            records.forEach(record -> checked.put(record, all));
+        });
+        log.records.forEach(record -> fields.add(record, checked.getOrDefault(record, Set.of())));
+        List<String> unchecked = new ArrayList<>(fields.list());
+        if (log.syntax.has("text")) {
+            unchecked.add("lines of other text");
+        }
         return List.of(replayed == null ? "the draft was not replayed" : "the draft was replayed: " + replayed,
                 unchecked.isEmpty() ? "every field is read" : "not checked: " + String.join(", ", unchecked));
     }
@@ -121,6 +145,8 @@ public final class MappingDraft {
         text = new DraftText();
         read.clear();
         arguments.clear();
+        argumentsOf.clear();
+        nodeSelects = false;
         byAction.clear();
         events = log.records;
         text.entry("format", quoted(Mapping.FORMAT), null);
@@ -140,7 +166,9 @@ public final class MappingDraft {
         }
         ignore();
         text.todo("if a line ends a whole log, describe it under \"end\"; otherwise replay with --incomplete");
-        summary().forEach(text::note);
+        if (!trying) {
+            summary().forEach(text::note);
+        }
         text.close();
     }
 
@@ -289,6 +317,7 @@ public final class MappingDraft {
             if (owner != null && key(field).matches("(?i)v?c|.*clock") && events.stream().allMatch(record -> record.at(field).isTextual()
                     ? record.at(field).asText().startsWith("{") : record.at(field).path(record.at(owner).asText()).isIntegralNumber())) {
                 read.add(field);
+                nodeSelects = true;
                 text.entry("clock", quoted(field), null);
                 text.entry("order", "\"clock\"", "remove it if the lines are in the order of the steps");
             } else if (TIME_KEY.matcher(key(field)).matches() && inAll(field, events) && owner != null) {
@@ -329,6 +358,7 @@ public final class MappingDraft {
                     && keeps(action + " lists " + parameter.name(), line(records.get(0)))) {
                 int index = parameters.indexOf(parameter);
                 arguments.add(list);
+                addArgument(action, Nodes.below(list, Integer.toString(index)));
                 text.entry(parameter.name(), "{\"at\": " + quoted(list + "/" + index)
                         + (areModelValues(arrays.stream().map(array -> array.get(index)).toList()) ? ", \"type\": \"MODEL\"" : "")
                         + (arrays.size() < records.size() ? ", \"optional\": true}" : "}"), "by its position");
@@ -336,6 +366,11 @@ public final class MappingDraft {
             }
         }
         return false;
+    }
+
+    private void addArgument(String action, JsonPointer field) {
+        arguments.add(field);
+        argumentsOf.computeIfAbsent(action, none -> new HashSet<>()).add(field);
     }
 
     /** Returns whether a guess is kept, which has its first effect in a line. */
@@ -363,7 +398,7 @@ public final class MappingDraft {
         if (field == null || !taken.add(field) && !field.equals(named)) {
             return false;
         }
-        arguments.add(field);
+        addArgument(action, field);
         String guess = field.equals(node) ? "the node that takes the step" : BY_REPLAY;
         if (field.equals(named)) {
             guess = NameMatch.rating(key(field), parameter.name()) < 1 ? "a similar name" : null;
@@ -388,7 +423,7 @@ public final class MappingDraft {
                     : NameMatch.rating(key(field), part) * (field.head().toString().matches("(?i).*(msg|message).*") ? 1.1 : 1))
                     .filter(field -> !key(field).equals("type") || spec.strings().containsAll(log.words(field)))
                     .filter(field -> keeps(action + " " + parameter.name() + "." + part, line)).ifPresent(field -> {
-                        arguments.add(field);
+                        addArgument(action, field);
                         left.remove(field);
                         text.entry(parameter.name() + "." + part, field(field, null), "a field of " + parameter.name() + " by its name");
                     });
@@ -490,6 +525,7 @@ public final class MappingDraft {
     private void variable(Match match) {
         Use use = use(match.field(), match.shape());
         boolean ofNode = match.shape().function() && use != Use.WHOLE_FUNCTION;
+        nodeSelects |= ofNode && use != Use.UPDATES;
         String guess = NameMatch.rating(key(match.field()), match.variable()) < 1 ? "a similar name"
                 : inAll(match.field(), events) ? null : "unchanged where a line lacks it; otherwise add \"absent\": \"any\"";
         if (use == Use.UPDATES) {
@@ -517,9 +553,8 @@ public final class MappingDraft {
         List<JsonPointer> ignored = unread.stream().filter(field -> !unread.contains(field.head()))
                 .filter(field -> !arguments.contains(field) || byAction.size() != 1 || byAction.values().iterator().next().size()
                         < events.size()).toList();
-        unchecked = List.of();
         if (!ignored.isEmpty()) {
-            unchecked = unread.stream().filter(field -> arguments.stream().noneMatch(other -> overlap(field, other))
+            List<String> unchecked = unread.stream().filter(field -> arguments.stream().noneMatch(other -> overlap(field, other))
                     && log.values(field).stream().noneMatch(LogSample::isGroup)).map(JsonPointer::toString).toList();
             if (!unchecked.isEmpty()) {
                 text.todo("nothing matches " + String.join(", ", unchecked) + "; map those that the specification describes");
