@@ -236,7 +236,9 @@ public class CausalMerge implements Closeable {
                 int on = waitsFor(entry, i, cut);
                 waiting = true;
                 missing |= on >= 0 && logs.get(on).at(cut[on]) == null;
-                if (on < 0) {
+                if (on < 0 && entry.attached) {
+                    return List.of(i);
+                } else if (on < 0) {
                     int place = enabled.size();
                     while (place > 0 && next(enabled.get(place - 1), cut).knowledge > entry.knowledge) {
                         place--;
@@ -378,6 +380,8 @@ public class CausalMerge implements Closeable {
         private final long knowledge;
         /** How many of each other log, once that was asked. */
         private long[] known;
+        /** Whether it gives the state after the optional step before it, so that no other event comes between them. */
+        private boolean attached;
         /** The clock of its line, which only the first step of a line carries; null if there is none. */
         private final Map<String, Long> clock;
         /** Of the times from this event on, the one that ends first, once that was asked. */
@@ -412,6 +416,8 @@ public class CausalMerge implements Closeable {
         private TraceEvent previous;
         private String gap;
         private boolean ended;
+        /** Whether the event read last is any step or none. */
+        private boolean afterAnyStep;
 
         Log(TraceSource source) {
             this.source = source;
@@ -428,7 +434,10 @@ public class CausalMerge implements Closeable {
                         check(event);
                     }
                     lastLine = source.line();
-                    window.add(new Entry(event, previous.clock(), last, lastLine));
+                    Entry entry = new Entry(event, previous.clock(), last, lastLine);
+                    entry.attached = furtherStep && afterAnyStep && event.details().stutter();
+                    afterAnyStep = event.action() == null && event.details().optional();
+                    window.add(entry);
                 }
             }
             return position >= first + window.size() ? null : window.get((int) (position - first));
