@@ -78,7 +78,7 @@ class SeededFaultsTest {
             new Bug("mapping: runs.by forgets the clocks of skipped lines", READER + "RunSplitter", "if (mapping.keys().clock != null) {",
                     "if (mapping.keys().clock != null && isStep(line.json())) {"),
             new Bug("mapping: runs.by drops the lines without the field", READER + "RunSplitter", "shared.add(line);", ""),
-            new Bug("mapping: start and first begin no run", READER + "RunSplitter", " || json.isObject() && keys.begins(json)", ""),
+            new Bug("mapping: start and first begin no run", READER + "RunSplitter", " || beginsSection(json)", ""),
             new Bug("mapping: #all takes one element of an array", READER + "mapping/LoggedValues", "Pointers.expanded(line, place.at())",
                     "Pointers.expanded(line, place.at()).stream().limit(1).toList()"),
             new Bug("mapping: #first takes the last value", READER + "mapping/LoggedValues", "!values.containsKey(key)", "true"),

@@ -45,22 +45,24 @@ public final class LogRun {
         LoadedMapping mapping = (given == null ? ShiVizCalls.mapping() : given).loaded();
         Map<String, Map<String, Part>> runs = new LinkedHashMap<>();
         Map<String, Integer> counts = new LinkedHashMap<>();
+        Map<String, Map<String, Integer>> uses = new LinkedHashMap<>();
         Map<String, Integer> sections = new HashMap<>();
         Map<Integer, Map<String, RunLines>> ofOthers = new TreeMap<>();
         logs.forEach((file, bytes) -> {
             Supplier<Records> records = () -> LogRecords.of(bytes.get(), file, mapping.keys().syntax);
             if (!mapping.keys().hasRuns()) {
-                runs.computeIfAbsent("", key -> new LinkedHashMap<>()).put(file, new Part(records, List.of()));
+                runs.computeIfAbsent("", key -> new LinkedHashMap<>()).put(file, new Part(records, List.of(), List.of()));
                 return;
             }
             try (Records all = records.get()) {
                 new RunSplitter(mapping, file, lines -> {
                     if (logs.size() == 1) {
-                        found.accept(new LogRun(mapping, lines.name, Map.of(file, Part.of(lines)), given == null));
+                        found.accept(new LogRun(mapping, lines.nameIn(lines.name), Map.of(file, Part.of(lines)), given == null));
                         return;
                     }
                     counts.merge(file, lines.section, Math::max);
-                    String name = lines.ofOthers != null ? lines.name : lines.name.replaceFirst(",.*", "");
+                    String name = lines.nameIn(lines.name.replaceFirst(",.*", ""));
+                    uses.computeIfAbsent(lines.object + " in run " + lines.section, key -> new LinkedHashMap<>()).put(file, lines.use);
                     if (lines.ofOthers != null) {
                         ofOthers.computeIfAbsent(lines.section, key -> new LinkedHashMap<>()).put(file, lines.ofOthers);
                     }
@@ -75,6 +77,12 @@ public final class LogRun {
             throw mapping.error("/runs", "logs with different numbers of runs, " + counts, "the same number in each",
                     "Give the logs of the same runs, or split them by a field (\"by\")");
         }
+        uses.forEach((object, ofLogs) -> {
+            if (Set.copyOf(ofLogs.values()).size() > 1) {
+                throw mapping.error("/runs/by", "logs with different numbers of runs of " + object + ", " + ofLogs,
+                        "the same number in each that has any", "Split them by a field that differs from run to run");
+            }
+        });
         ofOthers.forEach((section, rest) -> {
             if (!sections.containsValue(section)) {
                 sections.put("run " + section, section);

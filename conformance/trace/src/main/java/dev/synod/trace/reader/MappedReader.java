@@ -16,6 +16,7 @@ import dev.synod.trace.reader.merging.CausalOrder;
 import dev.synod.trace.reader.merging.SkippedClocks;
 import dev.synod.trace.reader.merging.TimeSpan;
 import dev.synod.trace.reader.syntax.LogRecords;
+import dev.synod.trace.reader.syntax.Mismatch;
 import dev.synod.trace.reader.syntax.Records;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -45,6 +46,8 @@ public final class MappedReader extends MappedLog implements TraceSource {
     private final SetupLines setup;
     /** Whether the clocks also count the events of other objects. */
     private boolean sharesClocks;
+    private List<String> valueNotes = List.of();
+    private List<RunLines.Line> otherEnds = List.of();
     private long events;
     private boolean complete;
     private boolean endSeen;
@@ -114,6 +117,8 @@ public final class MappedReader extends MappedLog implements TraceSource {
         List<JsonNode> others = run.part(trace).otherClocks();
         MappedReader reader = new MappedReader(run.part(trace).records().get(), trace, mapping, header, part, false);
         others.forEach(line -> reader.clocks.skipped(line, 1));
+        reader.otherEnds = run.part(trace).otherEnds();
+        reader.valueNotes = run.notes();
         reader.sharesClocks = !others.isEmpty();
         return ordered(reader, mapping, part);
     }
@@ -167,13 +172,17 @@ public final class MappedReader extends MappedLog implements TraceSource {
     private void text(String text) {
         JsonNode hidden = LogRecords.recordIn(text, mapping.keys().syntax);
         skips.text(text, hidden, line());
+        if (mapping.keys().syntax.multiline() != null) {
+            text.lines().forEach(one -> skips.behindText(LogRecords.recordIn(one, mapping.keys().syntax), line()));
+        }
         clocks.skipped(MissingNode.getInstance(), line());
     }
 
-    private void take(JsonNode json) {
+    private void take(JsonNode json) throws Mismatch {
         long line = line();
         if (mapping.ends(json)) {
             endSeen = true;
+            otherEnds.forEach(end -> skips.ended(end.json(), end.number()));
             skips.ended(json, line);
             clocks.skipped(json, line);
             // In a log without order, the line that ends it need not be the last.
@@ -183,7 +192,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
             }
             return;
         }
-        if (setup.accept(json)) {
+        if (setup.accept(json, line)) {
             skips.setup(json, line);
             clocks.skipped(json, line);
             return;
@@ -248,7 +257,8 @@ public final class MappedReader extends MappedLog implements TraceSource {
     @Override
     public List<String> notes() {
         // Another log of the same run may use what this one does not, so the merge reports on parts.
-        return part || !isRead() ? records.notes() : Stream.concat(records.notes().stream(), use.notes().stream()).toList();
+        List<String> unused = part || !isRead() ? List.of() : use.notes();
+        return Stream.of(records.notes(), valueNotes, unused).flatMap(List::stream).toList();
     }
 
     @Override

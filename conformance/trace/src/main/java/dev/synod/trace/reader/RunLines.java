@@ -25,7 +25,14 @@ final class RunLines {
     Map<String, Line> lastOfNodes = Map.of();
     /** The line that ends the run. */
     @Nullable Line end;
+    /** Further lines that end it, or its section. */
+    final List<Line> otherEnds = new ArrayList<>();
+    /** The name of its section; empty if there is only one. */
     String name = "";
+    /** The field and value of its object; empty unless it is split by a field. */
+    String object = "";
+    /** Its number among the runs of that object in the section, from 1. */
+    int use = 1;
     /** The number of its section of the file, from 1. */
     int section;
     /** What that section has of an object without lines of its own; null unless it is split by a field. */
@@ -33,6 +40,11 @@ final class RunLines {
     boolean cutShort;
     boolean whole;
     List<String> notes = List.of();
+
+    /** Returns the name of the run, given that of its section. */
+    String nameIn(String sectionName) {
+        return sectionName + (sectionName.isEmpty() || object.isEmpty() ? "" : ", ") + object + (use > 1 ? " #" + use : "");
+    }
 
     Records records() {
         Iterator<Line> lines = Stream.concat(Stream.concat(shared.stream(), own.stream()).sorted(Comparator.comparingLong(Line::position)),

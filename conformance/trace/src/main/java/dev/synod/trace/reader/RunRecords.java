@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** The records of one run in each of its logs, and the header that they give. */
 @NullMarked
 final class RunRecords {
-    /** The records in one log, and lines of other objects whose clocks they may know. */
-    record Part(Supplier<Records> records, List<JsonNode> otherClocks) {
+    /** The records in one log, lines of other objects whose clocks they may know, and further lines that end the run. */
+    record Part(Supplier<Records> records, List<JsonNode> otherClocks, List<RunLines.Line> otherEnds) {
         static Part of(RunLines lines) {
-            return new Part(lines::records, lines.lastOfNodes.values().stream().map(RunLines.Line::json).toList());
+            return new Part(lines::records, lines.lastOfNodes.values().stream().map(RunLines.Line::json).toList(), lines.otherEnds);
         }
     }
 
@@ -67,11 +67,20 @@ final class RunRecords {
         return mapping.header(all, values().initial(file));
     }
 
+    /** Returns warnings on the values that the lines give. */
+    List<String> notes() {
+        return values().notes();
+    }
+
     private LoggedValues values() {
         if (values == null) {
             LoggedValues logged = new LoggedValues(mapping);
             if (mapping.keys().hasLoggedValues()) {
-                parts.forEach((file, part) -> collect(file, part, logged));
+                parts.forEach((file, part) -> {
+                    LoggedValues ofLog = new LoggedValues(mapping);
+                    collect(file, part, ofLog);
+                    logged.addAll(ofLog, file);
+                });
             }
             values = logged;
         }
@@ -84,7 +93,10 @@ final class RunRecords {
             for (JsonNode next = records.next(); next != null; next = records.next()) {
                 JsonNode json = next;
                 if (json.isObject()) {
-                    LineErrors.reading(file, records.line(), () -> logged.add(json, setup.accept(json)));
+                    LineErrors.reading(file, records.line(), () -> {
+                        boolean isSetup = setup.accept(json, records.line());
+                        logged.add(json, new LoggedValues.Origin(file, records.line(), isSetup, setup.hasSteps()));
+                    });
                 }
             }
         }

@@ -15,10 +15,13 @@ import dev.synod.trace.reader.syntax.Pointers;
 import dev.synod.trace.reader.syntax.Records;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +41,7 @@ final class RunSplitter {
     private @Nullable RunLines previous;
     private boolean begun;
     private boolean hasSteps;
+    private boolean hasSetup;
     private boolean malformed;
     private int sections;
 
@@ -63,7 +67,7 @@ final class RunSplitter {
             }
             throw e;
         }
-        if (begun || hasSteps || previous == null) {
+        if (begun || hasSteps || hasSetup || previous == null) {
             close();
         }
         RunLines last = Objects.requireNonNull(previous);
@@ -97,9 +101,9 @@ final class RunSplitter {
 
     private void add(Line line) {
         JsonNode json = line.json();
-        if (json instanceof Delimiter || json.isObject() && keys.begins(json)) {
+        if (json instanceof Delimiter || beginsSection(json)) {
             // A delimiter and a first line after it begin the same run.
-            if (hasSteps || begun && (json instanceof Delimiter || section.own.stream().anyMatch(own -> keys.begins(own.json())))) {
+            if (hasSteps || begun && (json instanceof Delimiter || section.own.stream().anyMatch(own -> beginsSection(own.json())))) {
                 close();
             } else if (!begun && sections == 0) {
                 preamble = List.copyOf(section.own);
@@ -114,8 +118,21 @@ final class RunSplitter {
             close();
         } else {
             section.own.add(line);
-            hasSteps = hasSteps || isStep(json);
+            // Each condition is evaluated here first, where a failure is reported with its line.
+            boolean setup = isSetup(json);
+            boolean beginsObject = key(json) != null && keys.begins(json);
+            hasSteps |= isStep(json) && (begun || !setup) || beginsObject;
+            hasSetup |= setup;
         }
+    }
+
+    /** A line that names its object begins a run of that object only. */
+    private boolean beginsSection(JsonNode json) {
+        return json.isObject() && keys.begins(json) && key(json) == null;
+    }
+
+    private boolean isSetup(JsonNode json) {
+        return json.isObject() && mapping.mayBeSetup(json);
     }
 
     /** In a log without order, the line that ends a run need not be its last. */
@@ -125,7 +142,7 @@ final class RunSplitter {
     }
 
     private boolean isStep(JsonNode json) {
-        return json.isObject() && (begun || !mapping.mayBeSetup(json)) && mapping.skipped(json, mapping.rule(json)) == null;
+        return json.isObject() && mapping.skipped(json, mapping.rule(json)) == null;
     }
 
     private @Nullable String key(JsonNode json) {
@@ -147,6 +164,7 @@ final class RunSplitter {
         section = new RunLines();
         begun = false;
         hasSteps = false;
+        hasSetup = false;
         malformed = false;
     }
 
@@ -157,38 +175,52 @@ final class RunSplitter {
             found.accept(lines);
             return;
         }
-        List<Line> shared = new ArrayList<>(lines.shared);
+        List<Line> shared = new ArrayList<>();
         List<RunLines> objects = new ArrayList<>();
         Map<String, RunLines> current = new HashMap<>();
         Map<String, Integer> uses = new HashMap<>();
         Map<String, Line> lastOfNodes = new HashMap<>();
-        for (Line line : lines.own) {
+        Set<String> running = new HashSet<>();
+        Set<String> present = lines.own.stream().map(line -> key(line.json())).collect(Collectors.toCollection(HashSet::new));
+        // The first section takes all of the preamble, so that none of it is lost.
+        Stream<Line> before = lines.shared.stream()
+                .filter(line -> lines.section == 1 || key(line.json()) == null || present.contains(key(line.json())));
+        for (Line line : Stream.concat(before, lines.own.stream()).toList()) {
             String key = key(line.json());
             if (key == null) {
                 shared.add(line);
                 continue;
             }
-            noteClock(line, lastOfNodes);
+            LineErrors.reading(file, line.number(), () -> noteClock(line, lastOfNodes));
             RunLines object = current.get(key);
-            if (object == null || object.end != null && !mapping.keys().unordered && isStep(line.json())) {
+            if (object == null || keys.begins(line.json()) && (running.contains(key) || object.end != null)
+                    || object.end != null && !mapping.keys().unordered && (isStep(line.json()) || isSetup(line.json()))) {
+                running.remove(key);
                 object = new RunLines();
                 int use = uses.merge(key, 1, Integer::sum);
-                object.name = (oneOfSeveral ? lines.name + ", " : "") + by.toString().replaceFirst(".*/", "") + "="
-                        + key + (use > 1 ? " #" + use : "");
+                object.name = lines.name;
+                object.object = by.toString().replaceFirst(".*/", "") + "=" + key;
+                object.use = use;
                 current.put(key, object);
                 objects.add(object);
             }
+            if (keys.begins(line.json()) || isStep(line.json()) && !isSetup(line.json())) {
+                running.add(key);
+            }
             if (mapping.ends(line.json())) {
+                Stream.ofNullable(object.end).forEach(object.otherEnds::add);
                 object.end = line;
             } else {
                 object.own.add(line);
             }
         }
-        if (objects.isEmpty() && shared.stream().anyMatch(line -> isStep(line.json()))) {
+        if (objects.isEmpty() && shared.stream().anyMatch(line -> isStep(line.json()) && !isSetup(line.json()))) {
             throw mapping.error("/runs/by", "a field that no line of " + file + " has", "the field that names the run", "Correct it");
         }
         long lastEnd = objects.stream().mapToLong(object -> object.end == null ? Long.MAX_VALUE : object.end.position()).max().orElse(0);
-        requireRuns(shared, lastEnd);
+        if (!objects.isEmpty()) {
+            requireRuns(shared, lastEnd);
+        }
         RunLines ofOthers = new RunLines();
         ofOthers.name = lines.name;
         for (RunLines object : Stream.concat(objects.stream(), Stream.of(ofOthers)).toList()) {
@@ -199,8 +231,11 @@ final class RunSplitter {
             object.shared = end == null || end.position() == lastEnd || mapping.keys().unordered ? shared
                     : shared.stream().filter(line -> line.position() < end.position()).toList();
             object.end = end == null ? lines.end : end;
+            if (end != null && lines.end != null) {
+                object.otherEnds.add(lines.end);
+            }
             object.lastOfNodes = lastOfNodes;
-            object.cutShort = lines.cutShort && end == null;
+            object.cutShort = lines.cutShort && (end == null || end.position() == lastEnd);
             object.whole = lines.whole;
             object.notes = lines.notes;
         }
@@ -210,7 +245,8 @@ final class RunSplitter {
     /** A step without the field belongs to the runs that have not ended, so there must be one. */
     private void requireRuns(List<Line> shared, long lastEnd) {
         for (Line line : shared) {
-            if (!mapping.keys().unordered && line.position() > lastEnd && isStep(line.json()) && !mapping.ends(line.json())) {
+            if (!mapping.keys().unordered && line.position() > lastEnd && (isStep(line.json()) || isSetup(line.json()))
+                    && !mapping.ends(line.json())) {
                 throw new TraceFormatException(file, line.number(), 0, "a step without " + keys.by() + " after every run has ended",
                         "a step of some run", "Log the field, or let the mapping skip the line");
             }

@@ -56,6 +56,9 @@ public final class SkipWatch {
     private final Map<String, String> listed = new LinkedHashMap<>();
     /** The values that the lines so far give, in normal form. */
     private final Map<Part, Object> known = new HashMap<>();
+    private final Map<Part, Object> first;
+    /** How the last setup line of a node contradicts the first state, by variable and node. */
+    private final Map<Part, String> otherStarts = new LinkedHashMap<>();
     /** The first line that may be a step, and why it may; null as long as there is none. */
     private String step;
     /** Whether the mapping lists lines like that one, and does not only lack a name for them. */
@@ -91,6 +94,7 @@ public final class SkipWatch {
                 function.entries().forEach(e -> known.put(new Part(variable.name(), node(e.key())), normal(e.value())));
             }
         }
+        first = new HashMap<>(known);
     }
 
     private static String node(Value key) {
@@ -125,13 +129,33 @@ public final class SkipWatch {
     /** Takes note of a line that describes the start. The first state must have the variables that it gives. */
     public void setup(JsonNode json, long line) {
         kinds.merge("of the setup", 1L, Long::sum);
+        String action = mapping.loggedAction(json);
+        String node = mapper.nodeOrNone(json, action);
         for (Variable variable : mapping.variables()) {
-            if (step == null && !mapper.given(variable, mapping.loggedAction(json), json).isMissingNode()
-                    && mapping.keys().initialised().noneMatch(variable.name()::equals)) {
+            JsonNode given = mapper.given(variable, action, json);
+            if (given.isMissingNode()) {
+                continue;
+            }
+            Part part = new Part(variable.name(), variable.loggedAs() == LoggedAs.NODE ? node : null);
+            if (isTakenFromSetup(variable, action) || first.containsKey(part) && first.get(part).equals(read(variable, action, given))) {
+                otherStarts.remove(new Part(variable.name(), node));
+            } else {
+                otherStarts.put(new Part(variable.name(), node), "line " + line + " of the setup gives " + part + " another value than "
+                        + "\"initial\". Take it from the line (\"#setup\"), or say which actions' lines give it (\"actions\")");
+            }
+            if (step == null && mapping.keys().initialised().noneMatch(variable.name()::equals)) {
                 step = "line " + line + " of the setup gives " + variable.name() + ", which \"initial\" does not have";
                 stepIsListed = true;
             }
         }
+    }
+
+    /** Returns whether the first state has what the setup lines say of a variable, even if it reads them with another type. */
+    private boolean isTakenFromSetup(Variable variable, String action) {
+        LoggedValue value = mapping.keys().loggedInitial.get(variable.name());
+        String field = variable.places().of(action).at() + "/";
+        return value != null && value.kind().equals(LoggedValue.SETUP) && value.when().places().isEmpty()
+                && value.places().stream().anyMatch(place -> (place.at() + "/").startsWith(field));
     }
 
     /** Takes note of a line that is none. */
@@ -172,6 +196,11 @@ public final class SkipWatch {
         }
         nearly(pattern == null ? List.of() : nearLines.records(text, MissingNode.getInstance()), line);
         kinds.merge("of other text", 1L, Long::sum);
+        behindText(hidden, line);
+    }
+
+    /** Takes note of a record in skipped text; null if there is none. */
+    public void behindText(JsonNode hidden, long line) {
         if (step == null && hidden != null && (field(hidden) != null || mapping.loggedName(hidden) != null)) {
             step = "line " + line + " has a record after other text: it may be a step. If text may precede a record, say \"prefix\":true";
         }
@@ -266,7 +295,7 @@ public final class SkipWatch {
         listed.keySet().retainAll(unmet);
         Set<String> missing = new LinkedHashSet<>(unmet);
         missing.removeAll(listed.keySet());
-        String why = step != null ? step + ". " + remedy(missing) : nearAction();
+        String why = step != null ? step + ". " + remedy(missing) : otherStarts.values().stream().findFirst().orElseGet(this::nearAction);
         return new Skips(kinds, missing, why != null ? why : contradiction(), ending);
     }
 

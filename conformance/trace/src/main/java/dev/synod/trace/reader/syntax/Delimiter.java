@@ -11,8 +11,12 @@ import org.jspecify.annotations.Nullable;
 public final class Delimiter extends TextNode {
     private static final long serialVersionUID = 1L;
 
-    private Delimiter(String name) {
+    /** The text of the line that the pattern does not match. */
+    final String rest;
+
+    private Delimiter(String name, String rest) {
         super(name);
+        this.rest = rest;
     }
 
     /** Returns the delimiter that a line is; null if it is none. The first named group of the pattern names the run. */
@@ -22,6 +26,7 @@ public final class Delimiter extends TextNode {
             // Otherwise an invisible space would join two runs.
             match = pattern.find(line.stripTrailing(), 0);
         }
-        return match == null ? null : new Delimiter(Nodes.values(match.fields()).map(JsonNode::asText).findFirst().orElse(""));
+        return match == null ? null : new Delimiter(Nodes.values(match.fields()).map(JsonNode::asText).findFirst().orElse(""),
+                line.substring(0, match.start()) + line.substring(match.end()));
     }
 }

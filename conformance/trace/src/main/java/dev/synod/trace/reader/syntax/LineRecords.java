@@ -98,7 +98,9 @@ public final class LineRecords implements Records {
             for (int i = record.size() - 1; i >= taken; i--) {
                 pending.addFirst(record.get(i));
             }
-            return atStart ? parsed(text) : parsed(record.get(0).text());
+            JsonNode parsed = parsed(atStart ? text : record.get(0).text());
+            // Whether skipped text begins like a step may show only in its later lines.
+            return match == null && parsed != null && parsed.isTextual() ? new TextNode(text) : parsed;
         }
         return parsed(text);
     }
@@ -156,7 +158,9 @@ public final class LineRecords implements Records {
 
     private @Nullable JsonNode parsed(String line) throws Mismatch {
         Delimiter delimiter = Delimiter.of(syntax.delimiter(), line);
-        if (delimiter != null) {
+        if (delimiter != null && holdsRecord(delimiter.rest)) {
+            throw new Mismatch("a record in a line that matches the delimiter", "a delimiter that matches its whole line, and no other");
+        } else if (delimiter != null) {
             return delimiter;
         }
         NamedGroups pattern = syntax.pattern() != null ? syntax.pattern() : syntax.prefix();
@@ -181,6 +185,10 @@ public final class LineRecords implements Records {
             }
         }
         return record;
+    }
+
+    private boolean holdsRecord(String text) throws Mismatch {
+        return !text.isBlank() && (syntax.pattern() != null ? syntax.pattern().find(text, 0) != null : start(text, syntax) >= 0);
     }
 
     /** Returns where the record of a line starts; -1 if it has none. */
