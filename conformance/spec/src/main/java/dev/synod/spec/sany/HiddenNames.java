@@ -65,6 +65,7 @@ final class HiddenNames {
     /** The old and new names of what was renamed. */
     private final Set<String> touched = new HashSet<>();
     private final List<String> doubts = new ArrayList<>();
+    private final List<Position> theorems = new ArrayList<>();
 
     /** SANY's report that a name is declared again at a position. If it is not fatal, SANY ignores that declaration. */
     record Clash(String name, Position position, boolean fatal) {
@@ -80,8 +81,13 @@ final class HiddenNames {
 
     /** Returns why the renamed modules may not mean what tlapm reads, given the clashes that SANY still reports. */
     Optional<String> doubt(List<Clash> remaining) {
-        return Stream.concat(doubts.stream(), remaining.stream().filter(clash -> touched.contains(clash.name()))
+        return Stream.concat(doubts.stream(), remaining.stream().filter(clash -> touched.contains(clash.name()) || isInTheorem(clash))
                 .map(clash -> ambiguous(clash.position(), clash.name(), "it is defined again here"))).findFirst();
+    }
+
+    /** Instances and operator symbols are not renamed. SANY would ignore the inner one, and the theorem would be about the outer. */
+    private boolean isInTheorem(Clash clash) {
+        return theorems.stream().anyMatch(theorem -> theorem.contains(clash.position()));
     }
 
     private static String ambiguous(Position at, String name, String why) {
@@ -90,6 +96,9 @@ final class HiddenNames {
 
     /** A definition that SANY accepts keeps the meaning that it has for model checking and trace validation. */
     private void unit(TreeNode node) {
+        if (node.isKind(N_Theorem)) {
+            theorems.add(Nodes.position(node));
+        }
         if (node.isKind(N_Module) || node.isKind(N_Body)) {
             heirs(node).forEach(this::unit);
         } else if (clashes.stream().anyMatch(clash -> Nodes.position(node).contains(clash.position())

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import util.FilenameToStream;
 
@@ -106,6 +107,11 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
     public boolean have(Map<String, byte[]> contents) {
         return contents.entrySet().stream()
                 .allMatch(e -> Arrays.equals(e.getValue(), content(find(e.getKey(), true))));
+    }
+
+    /** Returns the user's file of a module, and never a rewritten copy. */
+    Optional<Path> source(String name) {
+        return folders.stream().map(folder -> folder.resolve(name + ".tla")).filter(Files::isRegularFile).findFirst();
     }
 
     private static byte[] content(File file) {

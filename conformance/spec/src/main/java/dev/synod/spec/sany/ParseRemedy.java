@@ -14,7 +14,7 @@ final class ParseRemedy {
                     "end each level of the proof before that place with a QED step, such as <1> QED BY <1>1, <1>2"),
             new Rule("Unknown operator: `(PTL|LS4|SMT|SMTT|Z3|Z3T|Zenon|ZenonT|Isa|IsaM|IsaT|ExpandENABLED|ENABLEDaxioms|ExpandCdot)'",
                     "add TLAPS to EXTENDS; it defines $1"),
-            new Rule("the reused name (\\w+) is ambiguous", "rename the inner $1"),
+            new Rule("the reused name (\\S+) is ambiguous", "rename the inner $1"),
             new Rule("Multiply-defined symbol '([^']+)'[^\\n]*\\s+with the one at line (\\d+)",
                     "rename one of the two called $1; TLA+ lets no name hide another, and the first is declared in line $2"),
             new Rule("Precedence conflict between ops => in block line (\\d+).* and =>",

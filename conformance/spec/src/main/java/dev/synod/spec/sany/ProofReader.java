@@ -28,7 +28,7 @@ public final class ProofReader {
         TlapsDialect dialect = new TlapsDialect();
         try {
             return SpecificationReader.withFiles(module, library, (name, files) -> dialect.parse(name, files, parsed -> new Read(
-                    SpecificationReader.of(module, parsed), ResolvedReader.resolve(parsed, files, Overrides.NONE, true),
+                    SpecificationReader.of(module, files, parsed), ResolvedReader.resolve(parsed, files, Overrides.NONE, true),
                             dialect.warnings())));
         } catch (ResolutionException e) {
             throw new UnusableInputException(module.toString(), String.valueOf(e.getMessage()), "a module that the proof checker can read",
@@ -39,6 +39,6 @@ public final class ProofReader {
     /** Reads only the syntax tree. */
     public static Specification syntax(Path module, List<Path> library) {
         return SpecificationReader.withFiles(module, library,
-                (name, files) -> new TlapsDialect().parse(name, files, parsed -> SpecificationReader.of(module, parsed)));
+                (name, files) -> new TlapsDialect().parse(name, files, parsed -> SpecificationReader.of(module, files, parsed)));
     }
 }

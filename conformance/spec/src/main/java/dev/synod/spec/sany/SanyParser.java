@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.drivers.FrontEndException;
@@ -34,6 +35,8 @@ public final class SanyParser {
                        /\\ LET z == CHOOSE y \\in x : TRUE IN UNCHANGED z
             ====
             """;
+
+    private static final Pattern OPENED = Pattern.compile("(?m)^Parsing file .*?(\\w+)\\.tla(?: \\(.*)?$");
 
     static {
         UnicodeStrings.accept();
@@ -158,7 +161,7 @@ public final class SanyParser {
                     + ", on which the parser fails. Write it in base 10";
         }
         String text = errors;
-        int syntax = printed.indexOf("***Parse Error***");
+        int syntax = Math.max(printed.indexOf("***Parse Error***"), printed.indexOf("Lexical error"));
         if (syntax >= 0) {
             text = printed.substring(syntax).lines()
                     .takeWhile(l -> !l.startsWith("Residual stack trace") && !l.startsWith("Fatal errors"))
@@ -167,7 +170,12 @@ public final class SanyParser {
         } else if (text.isBlank()) {
             text = printed;
         }
-        return text.contains("java.lang.") ? "SANY finds no module in it. A module begins with ---- MODULE " + name
-                + " ---- and ends with ====" : text.strip();
+        // An error of syntax does not name its module. It is in the file that SANY opened last.
+        String last = OPENED.matcher(printed).results().map(file -> file.group(1)).reduce(name, (earlier, later) -> later);
+        String place = last.equals(name) ? "" : "In module " + last + ": ";
+        if (text.contains("java.lang.")) {
+            return place + "SANY finds no module in it. A module begins with ---- MODULE " + last + " ---- and ends with ====";
+        }
+        return (syntax >= 0 ? place : "") + text.strip();
     }
 }

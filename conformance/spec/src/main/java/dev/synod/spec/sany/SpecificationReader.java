@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import tla2sany.semantic.ModuleNode;
 
 /**
@@ -25,6 +26,7 @@ import tla2sany.semantic.ModuleNode;
  */
 public final class SpecificationReader {
     private static final String EXTENSION = ".tla";
+    private static final Pattern NAMED = Pattern.compile("(?<=In module |\\d of module )\\w+|^\\w+(?=\\.tla:\\d)");
 
     private SpecificationReader() {}
 
@@ -37,13 +39,19 @@ public final class SpecificationReader {
      * @throws UnusableInputException if it does not parse, or contains something that {@link Formula} has no place for
      */
     public static Specification read(Path module, List<Path> library) {
-        return parse(module, library, parsed -> of(module, parsed));
+        return withFiles(module, library, (name, files) -> SanyParser.parse(name, files, parsed -> of(module, files, parsed)));
     }
 
-    static Specification of(Path module, SanyParser.Parsed parsed) {
+    /** Returns the file of the module that the first error names, or else that of the root module. */
+    private static Path faulty(Path root, ModuleFiles files, String errors) {
+        return NAMED.matcher(errors).results().findFirst().flatMap(name -> files.source(name.group()))
+                .filter(file -> !file.endsWith(root.getFileName())).orElse(root);
+    }
+
+    static Specification of(Path module, ModuleFiles files, SanyParser.Parsed parsed) {
         if (parsed.root() == null) {
-            throw new UnusableInputException(module.toString(), "a module that does not parse: " + parsed.errors(),
-                    "a module that SANY accepts", ParseRemedy.of(parsed.errors()));
+            throw new UnusableInputException(faulty(module, files, parsed.errors()).toString(),
+                    "a module that does not parse: " + parsed.errors(), "a module that SANY accepts", ParseRemedy.of(parsed.errors()));
         }
         Map<String, Module> modules = new LinkedHashMap<>();
         Set<String> standard = new HashSet<>();

@@ -44,7 +44,7 @@ final class TlapsDialect {
     private static final Set<String> IMPLIES = Set.of("=>");
     private static final Pattern CLASH = Pattern.compile(PLACE
             + "(?:Multiply-defined symbol '|Multiple declarations or definitions for symbol "
-            + "|(?:Operator |Function name `)(?=\\w+'? already defined))(\\w+)");
+            + "|(?:Operator |Function name `)(?=\\w+'? already defined))(\\w+|\\S+(?=':|\\.\\s))");
     private static final Pattern ACTION = Pattern.compile(PLACE + ".*(followed by action not of form"
             + "|has both temporal formula and action as arguments|Action used where only temporal formula)");
     /** The operators whose names make SANY's level check insist on invariance under stuttering. */

@@ -77,6 +77,19 @@ class SpecificationReaderTest {
     }
 
     @Test
+    void anErrorInAnExtendedModuleNamesItsFile() throws IOException {
+        Path root = Files.writeString(folder.resolve("Root.tla"), "---- MODULE Root ----\nEXTENDS M, Sequences\n====\n");
+        for (String wrong : List.of("A == )", "A == B", "A == \"open", "A == 1 = 2 = 3")) {
+            Path faulty = module(wrong);
+            assertThatThrownBy(() -> SpecificationReader.read(root, List.of())).hasMessageStartingWith(faulty.toString())
+                    .hasMessageContainingAll("module M", "line 3");
+        }
+        Path empty = Files.writeString(folder.resolve("M.tla"), "nothing");
+        assertThatThrownBy(() -> ProofReader.read(root, List.of())).hasMessageStartingWith(empty.toString())
+                .hasMessageContaining("---- MODULE M ----");
+    }
+
+    @Test
     void namesLeadThroughInstancesAndNestedModules() {
         Specification names = SpecificationReader.read(NAMES, List.of());
         Specification.Meaning deep = names.find("Names", "D!W!Twice").orElseThrow();
