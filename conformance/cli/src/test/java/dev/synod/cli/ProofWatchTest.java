@@ -13,6 +13,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A student edits a proof while {@code synod prove --watch} runs. */
@@ -60,6 +62,18 @@ class ProofWatchTest {
             watch.interrupt();
             watch.join();
         }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aLinkedProofDependsOnTheModulesBesideTheLink() throws IOException {
+        Path link = Files.createSymbolicLink(Files.createDirectory(folder.resolve("own")).resolve("Sum_proof.tla"),
+                Files.writeString(folder.resolve("Sum_proof.tla"), PROOF));
+        ProofResults results = new ProofResults(folder.resolve("work"));
+        results.begin(link, List.of()).record(ProofResults.Result.PROVED);
+        assertThat(results.of(link)).isEqualTo(ProofResults.Result.PROVED);
+        Files.writeString(link.resolveSibling("Sum.tla"), "---- MODULE Sum ----\n====\n");
+        assertThat(results.of(link)).isEqualTo(ProofResults.Result.STALE);
     }
 
     private void save(Path module, String text) throws IOException {

@@ -119,6 +119,12 @@ public final class ProofResults {
         Path real = module.toRealPath();
         List<Path> folders = new ArrayList<>(List.of(real.resolveSibling("")));
         folders.addAll(SharedModules.library(real, library));
+        if (Files.isSymbolicLink(module)) {
+            // The parser looks for the other modules beside the link.
+            Path link = module.toAbsolutePath().resolveSibling("").toRealPath().resolve(module.getFileName());
+            folders.add(link.resolveSibling(""));
+            folders.addAll(SharedModules.library(link, library));
+        }
         ContentHash hash = new ContentHash().add("kit", KitFingerprint.value());
         for (Path each : folders.stream().filter(Files::isDirectory).toList()) {
             try (Stream<Path> files = Files.list(each)) {

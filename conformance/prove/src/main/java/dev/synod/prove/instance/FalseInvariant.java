@@ -101,7 +101,8 @@ public final class FalseInvariant {
                 && definition.body().is(Builtin.AND)) {
             violated(Exprs.conjuncts(definition.body()), last).ifPresent(part -> lines.add("  there this is false: " + text(part)));
         }
-        lines.add("Correct the invariant or the specification; no change to the proof can help");
+        lines.add("Correct the invariant or the specification" + (last.instance().hasFairness()
+                ? ", unless no fair behaviour begins with this path" : "; no change to the proof can help"));
         return lines;
     }
 

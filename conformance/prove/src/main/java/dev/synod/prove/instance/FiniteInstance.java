@@ -70,6 +70,7 @@ public final class FiniteInstance {
     private final IdentityHashMap<Expr, Optional<Value>> known = new IdentityHashMap<>();
     /** Whether {@code x \in S} is narrowed too. That loses states where it is a test, so it is the last resort. */
     private boolean narrowsVariables;
+    private boolean fair;
     private ModelEvaluator states;
     private @Nullable FiniteInstance truncated;
     private final Set<Expr> estimated = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -82,8 +83,12 @@ public final class FiniteInstance {
     private FiniteInstance(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms, Map<String, Value> builtIn) {
         this.constants = new LinkedHashMap<>(constants);
         Map<Definition.Source, Value> outsiders = new HashMap<>();
-        spec.names().values().stream().filter(FiniteInstance::isOutsider).map(Definition.class::cast)
-                .forEach(name -> outsiders.put(name.source(), constants.getOrDefault(name.name(), atoms.model(name.source().name()))));
+        List<Definition> choices = spec.names().values().stream().filter(FiniteInstance::isOutsider).map(Definition.class::cast).toList();
+        for (Definition choice : choices) {
+            // The same choice has the same value under every name.
+            Definition first = choices.stream().filter(other -> Exprs.same(other.body(), choice.body())).findFirst().orElse(choice);
+            outsiders.put(choice.source(), constants.getOrDefault(first.name(), atoms.model(first.source().name())));
+        }
         engine = ModelLoader.of(spec, constants, atoms).with(source -> {
             Value outsider = source.builtIn() && builtIn.containsKey(source.name()) ? builtIn.get(source.name()) : outsiders.get(source);
             return outsider == null ? null : arguments -> outsider;
@@ -105,6 +110,7 @@ public final class FiniteInstance {
         if (formula == null || !formula.rest().stream().allMatch(part -> isFairness(part.expr()))) {
             return false;
         }
+        fair = !formula.rest().isEmpty();
         formula.parts(When.ALWAYS).forEach(part -> constraints.add(new Item(part.expr(), part.context())));
         specify(formula);
         boolean starts = !formula.parts(When.INITIAL).isEmpty();
@@ -194,6 +200,11 @@ public final class FiniteInstance {
         Symbol.Bound name = new Symbol.Bound("sample", 0, set.position());
         samples.put(name, ArraySet.of(elements.stream().filter(one -> Boolean.TRUE.equals(attempt(() -> all.contains(one)))).toList()));
         return Exprs.name(name);
+    }
+
+    /** Returns whether the specification has fairness conditions, which the states and steps ignore. */
+    boolean hasFairness() {
+        return fair;
     }
 
     /** Returns the engine. */

@@ -22,7 +22,7 @@ public final class IntendedInvariants {
 
     /**
      * Returns the properties of a theorem {@code Spec => []P}, and each I for which the theorem or a step of it concludes {@code I'}
-     * while the module also states {@code Init => I}. A lemma counts only if the module is about one specification.
+     * from I while the module also states {@code Init => I}. A lemma counts only if the module is about one specification.
      */
     public static Optional<SafetyClaim> of(ResolvedSpec spec, Position theorem) {
         List<SafetyClaim> claims = SafetyClaim.of(spec);
@@ -40,9 +40,20 @@ public final class IntendedInvariants {
                 .map(IntendedInvariants::conclusion).filter(formula -> isClosed(spec, formula)).toList();
         List<Expr> all = new ArrayList<>(own.map(SafetyClaim::properties).orElse(List.of()));
         spec.statements().stream().filter(step -> step.position().contains(theorem)).flatMap(IntendedInvariants::statements)
-                .map(IntendedInvariants::conclusion).filter(formula -> formula.is(Builtin.PRIME)).map(primed -> primed.parts().get(0))
+                .flatMap(IntendedInvariants::preserved)
                 .flatMap(preserved -> initial.stream().filter(formula -> Exprs.same(formula, preserved))).distinct().forEach(all::add);
         return all.isEmpty() ? Optional.empty() : Optional.of(new SafetyClaim(theorem, behaviour, all));
+    }
+
+    /** A statement such as {@code Reset => Idle'} does not claim that Idle is an invariant. */
+    private static Stream<Expr> preserved(Expr statement) {
+        return Stream.of(conclusion(statement)).filter(goal -> goal.is(Builtin.PRIME)).map(primed -> primed.parts().get(0))
+                .filter(formula -> hasUnprimed(statement, formula));
+    }
+
+    private static boolean hasUnprimed(Expr whole, Expr formula) {
+        return Exprs.same(whole, formula)
+                || !whole.is(Builtin.PRIME) && whole.parts().stream().anyMatch(part -> hasUnprimed(part, formula));
     }
 
     private static boolean isClosed(ResolvedSpec spec, Expr formula) {

@@ -93,7 +93,16 @@ public final class Diagnosis {
     }
 
     private String signature(@Nullable Term term) {
-        return term == null ? "" : leaf.expand(term) + " " + Leaf.expand(term, name -> true) + " " + term.level();
+        if (term == null) {
+            return "";
+        }
+        Term expanded = Leaf.expand(term, name -> true);
+        return leaf.expand(term) + " " + expanded + " " + term.level() + levels(expanded);
+    }
+
+    /** A term's text does not tell a constant from a variable. */
+    private static String levels(Term term) {
+        return term.level() + term.args().stream().map(Diagnosis::levels).collect(Collectors.joining());
     }
 
     /**

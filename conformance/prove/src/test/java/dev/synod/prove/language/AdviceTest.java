@@ -116,6 +116,25 @@ class AdviceTest {
         assertThat(report(check("Lock", right))).noneMatch(line -> line.contains("reachable"));
     }
 
+    private List<String> reportOn(String units) throws IOException {
+        return report(check("M", "---- MODULE M ----\nCONSTANT S VARIABLE v\n" + units + "\n====\n"));
+    }
+
+    @Test
+    void aTrueTheoremIsNotCalledHopeless() throws IOException {
+        assertThat(reportOn("""
+                A == CHOOSE x : x \\notin S
+                B == CHOOSE y : y \\notin S
+                THEOREM v = A /\\ [][v' = v]_v => [](v = B) OMITTED""")).noneMatch(line -> line.contains("reachable"));
+        assertThat(reportOn("""
+                Init == v = 0  Idle == v = 0  Reset == v' = 0
+                LEMMA Init => Idle OMITTED
+                LEMMA Reset => Idle' OMITTED
+                THEOREM Init /\\ [][v' = 1 \\/ Reset]_v => [](v # 2) OMITTED""")).noneMatch(line -> line.contains("reachable"));
+        assertThat(reportOn("THEOREM v = 0 /\\ [][v' = 1]_v /\\ WF_v(v = 1 /\\ v' = 2) => [](v = 0) OMITTED"))
+                .anyMatch(line -> line.contains("unless no fair behaviour")).noneMatch(line -> line.contains("no change to the proof"));
+    }
+
     @Test
     void aFalseInvariantIsShownEvenIfItHasNoTranslation() throws IOException {
         Path module = Files.writeString(folder.resolve("Count.tla"), """

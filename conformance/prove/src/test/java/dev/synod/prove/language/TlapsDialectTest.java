@@ -115,6 +115,24 @@ class TlapsDialectTest {
         assertThatThrownBy(() -> check(units, 300)).isInstanceOf(UnusableInputException.class).hasMessageContaining(message);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "THEOREM ASSUME NEW _++_, 1 ++ 1 = 2 PROVE TRUE <1>1. ASSUME NEW _++_ PROVE 1 ++ 1 = 2 OBVIOUS <1> QED OBVIOUS",
+        "I == INSTANCE K WITH k <- 1 THEOREM LET I == INSTANCE K WITH k <- 2 IN I!V = 1 BY DEF I!V",
+        "I == INSTANCE K WITH k <- 1 THEOREM TRUE <1> I == INSTANCE K WITH k <- 2 <1>1. I!V = 1 BY DEF I!V <1> QED OBVIOUS",
+        "V == 1 THEOREM TRUE <1> INSTANCE K WITH k <- 2 <1>1. V = 1 BY DEF V <1> QED OBVIOUS"})
+    void refusesADeclarationInATheoremThatSanyWouldIgnore(String units) throws IOException {
+        Files.writeString(folder.resolve("K.tla"), "---- MODULE K ----\nCONSTANT k V == k\n====\n");
+        assertThatThrownBy(() -> check(units, 300)).isInstanceOf(UnusableInputException.class).hasMessageContaining("rename the inner");
+    }
+
+    @Test
+    void aFailedLeafIsTriedAgainWhenAVariableBecomesAConstant() throws IOException {
+        String theorem = " k THEOREM (k = 1 /\\ v = 1) => [](k = 1) \\/ [](v = 2) BY PTL";
+        assertThat(check("VARIABLE" + theorem, 1000).theorems().get(0).isProved()).isFalse();
+        assertThat(check("CONSTANT" + theorem, 5000).theorems().get(0).isProved()).isTrue();
+    }
+
     @Test
     void bulletsKeepTheirMeaning() throws IOException {
         assertThat(check("""
