@@ -210,6 +210,9 @@ class LostLinesTest {
         String ordered = mapping + ",'node':'/n','time':'/t','order':'time'";
         assertThat(runs(ordered, "{'n':'a','t':1,'have':6}|{'n':'b','t':1,'have':3}")).containsExactly("0");
         assertThat(runs(ordered, "{'n':'a','t':1,'have':6}|{'n':'b','t':1,'have':6}")).containsExactly("1");
+        String named = ordered.replace("{'optional':true}", "{'action':'Add','optional':true}");
+        assertThat(runs(named, "{'n':'a','t':1,'have':6}|{'n':'b','t':1,'have':3}")).containsExactly("0");
+        assertThat(runs(named, "{'n':'a','t':1,'have':6}|{'n':'b','t':1,'have':6}")).containsExactly("1");
     }
 
     @Test

@@ -417,7 +417,7 @@ public class CausalMerge implements Closeable {
         private String gap;
         private boolean ended;
         /** Whether the event read last is any step or none. */
-        private boolean afterAnyStep;
+        private boolean afterOptional;
 
         Log(TraceSource source) {
             this.source = source;
@@ -435,8 +435,8 @@ public class CausalMerge implements Closeable {
                     }
                     lastLine = source.line();
                     Entry entry = new Entry(event, previous.clock(), last, lastLine);
-                    entry.attached = furtherStep && afterAnyStep && event.details().stutter();
-                    afterAnyStep = event.action() == null && event.details().optional();
+                    entry.attached = furtherStep && afterOptional && event.details().stutter();
+                    afterOptional = event.details().optional();
                     window.add(entry);
                 }
             }
