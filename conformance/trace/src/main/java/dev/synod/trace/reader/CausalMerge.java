@@ -416,7 +416,7 @@ public class CausalMerge implements Closeable {
         private TraceEvent previous;
         private String gap;
         private boolean ended;
-        /** Whether the event read last is any step or none. */
+        /** Whether the event read last is an optional step. */
         private boolean afterOptional;
 
         Log(TraceSource source) {
