@@ -117,6 +117,7 @@ final class JavaFile {
 
     /** Returns the source without foreign annotations. A record that had a generated builder gets its {@code with} methods written out. */
     String standalone() {
+        List<String> generated = new ArrayList<>();
         new TreeScanner<@Nullable Void, @Nullable Void>() {
             @Override
             public @Nullable Void visitAnnotation(AnnotationTree annotation, @Nullable Void none) {
@@ -133,12 +134,17 @@ final class JavaFile {
                 if (type.getModifiers().getAnnotations().stream()
                         .anyMatch(on -> on.getAnnotationType().toString().equals("RecordBuilder"))) {
                     addWithers(type);
+                    generated.add(type.getSimpleName() + "Builder\\.With");
                 }
                 return super.visitClass(type, null);
             }
         }.scan(unit, null);
-        return edited().replaceAll("\\s+implements\\s+\\w+Builder\\.With\\s*\\{", " {").replaceAll(",\\s+\\w+Builder\\.With\\b", "")
-                .replaceAll("\\b\\w+Builder\\.With,\\s+", "").replaceAll("(?m)^import [\\w.]+\\.(" + FOREIGN + ");\\R", "");
+        String source = edited();
+        for (String with : generated) {
+            source = source.replaceAll("\\s+implements\\s+" + with + "\\s*\\{", " {").replaceAll(",\\s+" + with + "\\b", "")
+                    .replaceAll("\\b" + with + ",\\s+", "");
+        }
+        return source.replaceAll("(?m)^import [\\w.]+\\.(" + FOREIGN + ");\\R", "");
     }
 
     private void addWithers(ClassTree record) {

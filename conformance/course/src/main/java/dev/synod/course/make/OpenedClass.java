@@ -63,10 +63,14 @@ record OpenedClass(String given, String starter, String reference, Map<String, S
         boolean isAbstract = type.getModifiers().getFlags().contains(Modifier.ABSTRACT);
         String given = file.edited().replaceFirst("(?m)^((?:public )?)(?:final )?class " + name + "\\b", "$1abstract class " + name);
         String head = header(file, type, name, isAbstract);
+        String solution = reference.toString();
+        for (MethodTree method : moved) {
+            solution = solution.replaceAll("\\b" + name + "(?=(::|\\.)" + method.getName() + "\\b)", name + SUFFIX);
+        }
         return new OpenedClass(withoutUnusedImports(given, ""),
                 withoutUnusedImports(head.formatted("Your solution. Complete its actions; you may add methods.") + starter + "}\n",
                         reference),
-                withoutUnusedImports(head.formatted("The solution.") + reference + "}\n", ""), comments);
+                withoutUnusedImports(head.formatted("The solution.") + solution + "}\n", ""), comments);
     }
 
     /** An overridden action has no annotation, and a helper may have an action's name. */
