@@ -61,7 +61,8 @@ class LabsTest {
         Labs labs = Labs.in(Path.of("labs"));
         Map<String, List<String>> equivalent = Map.of(
                 "mutual-exclusion", List.of("RicartAgrawala.java:33: changed conditional boundary"),
-                "replication", List.of("MultiPaxos.java:88: replaced call to Stream::map with receiver"));
+                "replication", List.of("MultiPaxos.java:88: replaced call to Stream::map with receiver"),
+                "synchronizer", List.of("AlphaSynchronizerSolution.java:28: replaced call to Guard::and with receiver"));
         Stream<String> names = labs.names().stream().filter(name -> !labs.named(name).provider().isEmpty());
         return names.map(name -> DynamicTest.dynamicTest(name, () -> {
             List<String> lines = LabCheck.mutants(labs.named(name), SPECS).lines();

@@ -1,9 +1,5 @@
 package lab.mutex.suzukikasami;
 
-import lab.mutex.Claim;
-import lab.mutex.Mode;
-import lab.mutex.suzukikasami.SuzukiKasami.Message.Request;
-import lab.mutex.suzukikasami.SuzukiKasami.Message.Token;
 import dev.synod.runtime.Action;
 import dev.synod.runtime.In;
 import dev.synod.runtime.Machine;
@@ -17,6 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import lab.mutex.Claim;
+import lab.mutex.Mode;
+import lab.mutex.suzukikasami.SuzukiKasami.Message.Request;
+import lab.mutex.suzukikasami.SuzukiKasami.Message.Token;
 
 /**
  * Mutual exclusion by a token for which one asks everybody. Ichiro Suzuki and Tadao Kasami, A Distributed Mutual Exclusion
@@ -134,9 +134,10 @@ public abstract class SuzukiKasami extends Machine<SuzukiKasami.Contender, Suzuk
         return nodes().indexOf(p);
     }
 
-    /** Returns the one number with which p may ask. */
+    /** Returns the number with which p may ask, and two that it must refuse. */
     List<Integer> numbers(Contender p) {
-        return List.of(p.asked().get(self()) + 1);
+        int last = p.asked().get(self());
+        return List.of(last, last + 1, last + 2);
     }
 
     @Override
