@@ -14,6 +14,8 @@ final class BoundedProcess implements Closeable {
 
     static final String OUT_OF_TIME = "it did not answer within ";
     private static final long LOOK_MILLIS = 100;
+    /** How often the processor time is read within the limit for one answer, at most. */
+    private static final int LOOKS = 60;
     /** One that waits instead of computing is ended as well, after so many times what it may compute. */
     private static final int PATIENCE = 20;
 
@@ -71,7 +73,7 @@ final class BoundedProcess implements Closeable {
                         end();
                     }
                 }
-                Thread.sleep(LOOK_MILLIS);
+                Thread.sleep(Math.max(LOOK_MILLIS, limits.answer().toMillis() / LOOKS));
             }
         } catch (InterruptedException e) {
             // Nobody needs the process any more.
