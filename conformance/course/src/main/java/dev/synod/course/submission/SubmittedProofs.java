@@ -187,6 +187,32 @@ final class SubmittedProofs {
         return text;
     }
 
+    /** Repeats a module's hints for a module that extends it, since the prover reads only the proofs of the module that it is given. */
+    static String hints(ResolvedSpec spec, String specification, List<String> conjuncts, Set<String> properties) {
+        StringBuilder hints = new StringBuilder();
+        for (Step step : spec.statements()) {
+            if (step.position().module().equals(spec.name()) && step.proof() instanceof Step.By by
+                    && step.claim() instanceof Step.Assert claim && claim.statement() instanceof Expr.Op implies
+                    && implies.operator() == Builtin.IMPLIES) {
+                String facts = by.evidence().facts().stream()
+                        .flatMap(fact -> name(fact).or(() -> under(Builtin.PRIME, fact).map(name -> name + "'")).stream())
+                        .collect(Collectors.joining(", "));
+                for (Expr goal : facts.isEmpty() ? List.<Expr>of() : Exprs.conjuncts(implies.operands().get(1))) {
+                    under(Builtin.PRIME, goal).filter(conjuncts::contains)
+                            .ifPresent(name -> hints.append("\nLEMMA Invariant => " + name + "' BY " + facts));
+                    under(Builtin.ALWAYS, goal).filter(properties::contains)
+                            .ifPresent(name -> hints.append("\nTHEOREM " + specification + " => []" + name + " BY " + facts));
+                }
+            }
+        }
+        return hints.toString();
+    }
+
+    /** Returns the name to which an operator is applied. */
+    private static Optional<String> under(Builtin operator, Expr expr) {
+        return expr instanceof Expr.Op applied && applied.operator() == operator ? name(applied.operands().get(0)) : Optional.empty();
+    }
+
     /** Drops the conjuncts and the properties that fail, one by one, until the rest is proved as a whole. */
     private static Claims inductive(ResolvedSpec spec, Path module, String specification, List<String> properties, Duration limit)
             throws IOException {
@@ -211,7 +237,7 @@ final class SubmittedProofs {
             Path wrapper = OutputFile.writeString(module.resolveSibling(WRAPPER + ".tla"), "---- MODULE " + WRAPPER + " ----\nEXTENDS "
                     + spec.name()
                     + missing.stream().map(name -> "\nTHEOREM " + specification + " => []" + name).collect(Collectors.joining())
-                    + "\n====\n");
+                    + hints(spec, specification, named, claimed) + "\n====\n");
             Optional<ProofResult.Judged> failure = firstFailure(prover.without(dropped), wrapper);
             if (failure.isEmpty()) {
                 return new Claims(claimed, undecided, story);

@@ -85,6 +85,14 @@ class SubmittedProofsTest {
     }
 
     @Test
+    void hintsReachTheProver() throws IOException {
+        Path module = module("Claims", "Invariant == Rises /\\ Sums\nLEMMA Invariant => Sums' BY Rises, Rises'\n"
+                + "THEOREM Spec => []Sums BY Rises\nTHEOREM Spec => []Small BY Rises");
+        assertThat(SubmittedProofs.hints(AllowedModules.check(module, true), "Spec", List.of("Rises", "Sums"), Set.of("Sums")))
+                .isEqualTo("\nLEMMA Invariant => Sums' BY Rises, Rises'\nTHEOREM Spec => []Sums BY Rises");
+    }
+
+    @Test
     void aHintCostsNothing() throws IOException {
         assertThat(proved("Invariant == Rises /\\ Sums\nLEMMA Invariant => Sums' BY Rises\nTHEOREM Spec => []Sums"))
                 .containsExactly("Rises", "Sums");
