@@ -186,7 +186,9 @@ class ProofsTest {
 
         assertThat(suggestion.open()).isEmpty();
         assertThat(suggestion.proved()).isTrue();
-        assertThat(suggestion.conjuncts()).containsExactly("\\A p1 \\in Process, m1 \\in msgs : m1.from = p1 => m1.number <= last[p1]");
+        // The types make last[m1.from] defined. How many of them are dropped again depends on the time that is left.
+        assertThat(suggestion.conjuncts()).filteredOn(conjunct -> !conjunct.matches("(last|msgs) \\\\in .*"))
+                .containsExactly("\\A m1 \\in msgs : m1.number <= last[m1.from]");
     }
 
     /** Each theorem is true, and each once had no translation or no proof. */
