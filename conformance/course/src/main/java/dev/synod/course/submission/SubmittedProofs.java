@@ -67,6 +67,10 @@ final class SubmittedProofs {
                         fields.add(found.group(1));
                     }
                 }));
+        // The fields of a constant are only read.
+        spec.sources().entrySet().stream().filter(module -> !module.getKey().equals(submitted))
+                .flatMap(module -> FIELD_USE.matcher(TlaSource.ofModule(String.join("\n", module.getValue()))).results())
+                .forEach(use -> possible.add(use.group(1)));
         String text = TlaSource.ofModule(String.join("\n", spec.sources().getOrDefault(submitted, List.of())))
                 .replaceAll("\"[^\"\\n]*\"|<\\d+>\\w*\\.", " ").replaceFirst("(?s)\\n={4,}.*", "");
         for (Matcher use = FIELD_USE.matcher(text); use.find();) {

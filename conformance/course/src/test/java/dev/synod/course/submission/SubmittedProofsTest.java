@@ -85,6 +85,13 @@ class SubmittedProofsTest {
     }
 
     @Test
+    void aFieldThatTheGivenModulesOnlyReadIsNoTypo() throws IOException {
+        Files.writeString(folder.resolve("Laid.tla"), "---- MODULE Laid ----\nCONSTANT Layout\nEdges == Layout.graph\n====\n");
+        ResolvedSpec spec = AllowedModules.check(module("Laid", "Invariant == Layout.graph = Layout.grahp"), true);
+        assertThatThrownBy(() -> SubmittedProofs.admit(spec, spec.name())).hasMessageContaining("no record has a field grahp");
+    }
+
+    @Test
     void hintsReachTheProver() throws IOException {
         Path module = module("Claims", "Invariant == Rises /\\ Sums\nLEMMA Invariant => Sums' BY Rises, Rises'\n"
                 + "THEOREM Spec => []Sums BY Rises\nTHEOREM Spec => []Small BY Rises");
