@@ -186,9 +186,10 @@ class ProofsTest {
 
         assertThat(suggestion.open()).isEmpty();
         assertThat(suggestion.proved()).isTrue();
-        // The types make last[m1.from] defined. How many of them are dropped again depends on the time that is left.
-        assertThat(suggestion.conjuncts()).filteredOn(conjunct -> !conjunct.matches("(last|msgs) \\\\in .*"))
-                .containsExactly("\\A m1 \\in msgs : m1.number <= last[m1.from]");
+        // The types make last[m1.from] defined. Minimisation has a time limit, and may drop one.
+        String clause = "\\A m1 \\in msgs : m1.number <= last[m1.from]";
+        assertThat(suggestion.conjuncts()).containsOnlyOnce(clause).isSubsetOf(clause, "last \\in [Process -> Nat]",
+                "msgs \\in SUBSET [number : Nat, from : Process, urgent : BOOLEAN]");
     }
 
     /** Each theorem is true, and each once had no translation or no proof. */
