@@ -9,6 +9,7 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -98,10 +99,12 @@ public final class OutputFile implements AutoCloseable {
         }
         Path folder = destination.getParent();
         if (folder != null && !Files.isDirectory(folder)) {
-            if (Files.exists(folder)) {
-                throw new OutputException(file, folder + " is not a directory");
+            // Another thread or process may create it at any moment, which createDirectories tolerates.
+            try {
+                Files.createDirectories(folder);
+            } catch (FileAlreadyExistsException e) {
+                throw new OutputException(file, e.getFile() + " is not a directory");
             }
-            Files.createDirectories(folder);
         }
     }
 

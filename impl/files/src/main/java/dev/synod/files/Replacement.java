@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import org.jspecify.annotations.NullMarked;
@@ -34,7 +35,11 @@ final class Replacement {
 
     /** Returns whether the file is a pipe, a device or an open descriptor, which can be written but not replaced. */
     static boolean isStream(Path file) {
-        return isDescriptor(file) || (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file));
+        try {
+            return isDescriptor(file) || Files.readAttributes(file, BasicFileAttributes.class).isOther();
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
     private static boolean isDescriptor(Path file) {

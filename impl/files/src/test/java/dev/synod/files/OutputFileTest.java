@@ -9,6 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -33,6 +38,26 @@ class OutputFileTest {
 
         assertThat(file).hasContent("old");
         assertThat(folder.toFile().list()).containsExactly("manifest.json");
+    }
+
+    @Test
+    void severalThreadsWriteIntoOneNewDirectory() throws Exception {
+        ExecutorService pool = Executors.newFixedThreadPool(2);
+        AtomicInteger next = new AtomicInteger();
+        Callable<Integer> writer = () -> {
+            int opened = 0;
+            for (int i = next.getAndIncrement(); i < 10_000; i = next.getAndIncrement()) {
+                OutputFile.open(folder.resolve(i / 2 + "/" + i + ".cfg")).close();
+                opened++;
+            }
+            return opened;
+        };
+        try {
+            List<Future<Integer>> opened = pool.invokeAll(List.of(writer, writer));
+            assertThat(opened.get(0).get() + opened.get(1).get()).isEqualTo(10_000);
+        } finally {
+            pool.shutdownNow();
+        }
     }
 
     @ParameterizedTest
