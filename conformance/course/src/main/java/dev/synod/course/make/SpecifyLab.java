@@ -300,7 +300,8 @@ public final class SpecifyLab {
 
                 With the constants of each example, your specification and the lab's are compared by the values of their mappings. Each
                 must allow all behaviours of the other, and yours must keep the properties. Fairness is not graded. Where a constant is a
-                finite set in the place of an infinite one, a step that needs a value outside of it must be disabled.
+                finite set in the place of an infinite one, a step that needs a value outside of it must be disabled. A
+                specification that allows hardly any of the algorithm's behaviours gets no points for allowing nothing wrong.
                 """.formatted(subject.moduleName(), subject.description(), file, variables, actions, definitions);
     }
 

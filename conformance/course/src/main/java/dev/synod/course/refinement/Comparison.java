@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Comparison {
     private static final int LONGEST = 400;
+    /** Twice as many as a generated example has. */
+    private static final int COMMON_VIEWS = 50;
 
     private final MappedSpec submitted;
     private final Example instance;
@@ -101,7 +103,8 @@ public final class Comparison {
         Included refinement = included(submitted, reference, "Yours allows this behaviour, and the lab's specification does not",
                 mostStates, seed);
         Outcome refines = refinement.outcome();
-        Optional<Outcome> idle = outcomes.get(Check.ALLOWS).right() ? Optional.empty() : idle(reference, mostStates);
+        Optional<Outcome> idle = outcomes.get(Check.ALLOWS).right() ? Optional.empty()
+                : idle(reference, mostStates).or(() -> unrelated(reference, mostStates));
         outcomes.put(Check.REFINES, refines.right() ? idle.orElse(refines) : refines);
         Outcome properties = properties(reference, invariants, mostStates, refinement.counterexample());
         outcomes.put(Check.PROPERTIES, properties.right() ? idle.orElse(properties) : properties);
@@ -125,6 +128,15 @@ public final class Comparison {
         constant.removeAll(changing(submitted, mostStates));
         return constant.isEmpty() ? Optional.empty() : Optional.of(Outcome.wrong("No step is wrong, but none changes "
                 + String.join(", ", constant) + ". A specification that does nothing would never take a wrong step."));
+    }
+
+    /** Nor is it an achievement to keep the invariants with a mapping that means nothing, or by repeating the example alone. */
+    private Optional<Outcome> unrelated(MappedSpec reference, int mostStates) {
+        int needed = new Inclusion(reference).commonViews(reference, 2 * COMMON_VIEWS, mostStates) / 2;
+        int common = new Inclusion(submitted).commonViews(reference, needed, mostStates);
+        return common >= needed ? Optional.empty() : Optional.of(Outcome.wrong("Nothing wrong was found, but it allows too little of the "
+                + "algorithm to count: with the constants of " + instance.name() + ", the behaviours that both allow reach " + common
+                + " values of the mapping, and " + needed + " are needed."));
     }
 
     private static Set<String> changing(MappedSpec spec, int mostStates) {

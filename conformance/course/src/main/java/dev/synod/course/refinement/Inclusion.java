@@ -125,6 +125,23 @@ final class Inclusion {
         return exhaustive ? Optional.empty() : walks(included, mostStates, new Chance(seed));
     }
 
+    /** Counts the views on behaviours that both specifications allow, until there are enough. */
+    int commonViews(MappedSpec other, int enough, int mostStates) {
+        Set<Value> views = new HashSet<>();
+        Set<Pair> seen = new HashSet<>();
+        Deque<Pair> waiting = new ArrayDeque<>();
+        other.initial().forEach(node -> waiting.add(new Pair(node, first(node.view))));
+        while (!waiting.isEmpty() && views.size() < enough && seen.size() < mostStates) {
+            Pair from = waiting.remove();
+            if (!from.possible().isEmpty() && seen.add(from)) {
+                views.add(from.node().view);
+                other.successors(from.node())
+                        .forEach(node -> waiting.add(new Pair(node, next(from.possible(), from.node().view, node.view))));
+            }
+        }
+        return views.size();
+    }
+
     private Optional<Difference> walks(MappedSpec included, int steps, Chance chance) {
         Set<Pair> seen = new HashSet<>();
         for (int walk = 0; walk < steps / WALK && seen.size() < SUCCESSORS * steps; walk++) {

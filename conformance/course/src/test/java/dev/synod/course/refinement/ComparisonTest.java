@@ -46,6 +46,23 @@ class ComparisonTest {
     }
 
     @Test
+    void aSpecificationThatAllowsLittleOfTheAlgorithmGetsNothingForBeingSafe() throws IOException {
+        assertThat(properties(1).right()).isFalse();
+        assertThat(properties(1).story()).singleElement().asString().contains("reach 2 values of the mapping, and 4 are needed");
+        assertThat(properties(7).right()).isTrue();
+    }
+
+    @Test
+    void aMappingThatMeansNothingGetsNothing() throws IOException {
+        ModuleSource junk = counter(9);
+        Path file = folder.resolve("To9.tla");
+        Files.writeString(file, Files.readString(file).replace("|-> x]", "|-> 5 * (x % 2)]"));
+
+        assertThat(new Comparison(junk, new Example("example", Map.of(), List.of())).with(counter(8), List.of("Small"), STATES, 1).values())
+                .hasSize(3).noneMatch(Comparison.Outcome::right);
+    }
+
+    @Test
     void aViolationBeyondTheFirstStatesIsFoundAfterAForbiddenStep() throws IOException {
         Comparison.Outcome unsafe = properties(15);
 
