@@ -6,6 +6,7 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -32,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Makes a lab of a proof. The assumptions and the theorems go into a given module, and the rest is the reference solution. Of an automatic
- * proof, a few of the invariant's conjuncts are given as lemmas to prove. Of a written one, the proofs that it extends are given.
+ * Makes a lab of a proof. The assumptions and the theorems go into a given module, and the rest is the reference solution. A few of the
+ * invariant's conjuncts are given as lemmas to prove. Of a written proof, the proofs that it extends are given too.
  */
 @NullMarked
 public final class ProveLab {
@@ -41,7 +42,6 @@ public final class ProveLab {
     private static final String CLAIMS = "LabClaims";
     private static final String SOLUTION = "Solution_proof";
     private static final int MOST_LEMMAS = 3;
-    private static final int TOTAL_SECONDS = 300;
 
     private final Subject subject;
     private final Path module;
@@ -63,7 +63,7 @@ public final class ProveLab {
         this.folders = Stream.concat(Stream.of(module.getParent()), SharedModules.library(module, List.of()).stream())
                 .filter(Files::isDirectory).toList();
         this.proof = ResolvedReader.read(module, folders, Overrides.NONE, true);
-        this.lines = proof.sources().getOrDefault(proof.name(), List.of());
+        this.lines = new ArrayList<>(proof.sources().getOrDefault(proof.name(), List.of()));
     }
 
     /** Returns whether the algorithm has a proof of which a lab can be made. */
@@ -87,23 +87,14 @@ public final class ProveLab {
                         && lab.extendedProofs().isEmpty()).findFirst()
                 .or(() -> proofs.stream()
                         .filter(file -> file.endsWith(subject.moduleName() + "_proof.tla") && ProofChecker.isFor(file, List.of()))
-                        .map(file -> new ProveLab(subject, file, true)).filter(lab -> lab.lastInvariance().isPresent()).findFirst());
+                        .map(file -> new ProveLab(subject, file, true)).filter(lab -> WrittenInvariance.last(lab.proof).isPresent())
+                        .findFirst());
     }
 
     private List<Path> extendedProofs() {
         return proof.extended().stream().filter(name -> name.endsWith("_proof") && !name.equals(proof.name()))
                 .flatMap(name -> folders.stream().map(folder -> folder.resolve(name + ".tla")).filter(Files::isRegularFile).limit(1))
                 .toList();
-    }
-
-    /** Returns the last named theorem {@code Spec => []P} whose conjuncts have names. Earlier ones would give the invariant away. */
-    private Optional<Step> lastInvariance() {
-        return proof.statements().stream().filter(step -> isOwn(step.position()) && step.name() != null
-                && step.claim() instanceof Step.Assert claim && claim.statement() instanceof Expr.Op implies
-                && implies.operator() == Builtin.IMPLIES && name(implies.operands().get(0)).isPresent()
-                && implies.operands().get(1) instanceof Expr.Op always && always.operator() == Builtin.ALWAYS
-                && Exprs.conjuncts(always.operands().get(0)).stream().allMatch(part -> name(part).isPresent()))
-                .reduce((earlier, later) -> later);
     }
 
     private boolean isOwn(Position position) {
@@ -114,10 +105,11 @@ public final class ProveLab {
         proof.constants().forEach(constant -> give(constant.position()));
         proof.statements().stream().filter(step -> isOwn(step.position()) && (!written || step.claim() instanceof Step.Assume))
                 .forEach(this::read);
-        lastInvariance().filter(step -> written).ifPresent(this::read);
-        List<String> conjuncts = written ? List.of() : Exprs.conjuncts(proof.definition("Invariant").orElseThrow().body()).stream()
-                .flatMap(conjunct -> name(conjunct).stream()).filter(name -> !theorems.contains(name)).toList();
-        List<String> lemmas = conjuncts.subList(0, Math.min(MOST_LEMMAS, conjuncts.size() / 2));
+        Optional<WrittenInvariance> main = WrittenInvariance.last(proof).filter(any -> written);
+        main.map(WrittenInvariance::theorem).ifPresent(this::read);
+        List<String> lemmas = (written ? main.flatMap(WrittenInvariance::invariant) : proof.definition("Invariant")).map(this::lemmas)
+                .orElse(List.of());
+        main.filter(any -> !lemmas.isEmpty()).ifPresent(theorem -> theorem.claimInvariant(lines));
         lemmas.forEach(lemma -> give(Exprs.name(proof.definition(lemma).orElseThrow())));
         String folder = "specs/" + subject.path(Objects.requireNonNull(module.getParent())) + "/";
         String file = folder + SOLUTION + ".tla";
@@ -129,7 +121,7 @@ public final class ProveLab {
             boolean lemma = lemmas.contains(property);
             draft.criterion(property, (lemma ? "Lemma: " : "Theorem: ") + specification + " => []" + property,
                     lemma ? 30.0 / lemmas.size() : (lemmas.isEmpty() ? 100.0 : 70.0) / theorems.size(), "proves", true,
-                    Map.of("file", file, "spec", specification, "property", property, "extends", allowed, "totalSeconds", TOTAL_SECONDS));
+                    Map.of("file", file, "spec", specification, "property", property, "extends", allowed));
         }
         int extension = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("EXTENDS")).findFirst().orElseThrow();
         int end = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("====")).findFirst().orElse(lines.size());
@@ -137,18 +129,26 @@ public final class ProveLab {
                 module(CLAIMS, "\\* The assumptions, lemmas and theorems. This file is given.\n"
                 + lines.get(extension) + "\n\n" + part(extension + 1, end, true) + String.join("", unnamed)));
         draft.file(Lab.REFERENCE + "/" + file, module(SOLUTION, "EXTENDS " + CLAIMS + "\n\n" + part(extension + 1, end, false)));
-        draft.file(Lab.STARTER + "/" + file, module(SOLUTION, starter()));
+        draft.file(Lab.STARTER + "/" + file, module(SOLUTION, starter(lemmas)));
         draft.file(Lab.HANDOUT, handout(folder, lemmas));
         return draft;
     }
 
-    private String starter() {
+    /** Returns the first named conjuncts of an invariant that depend on the state. At least half are left for students to find. */
+    private List<String> lemmas(Definition invariant) {
+        List<Expr> conjuncts = Exprs.conjuncts(invariant.body()).stream()
+                .filter(conjunct -> conjunct.level() != Level.CONSTANT && name(conjunct).filter(theorems::contains).isEmpty()).toList();
+        return conjuncts.stream().limit(conjuncts.size() / 2).flatMap(conjunct -> name(conjunct).stream()).limit(MOST_LEMMAS).toList();
+    }
+
+    private String starter(List<String> lemmas) {
         if (!written) {
             return "EXTENDS " + CLAIMS + "\n\n\\* Write it as a conjunction of named formulas.\nInvariant == TRUE\n\n"
                     + theorems.stream().map(name -> "THEOREM " + specification + " => []" + name + "\n").collect(Collectors.joining());
         }
         return "EXTENDS " + CLAIMS + ", TLAPS\n\n\\* Define an inductive invariant, and prove in steps that it implies each claim.\n"
-                + theorems.stream().map(name -> "\nTHEOREM " + name + "Holds == " + specification + " => []" + name
+                + Stream.concat(lemmas.stream(), theorems.stream())
+                .map(name -> "\nTHEOREM " + name + "Holds == " + specification + " => []" + name
                         + "\n<1> QED\n  OMITTED\n").collect(Collectors.joining());
     }
 
@@ -180,8 +180,7 @@ public final class ProveLab {
     }
 
     private static Optional<String> name(Expr expr) {
-        return expr instanceof Expr.Call call && call.arguments().isEmpty() && call.symbol() instanceof Definition
-                ? Optional.of(call.symbol().name()) : Optional.empty();
+        return WrittenInvariance.named(expr).map(Definition::name);
     }
 
     /** Gives the definitions that an expression uses. */

@@ -4,10 +4,12 @@ import dev.synod.files.OutputFile;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
+import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -143,12 +145,23 @@ final class SubmittedProofs {
                     && proof.theorems().stream().anyMatch(theorem -> proves(theorem, step))) {
                 for (Expr conjunct : Exprs.conjuncts(implies.operands().get(1))) {
                     if (conjunct instanceof Expr.Op always && always.operator() == Builtin.ALWAYS) {
-                        Exprs.conjuncts(always.operands().get(0)).forEach(part -> name(part).ifPresent(proved::add));
+                        addConjuncts(spec, always.operands().get(0), proved);
                     }
                 }
             }
         }
-        return new Claims(proved, false, story);
+        return new Claims(proved, proof.theorems().stream().flatMap(theorem -> theorem.leaves().stream())
+                .anyMatch(leaf -> leaf.standing() == CheckedLeaf.Standing.OPEN), story);
+    }
+
+    /** Adds the module's definitions that are conjuncts of a formula, directly or as conjuncts of such definitions. */
+    private static void addConjuncts(ResolvedSpec spec, Expr formula, Set<String> names) {
+        for (Expr conjunct : Exprs.conjuncts(formula)) {
+            if (conjunct instanceof Expr.Call call && call.arguments().isEmpty() && call.symbol() instanceof Definition definition
+                    && spec.definition(definition.name()).equals(Optional.of(definition)) && names.add(definition.name())) {
+                addConjuncts(spec, definition.body(), names);
+            }
+        }
     }
 
     private static boolean proves(CheckedTheorem theorem, Step step) {

@@ -123,6 +123,18 @@ class SubmittedProofsTest {
     }
 
     @Test
+    void aWrittenProofOfAnInvariantCountsForItsConjuncts() throws IOException {
+        assertThat(proved("""
+                Inv == Rises /\\ Sums /\\ (Small \\/ Rises)
+                THEOREM I == Spec => []Inv
+                  <1> USE DEF Inv, Rises, Sums
+                  <1>1. Init => Inv BY DEF Init
+                  <1>2. Inv /\\ [Next]_vars => Inv' BY DEF Next, vars
+                  <1>3. QED BY <1>1, <1>2, PTL DEF Spec
+                """)).containsExactly("Inv", "Rises", "Sums");
+    }
+
+    @Test
     void aWrittenProofWithAGapProvesNothing() throws IOException {
         assertThat(proved(RISES + SUMS.formatted("OMITTED"))).containsExactly("Rises");
         assertThat(proved(RISES + SUMS.formatted(""))).containsExactly("Rises");
