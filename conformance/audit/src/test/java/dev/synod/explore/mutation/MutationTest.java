@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class MutationTest {
     private static final Path SPECS = Path.of("../../specs");
@@ -201,28 +202,34 @@ class MutationTest {
                 .isInstanceOf(UnusableInputException.class).hasMessageContaining("one of Count");
     }
 
+    /** The system property {@code synod.algorithms} is a regular expression that selects algorithms. */
+    static Stream<String> algorithms() {
+        return Algorithms.all().stream().map(AlgorithmProvider::name)
+                .filter(name -> name.matches(System.getProperty("synod.algorithms", ".*")));
+    }
+
     @Tag("deep")
-    @Test
-    void everySurvivorIsExplained() throws InterruptedException {
-        for (AlgorithmProvider<?, ?> algorithm : Algorithms.all()) {
-            Mutation mutation = new Mutation(SPECS, algorithm.spec(), System.out::println);
-            Path specs = new SpecFolders(List.of(SPECS)).module(algorithm.spec()).getParent();
-            List<Detector> detectors = List.of(ReplayDetector.of(algorithm, SPECS, TRACES, 1, EarlierFindings.none()),
-                    new ModelDetector(specs, settings(folder.resolve("work"), Duration.ofMinutes(10)),
-                            ModelDetector.quick(specs), EarlierFindings.none()));
+    @ParameterizedTest
+    @MethodSource("algorithms")
+    void everySurvivorIsExplained(String name) throws InterruptedException {
+        AlgorithmProvider<?, ?> algorithm = Algorithms.named(name);
+        Mutation mutation = new Mutation(SPECS, algorithm.spec(), System.out::println);
+        Path specs = new SpecFolders(List.of(SPECS)).module(algorithm.spec()).getParent();
+        List<Detector> detectors = List.of(ReplayDetector.of(algorithm, SPECS, TRACES, 1, EarlierFindings.none()),
+                new ModelDetector(specs, settings(folder.resolve("work"), Duration.ofMinutes(10)),
+                        ModelDetector.quick(specs), EarlierFindings.none()));
 
-            List<Row> liveness = new Liveness(SPECS, specs, settings(folder.resolve("work"), Duration.ofMinutes(10)),
-                    EarlierFindings.none(), System.out::println).rows(key -> true);
+        List<Row> liveness = new Liveness(SPECS, specs, settings(folder.resolve("work"), Duration.ofMinutes(10)),
+                EarlierFindings.none(), System.out::println).rows(key -> true);
 
-            MutationReport report = mutation.report(Stream.of(mutation.spec(mutation.specMutants(EarlierFindings.none()), detectors), liveness,
-                    mutation.code(algorithm)).flatMap(List::stream).toList(), true);
+        MutationReport report = mutation.report(Stream.of(mutation.spec(mutation.specMutants(EarlierFindings.none()), detectors), liveness,
+                mutation.code(algorithm)).flatMap(List::stream).toList(), true);
 
-            assertThat(report.unexplained()).as("%s", report.table()).isEmpty();
-            assertThat(report.stale()).isEmpty();
-            assertThat(report.undecided()).as("%s", report.table()).isFalse();
-            assertThat(LivenessRecord.read(specs).map(LivenessRecord::noticed).map(Map::keySet).orElse(Set.of()))
-                    .as("what is recorded of %s", algorithm.name())
-                    .isEqualTo(LivenessRecord.of(specs, liveness).noticed().keySet());
-        }
+        assertThat(report.unexplained()).as("%s", report.table()).isEmpty();
+        assertThat(report.stale()).isEmpty();
+        assertThat(report.undecided()).as("%s", report.table()).isFalse();
+        assertThat(LivenessRecord.read(specs).map(LivenessRecord::noticed).map(Map::keySet).orElse(Set.of()))
+                .as("what is recorded of %s", algorithm.name())
+                .isEqualTo(LivenessRecord.of(specs, liveness).noticed().keySet());
     }
 }
