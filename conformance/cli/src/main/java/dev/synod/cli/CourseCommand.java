@@ -184,6 +184,7 @@ final class CourseCommand implements Callable<Integer> {
             draft.write(folder);
             PrintWriter stdout = spec.commandLine().getOut();
             stdout.println("Made " + Words.path(folder) + ". Edit its handout.md, and the points in lab.json.");
+            draft.warnings().forEach(warning -> stdout.println("Warning: " + warning));
             stdout.println("Next: synod course author " + Words.shell(Words.path(folder)) + ", which checks the lab.");
             stdout.flush();
             return ExitCode.AS_EXPECTED.status();

@@ -12,31 +12,24 @@ import dev.synod.course.judge.Judges;
 import dev.synod.course.judge.Replayers;
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
+import dev.synod.course.lab.Settings;
 import dev.synod.course.make.Draft;
 import dev.synod.course.make.ImplementLab;
+import dev.synod.course.make.MappedMutant;
 import dev.synod.course.make.ProveLab;
 import dev.synod.course.make.SpecifyLab;
 import dev.synod.course.make.Subject;
-import dev.synod.course.refinement.Comparison;
 import dev.synod.course.refinement.Example;
 import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.Submission;
-import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.explore.Mutants;
-import dev.synod.explore.search.SpecMistakes;
 import dev.synod.files.OutputFile;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Mutant;
-import dev.synod.spec.resolved.Definition;
-import dev.synod.spec.resolved.Overrides;
-import dev.synod.spec.resolved.ResolutionException;
-import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.manifest.ExpectedResult;
-import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -138,7 +131,9 @@ class MadeLabsTest {
     }
 
     private static void checkReferenceAndStarter(Lab lab, Grader grader) throws Exception {
+        long start = System.nanoTime();
         Grade reference = grader.grade(new Submission("reference", lab.reference()));
+        System.out.printf("%s: the reference is graded in %.0f s%n", lab.name(), (System.nanoTime() - start) / 1e9);
         assertThat(reference.points()).as(String.join("\n", new GradeFiles(reference).lines())).isEqualTo(100);
         Grade starter = grader.grade(lab.starter());
         assertThat(starter.refused()).isEmpty();
@@ -147,6 +142,7 @@ class MadeLabsTest {
 
     private static void report(Lab lab, int mutants, List<String> survivors) {
         System.out.println(lab.name() + ": " + (mutants - survivors.size()) + " of " + mutants + " mutants lose points");
+        assertThat(mutants).isPositive();
         assertThat(survivors).as("mutants with all points").isEmpty();
     }
 
@@ -156,8 +152,10 @@ class MadeLabsTest {
         try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL); Replayers replayers =
                 new Replayers(new SpecFolders(List.of(grader.specs())))) {
             checkReferenceAndStarter(lab, grader);
+            Files.delete(lab.folder().resolve(Lab.HIDDEN));
+            assertThat(loss(Lab.read(lab.folder()), subject.provider().orElseThrow(), replayers)).as("with the students' settings").isEmpty();
             for (Mutant mutant : Mutants.of(subject.name())) {
-                if (!losesPoints(lab, mutant, replayers)) {
+                if (loss(lab, mutant.algorithm(), replayers).isEmpty()) {
                     survivors.add(mutant.name());
                 }
             }
@@ -166,35 +164,37 @@ class MadeLabsTest {
     }
 
     /** The algorithm's mutants are subclasses of the bundled machines, so they are judged in this process. */
-    private static boolean losesPoints(Lab lab, Mutant mutant, Replayers replayers) throws InterruptedException {
+    private static Optional<List<String>> loss(Lab lab, AlgorithmProvider<?, ?> code, Replayers replayers) throws InterruptedException {
         for (Criterion criterion : lab.open().criteria()) {
-            Finding finding = Judges.of(criterion).judge(new Case(lab, criterion, actions -> mutant.algorithm(), Map.of(), replayers));
+            Finding finding = Judges.of(criterion).judge(new Case(lab, criterion, actions -> code, Map.of(), replayers));
             if (finding.decided() && finding.share() < Finding.ALL) {
-                return true;
+                return Optional.of(finding.story());
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     private void specify(Subject subject) throws Exception {
         Lab lab = written(SpecifyLab.of(subject, List.of()), subject, "specify");
         List<String> survivors = new ArrayList<>();
-        int mutants = 0;
         try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL)) {
             checkReferenceAndStarter(lab, grader);
         }
         ModuleSource reference = source(lab, new Submission("reference", lab.reference()));
-        for (Model mutant : subject.manifest().siblings().mistakes()) {
-            Optional<ModuleSource> submitted = submission(lab, subject, mutant).map(files -> source(lab, files));
-            if (submitted.filter(MadeLabsTest::parses).isPresent()) {
-                mutants++;
-                // The short search is a prefix of the grader's, and is enough for most.
-                if (!differs(lab, submitted.get(), reference, STATES / 20) && !differs(lab, submitted.get(), reference, STATES)) {
-                    survivors.add(mutant.shortName());
-                }
+        Settings settings = lab.criteria().get(lab.criteria().size() - 1).settings();
+        List<Example> instances = settings.texts("instances", List.of()).stream().map(lab.starter()::resolve).map(Example::read).toList();
+        List<Example> probes = settings.texts("probes", List.of()).stream().map(lab.folder()::resolve).map(Example::read).toList();
+        List<MappedMutant> mutants = MappedMutant.all(subject, instances.get(0), folder.resolve(subject.name()));
+        // These are the grader's comparisons, in this process. Its search begins with the short one, which is enough for most.
+        for (MappedMutant mutant : mutants) {
+            if (probes.stream().noneMatch(probe -> mutant.fails(probe, both -> both.along(reference, List.of(), STATES)))
+                    && Stream.of(STATES / 10, STATES).noneMatch(states -> instances.stream()
+                            .anyMatch(instance -> mutant.fails(instance, both -> both.with(reference, List.of(), states, 1))))) {
+                survivors.add(mutant.name());
             }
         }
-        report(lab, mutants, survivors);
+        System.out.println(lab.name() + ": " + probes.size() + " probes");
+        report(lab, mutants.size(), survivors);
     }
 
     private ModuleSource source(Lab lab, Submission submission) {
@@ -209,49 +209,6 @@ class MadeLabsTest {
             throw new UncheckedIOException(e);
         }
         return ModuleSource.of(project.resolve(lab.handIn().get(0)), List.of());
-    }
-
-    /** A mutant that uses a definition of the mutants' module is not a specification by itself, and would lose points for that. */
-    private static boolean parses(ModuleSource mutant) {
-        try {
-            mutant.resolve(Overrides.NONE);
-            return true;
-        } catch (ResolutionException e) {
-            return false;
-        }
-    }
-
-    /** Makes the grader's comparison in this process, but only until the first instance costs points. */
-    private static boolean differs(Lab lab, ModuleSource mutant, ModuleSource reference, int states) {
-        try {
-            return lab.criteria().get(0).settings().texts("instances", List.of()).stream()
-                    .map(file -> new Comparison(mutant, Example.read(lab.starter().resolve(file))))
-                    .flatMap(comparison -> comparison.with(reference, List.of(), states, 1).values().stream())
-                    .anyMatch(outcome -> outcome.decided() && !outcome.right());
-        } catch (RuntimeException e) {
-            if (!Evaluation.isEvaluationError(e)) {
-                throw e;
-            }
-            System.out.println(lab.name() + ": a mutant loses points because " + Evaluation.message(e));
-            return true;
-        }
-    }
-
-    /** Returns the reference with the text of a mutant's definitions; empty if the mutant is unsafe for another reason, or safe. */
-    private static Optional<Submission> submission(Lab lab, Subject subject, Model mutant) {
-        ResolvedSpec spec = subject.mistakes().source(mutant.module()).resolve(Overrides.NONE);
-        Map<String, String> files = new TreeMap<>(lab.reference());
-        SpecMistakes.configuration(mutant).substitutions().forEach((name, other) -> {
-            Optional<Definition> right = spec.definition(name);
-            if (other.endsWith("_" + name) && right.isPresent()) {
-                String wrong = spec.text(spec.definition(other).orElseThrow().position()).replace(other, name + " ".repeat(other.length()
-                        - name.length()));
-                files.replaceAll((path, text) -> path.endsWith("/" + right.get().position().module() + ".tla")
-                        ? text.replace(spec.text(right.get().position()), wrong) : text);
-            }
-        });
-        return mutant.expectation().result() != ExpectedResult.SAFETY_FAILURE || files.equals(lab.reference()) ? Optional.empty()
-                : Optional.of(new Submission(mutant.shortName(), files));
     }
 
     private void prove(Subject subject) throws Exception {

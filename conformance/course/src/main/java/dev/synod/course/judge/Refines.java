@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** A submitted specification with its own variables agrees with the reference, when both are seen through their mappings. */
@@ -21,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
 final class Refines implements Judge {
     private static final int STATES = 2_000;
     private static final String INSTANCES = "instances";
+    private static final String PROBES = "probes";
 
     private final Check check;
 
@@ -35,13 +37,19 @@ final class Refines implements Judge {
 
     @Override
     public Set<String> settings() {
-        return check == Check.PROPERTIES ? Set.of("file", INSTANCES, "states", "seed", "invariants")
-                : Set.of("file", INSTANCES, "states", "seed");
+        return switch (check) {
+            case EXAMPLES -> Set.of("file", INSTANCES, "states", "seed");
+            case PROPERTIES -> Set.of("file", INSTANCES, PROBES, "states", "seed", "invariants");
+            default -> Set.of("file", INSTANCES, PROBES, "states", "seed");
+        };
     }
 
     @Override
     public Finding judge(Case one) {
         one.handedIn();
+        if (one.settings().texts(INSTANCES, List.of()).isEmpty()) {
+            throw one.settings().wrongValue(INSTANCES, "no instance, so nothing is graded", "one or more");
+        }
         if (check == Check.PROPERTIES && one.settings().texts("invariants", List.of()).isEmpty()) {
             throw one.settings().wrongValue("invariants", "no invariant, so nothing is graded", "definitions of the reference");
         }
@@ -61,7 +69,8 @@ final class Refines implements Judge {
 
     private List<Object> question(Case one, Check asked) {
         return List.of(asked, one.files(), one.settings().text("file", ""), one.settings().texts(INSTANCES, List.of()),
-                one.settings().number("states", STATES), one.settings().number("seed", 1), invariants(one));
+                one.settings().number("states", STATES), one.settings().number("seed", 1), invariants(one),
+                one.settings().texts(PROBES, List.of()));
     }
 
     private void judgeAll(Case one) {
@@ -70,9 +79,11 @@ final class Refines implements Judge {
         try (TextFolder own = TextFolder.specifications(one, one.ownFiles()); TextFolder lab =
                 TextFolder.specifications(one, one.lab().reference())) {
             Map<Check, List<Outcome>> outcomes = new HashMap<>();
-            for (Path instance : instances(one, lab)) {
+            List<Path> probes = instances(one, PROBES, lab);
+            for (Path instance : Stream.concat(instances(one, INSTANCES, lab).stream(), probes.stream()).toList()) {
                 one.replayers().submitted().compare(own.resolve(file), check == Check.EXAMPLES ? null : lab.resolve(file), instance,
-                        invariants(one), (int) one.settings().number("states", STATES), one.settings().number("seed", 1))
+                        invariants(one), (int) one.settings().number("states", STATES), one.settings().number("seed", 1),
+                        probes.contains(instance))
                         .forEach((asked, outcome) -> outcomes.computeIfAbsent(asked, key -> new ArrayList<>()).add(outcome));
             }
             outcomes.forEach((asked, all) -> one.replayers().keep(question(one, asked), finding(all, own)));
@@ -82,20 +93,17 @@ final class Refines implements Judge {
     }
 
     /** Copies the instances to where another process can read them; the lab may be in a jar. */
-    private static List<Path> instances(Case one, TextFolder folder) {
+    private static List<Path> instances(Case one, String setting, TextFolder folder) {
         List<Path> files = new ArrayList<>();
-        for (String name : one.settings().texts(INSTANCES, List.of())) {
+        for (String name : one.settings().texts(setting, List.of())) {
             Path own = one.lab().folder().resolve(name);
             Path source = Files.exists(own) ? own : one.lab().starter().resolve(name);
             try {
-                files.add(OutputFile.write(folder.resolve("instances/" + files.size() + "/" + source.getFileName()),
+                files.add(OutputFile.write(folder.resolve(setting + "/" + files.size() + "/" + source.getFileName()),
                         Files.readAllBytes(source)));
             } catch (IOException e) {
-                throw one.settings().wrongValue(INSTANCES, name + ", which cannot be read", "a trace in the lab or its starter");
+                throw one.settings().wrongValue(setting, name + ", which cannot be read", "a trace in the lab or its starter");
             }
-        }
-        if (files.isEmpty()) {
-            throw one.settings().wrongValue(INSTANCES, "no instance, so nothing is graded", "one or more");
         }
         return files;
     }

@@ -27,6 +27,7 @@ public final class Draft {
     private final ObjectNode lab = JSON.createObjectNode();
     private final List<ObjectNode> criteria = new ArrayList<>();
     private final List<Double> weights = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final ObjectNode hidden = JSON.createObjectNode();
     private final Map<String, byte[]> files = new TreeMap<>();
 
@@ -53,6 +54,15 @@ public final class Draft {
     /** Sets what students do not see of a criterion. */
     void hide(String id, Map<String, ?> settings) {
         hidden.set(id, JSON.valueToTree(new TreeMap<>(settings)));
+    }
+
+    void warn(String warning) {
+        warnings.add(warning);
+    }
+
+    /** Returns what the teacher should know about the limits of this lab, a sentence each. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     void file(String path, String text) {

@@ -17,6 +17,7 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.system.Chance;
 import dev.synod.spec.config.SourceText;
 import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
@@ -31,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,6 +51,7 @@ import org.jspecify.annotations.NullMarked;
 public final class SpecifyLab {
     private static final String MODULE = "Solution";
     private static final Pattern DECLARES = Pattern.compile("\\b(VARIABLES?|CONSTANTS?)\\b");
+    private static final Pattern NAME = Pattern.compile("\\w+");
     private static final int MOST_INSTANCES = 3;
     private static final int EXAMPLE_STEPS = 25;
     private static final int TRIAL_STATES = 200;
@@ -74,11 +77,11 @@ public final class SpecifyLab {
      *
      * @param variables those that the mapping must give; none for all but the history variables
      */
-    public static Draft of(Subject subject, List<String> variables) throws IOException {
+    public static Draft of(Subject subject, List<String> variables) throws IOException, InterruptedException {
         return new SpecifyLab(subject).make(variables);
     }
 
-    private Draft make(List<String> variables) throws IOException {
+    private Draft make(List<String> variables) throws IOException, InterruptedException {
         if (spec.definition("Spec").isEmpty()) {
             throw new UnusableInputException(subject.module().toString(), "no definition of Spec", "Spec == Init /\\ [][Next]_vars",
                     "add it");
@@ -86,7 +89,8 @@ public final class SpecifyLab {
         observe(variables);
         Path work = TemporaryFiles.directory("synod-make-");
         try {
-            List<Example> instances = instances(ModuleSource.of(modules(work), List.of()));
+            ModuleSource reference = ModuleSource.of(modules(work), List.of());
+            List<Example> instances = instances(reference);
             List<String> files = new ArrayList<>();
             for (Example instance : instances) {
                 files.add("examples/" + instance.name());
@@ -102,12 +106,46 @@ public final class SpecifyLab {
             }
             draft.criterion("refines", "It allows nothing that the algorithm does not do", 30, "refines", false, settings);
             draft.criterion("allows", "It allows all that the algorithm does", 30, "allows", false, settings);
+            List<String> probes = probes(reference, instances, work);
+            Stream.of("properties", "refines", "allows").skip(invariants.isEmpty() ? 1 : 0).filter(id -> !probes.isEmpty())
+                    .forEach(id -> draft.hide(id, Map.of("probes", probes)));
             draft.file(Lab.STARTER + "/" + file, starter(instances.get(0).constants().keySet()));
             draft.file(Lab.HANDOUT, handout(file));
             return draft;
         } finally {
             TemporaryFiles.delete(work);
         }
+    }
+
+    /** Adds a hidden behaviour for each mutant that a short comparison misses, and returns their files. */
+    private List<String> probes(ModuleSource reference, List<Example> instances, Path work) throws IOException, InterruptedException {
+        List<Example> probes = new ArrayList<>();
+        List<String> files = new ArrayList<>();
+        for (MappedMutant mutant : MappedMutant.all(subject, instances.get(0), work)) {
+            if (instances.stream().noneMatch(one -> mutant.fails(one, both -> both.with(reference, List.of(), TRIAL_STATES, 1)))) {
+                mutant.probe(reference, instances.get(0)).ifPresentOrElse(probes::add,
+                        () -> draft.warn("a solution with the mistake " + mutant.name() + " may get all points."));
+            }
+        }
+        for (Example probe : probes) {
+            files.add("hidden/probe-" + (files.size() + 1) + ".ndjson");
+            draft.file(files.get(files.size() - 1), probe.written(subject.name() + "/" + MODULE));
+        }
+        return files;
+    }
+
+    /** Returns the definitions that turn the algorithm's specification into a solution. */
+    static String mapping(Subject subject, Set<String> observed) {
+        return bounds(subject).entrySet().stream().map(bound -> MappedSpec.OVERRIDE + bound.getKey() + " == " + bound.getValue() + "\n")
+                .collect(Collectors.joining()) + MappedSpec.MAPPING + " == ["
+                + observed.stream().map(name -> name + " |-> " + name).collect(Collectors.joining(", ")) + "]\n";
+    }
+
+    /** Returns the small model's finite versions of operators with parameters, such as what a traitor can say. */
+    private static Map<String, String> bounds(Subject subject) {
+        Map<String, String> bounds = new TreeMap<>(subject.provider().map(provider -> provider.smallModel().bounds()).orElse(Map.of()));
+        bounds.keySet().removeIf(operator -> !operator.contains("("));
+        return bounds;
     }
 
     private void observe(List<String> chosen) {
@@ -140,8 +178,8 @@ public final class SpecifyLab {
             draft.file((given ? Lab.STARTER : Lab.REFERENCE) + "/" + folder + name + ".tla", text);
             OutputFile.writeString(work.resolve(name + ".tla"), text);
         }
-        String reference = "---- MODULE " + MODULE + " ----\nEXTENDS " + subject.moduleName() + "\n\n" + MappedSpec.MAPPING + " == ["
-                + observed.stream().map(name -> name + " |-> " + name).collect(Collectors.joining(", ")) + "]\n====\n";
+        String reference = "---- MODULE " + MODULE + " ----\nEXTENDS " + subject.moduleName() + "\n\n" + mapping(subject, observed)
+                + "====\n";
         draft.file(Lab.REFERENCE + "/" + folder + MODULE + ".tla", reference);
         return OutputFile.writeString(work.resolve(MODULE + ".tla"), reference);
     }
@@ -171,7 +209,7 @@ public final class SpecifyLab {
         return instances;
     }
 
-    private static void attempt(String what, List<String> problems, Runnable action) {
+    static void attempt(String what, List<String> problems, Runnable action) {
         try {
             action.run();
         } catch (RuntimeException e) {
@@ -205,21 +243,30 @@ public final class SpecifyLab {
         Configuration configuration = SpecMistakes.configuration(model);
         if (model.expectation().result() != ExpectedResult.SUCCESS && configuration.substitutions().keySet().stream()
                 .noneMatch(name -> spec.definition(name).filter(replaced -> replaced.level() != Level.CONSTANT || replaced.arity() > 0)
-                .isPresent())) {
+                .isPresent()) || MappedMutant.changes(model).keySet().stream().anyMatch(this::isParameter)) {
             throw new IllegalArgumentException("its constants are the mistake");
         }
         Engine engine = ModelLoader.of(subject.mistakes().source(model.module()), configuration).engine();
         Map<String, Value> constants = new TreeMap<>();
         Stream.of(spec.constants().stream().map(Symbol::name), configuration.values().keySet().stream(),
                 configuration.substitutions().keySet().stream()).flatMap(names -> names).filter(this::isParameter)
-                .forEach(name -> constants.put(name, new PlainValues(engine.atoms()).plain(new Evaluator(engine).value(
-                        dev.synod.engine.model.Model.formula(engine, configuration.substitutions().getOrDefault(name, name)), engine.top(),
-                        engine.unknown(), engine.unknown()))));
+                .forEach(name -> constants.put(name, value(engine, configuration, name)));
+        widenNat(constants);
+        return constants;
+    }
+
+    static Value value(Engine engine, Configuration configuration, String name) {
+        return new PlainValues(engine.atoms()).plain(new Evaluator(engine).value(
+                dev.synod.engine.model.Model.formula(engine, configuration.substitutions().getOrDefault(name, name)), engine.top(),
+                engine.unknown(), engine.unknown()));
+    }
+
+    /** Makes a finite Nat an interval that contains the numbers in the other constants. */
+    static void widenNat(Map<String, Value> constants) {
         if (constants.containsKey("Nat")) {
             long largest = Math.max(2, Example.largest(new Value.Rec(constants)));
             constants.put("Nat", new Value.SetOf(LongStream.rangeClosed(0, largest).mapToObj(Value::of).map(Value.class::cast).toList()));
         }
-        return constants;
     }
 
     private boolean isParameter(String name) {
@@ -299,10 +346,23 @@ public final class SpecifyLab {
                 ## Grading
 
                 With the constants of each example, your specification and the lab's are compared by the values of their mappings. Each
-                must allow all behaviours of the other, and yours must keep the properties. Fairness is not graded. Where a constant is a
+                must allow all behaviours of the other, and yours must keep the properties. Other values of the constants are tried too.
+                Fairness is not graded. Where a constant is a
                 finite set in the place of an infinite one, a step that needs a value outside of it must be disabled. A
                 specification that allows hardly any of the algorithm's behaviours gets no points for allowing nothing wrong.
-                """.formatted(subject.moduleName(), subject.description(), file, variables, actions, definitions);
+                """.formatted(subject.moduleName(), subject.description(), file, variables, actions, definitions) + restrictions();
+    }
+
+    private String restrictions() {
+        Set<Definition> used = new HashSet<>();
+        bounds(subject).values().forEach(bound -> NAME.matcher(bound).results().flatMap(name -> spec.definition(name.group()).stream())
+                .filter(used::add).forEach(definition -> Exprs.reach(definition.body(), used, part -> { })));
+        return bounds(subject).isEmpty() ? "" : "\n## Finite choices\n\nWhere the algorithm has too many choices, allow exactly these:\n\n"
+                + Stream.concat(used.stream().filter(definition -> !definition.isNested() && definition.source().module().equals(spec.name()))
+                        .sorted(Comparator.comparing(definition -> definition.position().line()))
+                        .map(definition -> spec.text(definition.position())),
+                        bounds(subject).entrySet().stream().map(bound -> bound.getKey() + " == " + bound.getValue()))
+                .map(text -> text.indent(4)).collect(Collectors.joining("\n"));
     }
 
     private static String item(String name, String comment) {

@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ public final class Comparison {
     private static final int LONGEST = 400;
     /** Twice as many as a generated example has. */
     private static final int COMMON_VIEWS = 50;
+    private static final String MISSING = "The lab's specification allows this behaviour, and yours does not";
+    private static final String FORBIDDEN = "Yours allows this behaviour, and the lab's specification does not";
 
     private final MappedSpec submitted;
     private final Example instance;
@@ -98,10 +102,8 @@ public final class Comparison {
     public Map<Check, Outcome> with(ModuleSource module, List<String> invariants, int mostStates, long seed) {
         MappedSpec reference = new MappedSpec(module, instance, atoms);
         Map<Check, Outcome> outcomes = new EnumMap<>(Check.class);
-        outcomes.put(Check.ALLOWS, included(reference, submitted, "The lab's specification allows this behaviour, and yours does not",
-                mostStates, seed).outcome());
-        Included refinement = included(submitted, reference, "Yours allows this behaviour, and the lab's specification does not",
-                mostStates, seed);
+        outcomes.put(Check.ALLOWS, included(reference, submitted, MISSING, mostStates, seed).outcome());
+        Included refinement = included(submitted, reference, FORBIDDEN, mostStates, seed);
         Outcome refines = refinement.outcome();
         Optional<Outcome> idle = outcomes.get(Check.ALLOWS).right() ? Optional.empty()
                 : idle(reference, mostStates).or(() -> unrelated(reference, mostStates));
@@ -111,12 +113,34 @@ public final class Comparison {
         return outcomes;
     }
 
+    /** Runs the same checks only on the steps from the states of the instance's behaviour, which may lie far beyond any search. */
+    public Map<Check, Outcome> along(ModuleSource module, List<String> invariants, int mostStates) {
+        MappedSpec reference = new MappedSpec(module, instance, atoms);
+        Set<Value> views = instance.states().stream().map(reference::view).collect(Collectors.toSet());
+        Optional<Inclusion.Difference> missing = new Inclusion(submitted).breadthFirst(reference, mostStates, views::contains);
+        Optional<Inclusion.Difference> forbidden = new Inclusion(reference).breadthFirst(submitted, mostStates, views::contains);
+        Outcome right = new Outcome(true, true, List.of());
+        return new EnumMap<>(Map.of(Check.ALLOWS, missing.map(found -> wrong(MISSING, reference, found)).orElse(right),
+                Check.REFINES, forbidden.map(found -> wrong(FORBIDDEN, submitted, found)).orElse(right),
+                Check.PROPERTIES, forbidden.map(found -> properties(reference, invariants, mostStates, found.path())).orElse(right)));
+    }
+
+    /** Searches near the instance's states, which need not be a behaviour, for one of the reference after which the two differ. */
+    public Optional<List<Map<String, dev.synod.trace.Value>>> difference(ModuleSource module, int mostStates) {
+        MappedSpec reference = new MappedSpec(module, instance, atoms);
+        return new GuidedSearch(reference, submitted, instance.states().stream().map(reference::view).toList()).run(mostStates)
+                .map(path -> path.stream().map(node -> reference.fields(node.view)).toList());
+    }
+
+    private Outcome wrong(String what, MappedSpec included, Inclusion.Difference found) {
+        return new Outcome(false, found.certain(), story(what
+                + (found.certain() ? "" : ", as far as the steps that leave the mapping unchanged were followed"), included, found.path()));
+    }
+
     private Included included(MappedSpec included, MappedSpec including, String otherwise, int mostStates, long seed) {
         Inclusion inclusion = new Inclusion(including);
         Optional<Inclusion.Difference> difference = inclusion.search(included, mostStates, seed);
-        Outcome outcome = difference.map(found -> new Outcome(false, found.certain(),
-                story(otherwise + (found.certain() ? "" : ", as far as the steps that leave the mapping unchanged were followed"), included,
-                        found.path())))
+        Outcome outcome = difference.map(found -> wrong(otherwise, included, found))
                 .orElseGet(() -> new Outcome(true, true, List.of(instance.name() + ": no difference in " + (inclusion.wasExhaustive()
                         ? "any behaviour." : "the first " + mostStates + " states and on random walks."))));
         return new Included(outcome, difference.map(Inclusion.Difference::path).orElse(List.of()));
@@ -212,7 +236,8 @@ public final class Comparison {
     }
 
     private List<String> story(String what, MappedSpec spec, List<Node> path) {
-        List<String> story = new ArrayList<>(List.of(what + " (with the constants of " + instance.name() + "):", "  initially"));
+        List<String> story = new ArrayList<>(List.of(what + " (with the constants of " + instance.name() + "):",
+                Printable.line("  constants " + new TreeMap<>(instance.constants()), LONGEST), "  initially"));
         story.addAll(changes(spec, null, path.get(0).view));
         for (int i = 1; i < path.size(); i++) {
             story.add("  " + i + "  " + spec.action(path.get(i - 1), path.get(i)));

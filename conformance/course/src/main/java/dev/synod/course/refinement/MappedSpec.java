@@ -12,6 +12,7 @@ import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.model.Transition;
 import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.runtime.system.Chance;
@@ -38,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 public final class MappedSpec {
     /** The state function whose value is the record of the observed variables. */
     public static final String MAPPING = "Mapping";
+    /** A definition with this prefix replaces the one without it, as {@code <-} does in a configuration. */
+    public static final String OVERRIDE = "Override_";
     private static final int MOST_SUCCESSORS = 20_000;
 
     private final Model model;
@@ -67,7 +70,10 @@ public final class MappedSpec {
     /** Loads a module with the constants of an example. Specifications that are compared must share their atoms. */
     public MappedSpec(ModuleSource source, Example instance, Atoms atoms) {
         ResolvedSpec declared = source.resolve(Overrides.NONE);
-        ResolvedSpec spec = source.resolve(new Overrides(Map.of(), instance.constants().keySet().stream()
+        Map<Overrides.Name, String> replaced = declared.names().keySet().stream()
+                .filter(name -> declared.definition(OVERRIDE + name).isPresent())
+                .collect(Collectors.toMap(Overrides.Name::of, name -> OVERRIDE + name));
+        ResolvedSpec spec = source.resolve(new Overrides(replaced, instance.constants().keySet().stream()
                 .filter(name -> declared.definition(name).isPresent()).map(Overrides.Name::of).collect(Collectors.toSet())));
         plain = new PlainValues(atoms);
         Map<String, Value> constants = new HashMap<>();
@@ -126,7 +132,7 @@ public final class MappedSpec {
 
     /** Where Nat is finite, one specification may draw from it a number that the other computes. Both end where it ends. */
     private boolean isInside(Node node) {
-        return largest < 0 || inside.computeIfAbsent(node.view, view -> Example.largest(plain.plain(view)) <= largest);
+        return largest < 0 || inside.computeIfAbsent(node.view, view -> !Views.exceeds(view, IntValue.of(largest)));
     }
 
     /** Returns the number of states that have been generated. */

@@ -171,14 +171,16 @@ public final class SpecificationProcess implements Closeable {
      * Compares a submitted module with the reference in one instance.
      *
      * @param reference null to check only the instance's example
+     * @param probe     whether to compare only along the instance's behaviour
      */
     public Map<Comparison.Check, Comparison.Outcome> compare(Path submitted, Path reference, Path instance, List<String> invariants,
-            int states, long seed) throws NoAnswerException {
+            int states, long seed, boolean probe) throws NoAnswerException {
         return ask(Wire.frame(out -> {
             out.writeByte(SpecificationHost.COMPARE);
             Wire.text(out, submitted.toAbsolutePath().toString());
             Wire.text(out, reference == null ? "" : reference.toAbsolutePath().toString());
             Wire.text(out, instance.toAbsolutePath().toString());
+            out.writeBoolean(probe);
             SpecificationHost.write(out, invariants);
             out.writeInt(states);
             out.writeLong(seed);

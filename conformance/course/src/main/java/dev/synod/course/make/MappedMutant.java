@@ -1,0 +1,146 @@
+package dev.synod.course.make;
+
+import dev.synod.course.refinement.Comparison;
+import dev.synod.course.refinement.Example;
+import dev.synod.course.refinement.MappedSpec;
+import dev.synod.engine.Engine;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.model.PlainValues;
+import dev.synod.engine.search.ModelSearch;
+import dev.synod.explore.search.SpecMistakes;
+import dev.synod.files.OutputFile;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.SharedModules;
+import dev.synod.tlc.manifest.ExpectedResult;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.trace.Value;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;
+
+/** An unsafe mutant of a specification, as a wrong solution of the lab that asks for this specification. */
+@NullMarked
+@API(status = API.Status.INTERNAL)
+public final class MappedMutant {
+    private static final long MOST_MODEL_STATES = 200_000;
+    private static final int MOST_GUIDED_STATES = 4_000;
+
+    private final Model model;
+    private final Configuration configuration;
+    private final dev.synod.engine.model.Model loaded;
+    private final Engine engine;
+    private final ModuleSource source;
+
+    private MappedMutant(Subject subject, Model model, ModuleSource source) {
+        this.model = model;
+        this.source = source;
+        configuration = SpecMistakes.configuration(model);
+        loaded = ModelLoader.load(subject.mistakes().source(model.module()), configuration);
+        engine = loaded.engine();
+    }
+
+    /** Returns the mutants that change something other than the constants of an instance, and writes their modules into a directory. */
+    public static List<MappedMutant> all(Subject subject, Example instance, Path work) throws IOException {
+        ResolvedSpec spec = subject.resolved();
+        List<MappedMutant> mutants = new ArrayList<>();
+        for (Model model : subject.manifest().siblings().mistakes()) {
+            Map<String, String> changes = changes(model);
+            if (model.expectation().result() == ExpectedResult.SAFETY_FAILURE && !changes.isEmpty() && changes.keySet().stream()
+                    .noneMatch(instance.constants()::containsKey) && changes.keySet().stream().anyMatch(spec.names()::containsKey)) {
+                String text = "---- MODULE LabMutant ----\nEXTENDS " + ModuleSource.name(model.module()) + "\n"
+                        + SpecifyLab.mapping(subject, instance.states().get(0).keySet())
+                        + changes.entrySet().stream().flatMap(change -> spec.definition(change.getKey())
+                                .map(definition -> override(definition, change.getValue())).stream()).collect(Collectors.joining())
+                        + withoutOwnVariables(spec, subject.mistakes().source(model.module()).resolve(Overrides.NONE)) + "====\n";
+                Path file = OutputFile.writeString(work.resolve(model.shortName()).resolve("LabMutant.tla"), text);
+                mutants.add(new MappedMutant(subject, model, ModuleSource.of(file, Stream.concat(Stream.of(model.module().getParent()),
+                        SharedModules.library(model.module(), List.of()).stream()).toList())));
+            }
+        }
+        return mutants;
+    }
+
+    /** Returns the substitutions that are a model's mistake. The wrong version of a definition D is named mistake_D. */
+    static Map<String, String> changes(Model model) {
+        Map<String, String> changes = new TreeMap<>(SpecMistakes.configuration(model).substitutions());
+        changes.entrySet().removeIf(change -> !change.getValue().endsWith("_" + change.getKey()));
+        return changes;
+    }
+
+    private static String override(Definition definition, String other) {
+        String parameters = definition.arity() == 0 ? "" : definition.parameters().stream().map(parameter -> "lab_" + parameter.name())
+                .collect(Collectors.joining(", ", "(", ")"));
+        return MappedSpec.OVERRIDE + definition.name() + parameters + " == " + other + parameters + "\n";
+    }
+
+    /** The mutants' module may have further variables, such as the position in a script, which Spec leaves open. */
+    private static String withoutOwnVariables(ResolvedSpec spec, ResolvedSpec mutants) {
+        List<String> all = mutants.variables().stream().map(Symbol::name).toList();
+        String zero = all.stream().filter(name -> !spec.names().containsKey(name)).map(name -> " /\\ " + name + " = 0")
+                .collect(Collectors.joining());
+        return zero.isEmpty() ? "" : MappedSpec.OVERRIDE + "Spec == Init" + zero + " /\\ [][Next" + zero.replace(" = ", "' = ") + "]_<<"
+                + String.join(", ", all) + ">>\n";
+    }
+
+    /** Returns the name of the mutant. */
+    public String name() {
+        return model.shortName();
+    }
+
+    /** Returns whether some checks of the mutant in an instance cost points. */
+    public boolean fails(Example instance, Function<Comparison, Map<Comparison.Check, Comparison.Outcome>> checks) {
+        Comparison comparison = in(instance);
+        try {
+            return checks.apply(comparison).values().stream().anyMatch(outcome -> outcome.decided() && !outcome.right());
+        } catch (RuntimeException e) {
+            if (!Evaluation.isEvaluationError(e)) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    private Comparison in(Example instance) {
+        Map<String, Value> constants = new TreeMap<>(instance.constants());
+        source.resolve(Overrides.NONE).constants()
+                .forEach(constant -> constants.computeIfAbsent(constant.name(), name -> SpecifyLab.value(engine, configuration, name)));
+        return new Comparison(source, new Example(instance.name(), constants, instance.states()));
+    }
+
+    /** Searches a behaviour of the reference at whose end the mutant differs, with the values that its model gives to the constants. */
+    Optional<Example> probe(ModuleSource reference, Example usual) throws InterruptedException {
+        Map<String, Value> constants = new TreeMap<>(usual.constants());
+        for (String name : usual.constants().keySet()) {
+            SpecifyLab.attempt(name, new ArrayList<>(), () -> constants.put(name, SpecifyLab.value(engine, configuration, name)));
+        }
+        SpecifyLab.widenNat(constants);
+        return in(new Example(name(), constants, counterexample(usual.states().get(0).keySet()))).difference(reference, MOST_GUIDED_STATES)
+                .map(states -> new Example(name(), constants, states));
+    }
+
+    private List<Map<String, Value>> counterexample(Set<String> observed) throws InterruptedException {
+        if (model.expectation().distinctStates().orElse(Long.MAX_VALUE) > MOST_MODEL_STATES) {
+            return List.of();
+        }
+        PlainValues plain = new PlainValues(engine.atoms());
+        return ModelSearch.run(loaded, 1, null, state -> { }).behaviour().stream()
+                .map(state -> engine.variables().stream().filter(variable -> observed.contains(variable.name()))
+                        .collect(Collectors.toMap(variable -> variable.name(), variable -> plain.plain(state.get(variable))))).toList();
+    }
+}
