@@ -60,7 +60,10 @@ final class Runs {
             options.forEach(simulation::option);
             FaultPlan faults;
             try {
-                faults = FaultPlan.parse(settings.text("faults", "none"), simulation.ensemble());
+                // One of the provider's settings may allow fewer faults, such as no traitors.
+                faults = FaultPlan.parse(settings.text("faults", "none"),
+                        settings.flag("settings") ? Ensemble.of(algorithm, size, settings.map("options")) : simulation.ensemble());
+                faults = settings.flag("settings") ? faults.possible(simulation.ensemble()) : faults;
             } catch (IllegalArgumentException e) {
                 throw settings.wrongValue("faults", e.getMessage(), "faults that the lab's network can have");
             }

@@ -16,7 +16,6 @@ import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.trace.StepEvent;
 import dev.synod.runtime.trace.TraceSink;
 import dev.synod.trace.Printable;
-import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceReader;
@@ -79,11 +78,7 @@ final class Searches {
                 if (!(trace.header().source().get("nodes") instanceof Value.Int nodes)) {
                     throw one.settings().wrongValue("counterexamples", name + " without a number of nodes", "\"source\": {\"nodes\": N}");
                 }
-                List<TraceEvent> events = new ArrayList<>();
-                for (TraceEvent event = trace.next(); event != null; event = trace.next()) {
-                    events.add(event);
-                }
-                scripts.add(new Script(name.replaceFirst("\\.ndjson$", ""), (int) nodes.value(), events));
+                scripts.add(Script.of(name.replaceAll(".*/|\\.ndjson$", ""), (int) nodes.value(), trace));
             } catch (TraceFormatException e) {
                 throw one.settings().wrongValue("counterexamples", String.valueOf(e.getMessage()), "traces");
             }

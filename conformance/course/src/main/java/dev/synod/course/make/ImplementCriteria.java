@@ -1,6 +1,7 @@
 package dev.synod.course.make;
 
 import dev.synod.explore.search.ScheduleSearch;
+import dev.synod.explore.search.Witness;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.simulation.FaultPlan;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -59,14 +61,14 @@ final class ImplementCriteria {
     }
 
     /** Adds the criteria, and returns a sentence for the handout on each kind. */
-    List<String> addTo(Draft draft, List<String> actions) {
+    List<String> addTo(Draft draft, List<String> actions, Map<String, Witness> rare) {
         List<String> graded = new ArrayList<>();
         List<String> invariants = subject.mistakes().invariants(subject.module(), usual);
         for (int i = 0; i < actions.size(); i++) {
             String id = "part-" + (i + 1);
             draft.criterion(id, "Part " + (i + 1) + ": " + actions.get(i), (invariants.isEmpty() ? 40.0 : 15.0) / actions.size(),
                     "conforms", false,
-                    with(runs(2), Map.of("actions", List.of(actions.get(i)), "search", 24)));
+                    with(with(runs(2), Map.of("actions", List.of(actions.get(i)), "search", 24)), reaching(actions.get(i), rare)));
             draft.hide(id, Map.of("seed", HIDDEN_SEED + 100 * i));
         }
         draft.criterion("together", "All parts together: every step is one of the specification", invariants.isEmpty() ? 35 : 10,
@@ -75,9 +77,13 @@ final class ImplementCriteria {
         draft.hide("together", Map.of("seed", HIDDEN_SEED + 1, "search", 120, "sizes", sizes(provider, 2, nodes + 2)));
         graded.add("Conformance: every step of every run must be one that the specification allows, and every action must occur.");
         if (!invariants.isEmpty()) {
+            // With fewer nodes or more traitors than usual, the algorithm itself may be unsafe.
+            boolean traitors = usual.mostTraitors() > 0;
+            int least = traitors ? nodes : 2;
             draft.criterion("safety", "Safety: " + String.join(", ", invariants), 45, "safe", true,
-                    with(with(runs(4), searching()), Map.of("invariants", invariants, "search", 300)));
-            draft.hide("safety", Map.of("seed", HIDDEN_SEED + 2, "search", 500, "sizes", sizes(provider, 2, nodes + 3)));
+                    with(with(runs(4), searching()), Map.of("invariants", invariants, "search", 300,
+                            "sizes", sizes(provider, least, nodes + 1), "options", new TreeMap<>(traitors ? defaults(provider) : Map.of()))));
+            draft.hide("safety", Map.of("seed", HIDDEN_SEED + 2, "search", 500, "sizes", sizes(provider, least, nodes + 3)));
             graded.add("Safety: a search of schedules must find no violation of " + String.join(", ", invariants) + ".");
         }
         if (finishes(Set.of())) {
@@ -92,8 +98,23 @@ final class ImplementCriteria {
     }
 
     private Map<String, Object> runs(int schedules) {
-        String faults = FaultPlan.ALL.withTraitors(1).possible(usual).toString();
-        return Map.of("nodes", List.of(nodes), "schedules", schedules, "faults", faults);
+        return Map.of("nodes", List.of(nodes), "schedules", schedules, "faults", faults(usual));
+    }
+
+    private static String faults(Ensemble<?, ?> instance) {
+        return FaultPlan.ALL.withTraitors(1).possible(instance).toString();
+    }
+
+    /** Returns the settings with which a search repeats the run that takes a rare action. */
+    private Map<String, Object> reaching(String action, Map<String, Witness> rare) {
+        Witness run = rare.get(action);
+        if (run == null) {
+            return Map.of();
+        }
+        Map<String, Object> settings = Map.of("counterexamples", "counterexamples/" + action, "nodes",
+                List.of(run.ensemble().nodes().size()), "faults", faults(run.ensemble()));
+        Map<String, String> options = run.ensemble().options().values();
+        return options.equals(defaults(provider)) ? settings : with(settings, Map.of("options", new TreeMap<>(options)));
     }
 
     private Map<String, Object> searching() {

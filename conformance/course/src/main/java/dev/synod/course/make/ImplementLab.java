@@ -2,6 +2,8 @@ package dev.synod.course.make;
 
 import dev.synod.course.lab.Lab;
 import dev.synod.explore.search.Script;
+import dev.synod.explore.search.Witness;
+import dev.synod.replay.Replayer;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.Machine;
@@ -71,10 +73,16 @@ public final class ImplementLab {
         Map<String, String> parts = new LinkedHashMap<>();
         comments.keySet().forEach(action -> parts.put(action, "Part " + (parts.size() + 1) + ", " + action));
         draft.set("parts", parts);
-        List<Script> scripts = subject.mistakes().counterexamples(provider, MOST_STATES);
+        List<String> open = List.copyOf(comments.keySet());
+        List<Script> scripts = new ArrayList<>(subject.mistakes().counterexamples(provider, MOST_STATES));
+        Map<String, Witness> rare = RareSchedules.ofActions(usual, known);
+        rare.forEach((action, run) -> scripts.add(Script.of(action + "/never-" + action, run.ensemble().nodes().size(), run.trace())));
+        try (Replayer replayer = Replayer.ofModule(subject.module())) {
+            scripts.addAll(RareSchedules.ofMutants(provider, usual.nodes().size(), replayer));
+        }
         scripts.forEach(script ->
                 draft.file(Lab.STARTER + "/counterexamples/" + script.name() + ".ndjson", script.written(provider.spec())));
-        List<String> graded = new ImplementCriteria(subject, provider, !scripts.isEmpty()).addTo(draft, List.copyOf(comments.keySet()));
+        List<String> graded = new ImplementCriteria(subject, provider, !scripts.isEmpty()).addTo(draft, open, rare);
         draft.file(Lab.HANDOUT, handout(graded));
         return draft;
     }

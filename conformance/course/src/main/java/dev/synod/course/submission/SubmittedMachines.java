@@ -46,6 +46,9 @@ public final class SubmittedMachines implements Closeable {
     private static final int MOST_ENCODED = 5_000;
     /** The most choices of arguments that are asked for at once. */
     private static final int MOST_AT_ONCE = 300;
+    /** The runtime gives up on an endless supply of arguments only after a million, which takes minutes between processes. */
+    private static final int MOST_REFUSED = 5_000;
+    private static final int ENDLESS = 100_000;
     /** A process is replaced after so many questions, long before a correct solution could reach its limit of processor time. */
     private static final int QUESTIONS_PER_PROCESS = 100_000;
 
@@ -82,10 +85,12 @@ public final class SubmittedMachines implements Closeable {
     private static final class Answers {
         private Set<List<Object>> asked = Set.of();
         private Map<List<Object>, Object> steps = Map.of();
+        private int refusedInARow;
 
         void put(List<Object> chosen, Object answer) {
             steps = steps.isEmpty() ? new HashMap<>(2) : steps;
             steps.put(chosen, answer);
+            refusedInARow = answer.equals(Step.disabled()) ? refusedInARow + 1 : 0;
         }
     }
 
@@ -130,6 +135,10 @@ public final class SubmittedMachines implements Closeable {
             askForAll(machine, options, action, arguments, known);
         }
         if (!known.asked.contains(chosen) && !known.steps.containsKey(chosen)) {
+            if (known.refusedInARow == MOST_REFUSED && hasEndlessSupply(action, (Record) arguments.get(0))) {
+                throw new FailedMachineException(machine.self(), described(machine, action, arguments), "it is disabled for "
+                        + MOST_REFUSED + " choices of its arguments in a row, in a state in which some choice must enable it", null);
+            }
             try {
                 known.put(chosen, answered(machine, options, action, List.of(arguments)).get(0));
             } catch (IOException e) {
@@ -141,6 +150,16 @@ public final class SubmittedMachines implements Closeable {
             throw failed;
         }
         return (Step<S>) answer;
+    }
+
+    private static boolean hasEndlessSupply(MachineAction<?> action, Record state) {
+        return IntStream.range(0, action.parameters().size()).filter(i -> isChosen(action, i)).anyMatch(i -> {
+            Iterator<?> candidates = action.candidates(action.parameters().get(i), state);
+            for (int count = 0; count < ENDLESS && candidates.hasNext(); count++) {
+                candidates.next();
+            }
+            return candidates.hasNext();
+        });
     }
 
     private static boolean isChosen(MachineAction<?> action, int parameter) {

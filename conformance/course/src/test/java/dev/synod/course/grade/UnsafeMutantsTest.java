@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -103,7 +104,9 @@ class UnsafeMutantsTest {
                 Finding finding = search.judged(mutant.getValue());
                 if (finding.share() > 0) {
                     kept++;
-                    search.violation(mutant.getValue(), FACTOR).ifPresent(what -> missed.add(mutant.getKey() + ": " + what));
+                    Optional<String> violation = search.violation(mutant.getValue(), FACTOR);
+                    violation.ifPresent(what -> missed.add(mutant.getKey() + ": " + what));
+                    System.out.println("  keeps its points: " + mutant.getKey() + violation.map(what -> "; MISSED " + what).orElse(""));
                 } else if (finding.story().get(0).contains("invariant is violated")) {
                     unsafe++;
                     assertThat(search.judged(mutant.getValue()).story()).as("graded again").isEqualTo(finding.story());

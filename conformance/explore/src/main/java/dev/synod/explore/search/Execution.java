@@ -8,7 +8,8 @@ import dev.synod.runtime.network.Letter;
 import dev.synod.runtime.network.Network;
 import dev.synod.runtime.system.Chance;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +25,8 @@ final class Execution<S extends Record> {
     private final List<Move<S>> path = new ArrayList<>();
     /** In the order of sending. A network's own order depends on hash codes, and so could not be repeated. */
     private final List<Envelope> inTransit = new ArrayList<>();
-    private final Set<Letter> everSent = new HashSet<>();
+    /** Equal letters are one object. */
+    private final Set<Letter> everSent = Collections.newSetFromMap(new IdentityHashMap<>());
     private final boolean repeats;
     /** Whether the network offers all that a step receives at once: a round's messages, or the shared memory. */
     private final boolean together;
@@ -76,7 +78,9 @@ final class Execution<S extends Record> {
     }
 
     List<S> states() {
-        return locals.stream().map(local -> local.state).toList();
+        List<S> states = new ArrayList<>(locals.size());
+        locals.forEach(local -> states.add(local.state));
+        return states;
     }
 
     Set<Integer> traitors() {
@@ -105,7 +109,9 @@ final class Execution<S extends Record> {
     }
 
     private void add(List<Offer<S>> offers, LocalSteps<S>.Local local, List<Letter> taken, @Nullable Envelope envelope) {
-        for (LocalSteps<S>.Choice choice : envelope == null ? local.choices(taken) : local.choices(envelope.letter)) {
+        List<LocalSteps<S>.Choice> choices = envelope == null ? local.choices(taken) : local.choices(envelope.letter);
+        for (int i = 0; i < choices.size(); i++) {
+            LocalSteps<S>.Choice choice = choices.get(i);
             if (!choice.isKnownDisabled() && (steps.ways().isPossible(choice.way.kind(), local.node, network, traitors)
                     || (network.inRounds() && choice.way.kind() == Ways.Kind.HONEST))) {
                 offers.add(new Offer<>(choice, envelope));
@@ -122,8 +128,8 @@ final class Execution<S extends Record> {
         List<Move<S>> effective = new ArrayList<>();
         for (Move<S> move : offer.choice().moves()) {
             boolean consumes = network.inRounds() || (!repeats && !together && !move.taken().isEmpty());
-            boolean sends = repeats ? !everSent.containsAll(move.sent()) : !move.sent().isEmpty();
-            if (consumes || sends || !move.transition().step().next().equals(move.before())) {
+            if (consumes || !move.transition().step().next().equals(move.before())
+                    || (repeats ? !everSent.containsAll(move.sent()) : !move.sent().isEmpty())) {
                 effective.add(move);
             }
         }

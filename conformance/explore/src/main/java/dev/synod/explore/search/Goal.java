@@ -21,6 +21,21 @@ public interface Goal {
         };
     }
 
+    /** Returns the goal that an action is never taken, whose violation is a run that takes it. */
+    static Goal never(String action) {
+        return new Goal() {
+            @Override
+            public Optional<String> afterAction(String taken) {
+                return Optional.of(taken).filter(action::equals);
+            }
+        };
+    }
+
+    /** Is asked with the action of every step. */
+    default Optional<String> afterAction(String taken) {
+        return Optional.empty();
+    }
+
     /** Is asked after every step. */
     default Optional<String> always(List<? extends Record> states, Set<Integer> traitors) {
         return Optional.empty();

@@ -44,8 +44,10 @@ final class InstanceRuns<S extends Record> {
 
     void run(List<Script> scripts, List<Strategy> strategies, int runs, int validatedOneIn, Chance chance) {
         int nodes = steps.ensemble().nodes().size();
+        // Only the first run of a script is validated, so without a goal the others could find nothing.
+        int repeats = Math.min(Goal.NONE.equals(goal) ? 1 : MOST_REPEATS, (runs + scripts.size() - 1) / Math.max(1, scripts.size()));
         for (Script script : scripts) {
-            for (int i = 0; script.nodes() == nodes && i < Math.min(MOST_REPEATS, runs) && !result.isOver(); i++) {
+            for (int i = 0; script.nodes() == nodes && i < repeats && !result.isOver(); i++) {
                 one(List.of(), script.events(), strategies.get(i % strategies.size()), LENGTHS[0] * nodes, i == 0,
                         chance.split(script.name() + i), "the counterexample of " + script.name());
             }
@@ -104,11 +106,16 @@ final class InstanceRuns<S extends Record> {
         run.take(move);
         result.steps++;
         result.actions().merge(move.action(), 1L, Long::sum);
-        return goal.always(run.states(), run.traitors()).isEmpty();
+        return afterStep(run).isEmpty();
+    }
+
+    private Optional<String> afterStep(Execution<S> run) {
+        Optional<String> violated = goal.always(run.states(), run.traitors());
+        return violated.isPresent() || run.path().isEmpty() ? violated : goal.afterAction(run.path().get(run.path().size() - 1).action());
     }
 
     private Optional<String> violated(Execution<S> run) {
-        return goal.always(run.states(), run.traitors()).or(() -> stuck(run));
+        return afterStep(run).or(() -> stuck(run));
     }
 
     private Optional<String> stuck(Execution<S> run) {
@@ -119,7 +126,7 @@ final class InstanceRuns<S extends Record> {
         Execution<S> run = new Execution<>(steps);
         for (Move<S> move : whole.path()) {
             run.take(move);
-            if (goal.always(run.states(), run.traitors()).isPresent()) {
+            if (afterStep(run).isPresent()) {
                 return run.path().size();
             }
         }

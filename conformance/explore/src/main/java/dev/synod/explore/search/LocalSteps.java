@@ -96,6 +96,7 @@ final class LocalSteps<S extends Record> {
         private final Map<List<Letter>, List<Choice>> choices = new HashMap<>();
         /** Equal letters are one object, so a single one need not be hashed. */
         private final IdentityHashMap<Letter, List<Choice>> receiving = new IdentityHashMap<>(2);
+        private @Nullable List<Choice> spontaneous;
 
         private Local(int node, S state) {
             this.node = node;
@@ -104,7 +105,12 @@ final class LocalSteps<S extends Record> {
 
         /** Returns the actions that could receive these messages, or that receive nothing. */
         List<Choice> choices(List<Letter> taken) {
-            return choices.computeIfAbsent(taken, this::possible);
+            if (!taken.isEmpty()) {
+                return choices.computeIfAbsent(taken, this::possible);
+            } else if (spontaneous == null) {
+                spontaneous = possible(taken);
+            }
+            return spontaneous;
         }
 
         /** Returns the actions that could receive a message in transit. */

@@ -6,6 +6,8 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.TraceReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +28,22 @@ public record Script(String name, int nodes, List<TraceEvent> events) {
     /** Copies the events. */
     public Script {
         events = List.copyOf(events);
+    }
+
+    /** Returns the schedule of a trace file's content. */
+    public static Script of(String name, int nodes, byte[] trace) {
+        try (TraceReader reader = TraceReader.of(new ByteArrayInputStream(trace), name)) {
+            return of(name, nodes, reader);
+        }
+    }
+
+    /** Returns the schedule of a trace: its actions, without their effects. */
+    public static Script of(String name, int nodes, TraceReader trace) {
+        List<TraceEvent> events = new ArrayList<>();
+        for (TraceEvent event = trace.next(); event != null; event = trace.next()) {
+            events.add(new TraceEvent(event.n(), event.node(), null, event.action(), event.args(), Map.of()));
+        }
+        return new Script(name, nodes, events);
     }
 
     /** Returns the events as a trace file of that specification, whose header has the number of nodes. */

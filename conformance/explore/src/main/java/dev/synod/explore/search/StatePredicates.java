@@ -39,6 +39,8 @@ public final class StatePredicates {
     /** The components of the last call, and the stepper's state for them. A step changes few of them. */
     private int[][] lastComponents = {};
     private int[] lastState;
+    private Set<Integer> lastTraitors = Set.of();
+    private boolean lastHolds;
 
     /** Takes a stepper that was loaded with the constants of the ensemble, and asked for these predicates. */
     public StatePredicates(SpecStepper stepper, Ensemble<?, ?> ensemble, List<String> predicates) {
@@ -59,6 +61,9 @@ public final class StatePredicates {
     public Optional<String> violated(List<? extends Record> states, Set<Integer> traitors) {
         int[][] all = new int[states.size()][];
         Arrays.setAll(all, node -> components.computeIfAbsent(states.get(node), this::indexed));
+        if (lastHolds && Arrays.equals(all, lastComponents) && traitors.equals(lastTraitors)) {
+            return Optional.empty();
+        }
         int[] state = lastState.clone();
         for (int variable = 0; variable < variables.size(); variable++) {
             int[] column = new int[all.length];
@@ -75,7 +80,10 @@ public final class StatePredicates {
         lastState = state;
         ensemble.algorithm().traitorsVariable().ifPresent(name -> state[variables.indexOf(name)] = stepper.number(
                 new Value.SetOf(traitors.stream().sorted().map(node -> encoder.encode(ensemble.nodes().get(node))).toList())));
-        return violated(state);
+        Optional<String> violated = violated(state);
+        lastTraitors = Set.copyOf(traitors);
+        lastHolds = violated.isEmpty();
+        return violated;
     }
 
     private Optional<String> violated(int[] state) {
