@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 final class Runs {
 
     /** The settings of runs that a criterion can have. */
-    static final Set<String> SETTINGS = Set.of("schedules", "seed", "steps", "nodes", "faults", "options", "settings");
+    static final Set<String> SETTINGS = Set.of("schedules", "seed", "steps", "nodes", "faults", "options", "settings", "rare");
 
     private static final int SCHEDULES = 4;
     private static final int STEPS = 300;
@@ -123,7 +123,8 @@ final class Runs {
 
     /** Returns a finding if an action of the submission was taken in no run. */
     static Optional<Finding> neverTaken(Case one, Map<String, Long> actions) {
-        List<String> missing = actions.entrySet().stream().filter(action -> action.getValue() == 0)
+        List<String> rare = one.settings().texts("rare", List.of());
+        List<String> missing = actions.entrySet().stream().filter(action -> action.getValue() == 0 && !rare.contains(action.getKey()))
                 .map(Map.Entry::getKey).filter(action -> one.actions().isEmpty() || one.actions().contains(action)).toList();
         return missing.isEmpty() ? Optional.empty() : Optional.of(Finding.wrong(List.of("No step is wrong, but no run ever takes "
                 + String.join(", ", missing) + ".", "A program that does nothing would never take a wrong step."))

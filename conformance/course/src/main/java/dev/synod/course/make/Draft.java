@@ -13,9 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /** The files of a lab that is being made. */
@@ -80,6 +82,11 @@ public final class Draft {
         int[] points = weights.stream().mapToInt(weight -> Math.max(1, (int) (POINTS * weight / total))).toArray();
         for (int i = points.length - 1, left = POINTS - Arrays.stream(points).sum(); left > 0; left--) {
             points[Math.floorMod(i--, points.length)]++;
+        }
+        // Each criterion has at least one point, which the largest ones give up.
+        for (int excess = Arrays.stream(points).sum() - POINTS; excess > 0 && points.length <= POINTS; excess--) {
+            points[IntStream.range(0, points.length).boxed().filter(i -> points[i] > 1)
+                    .max(Comparator.comparingDouble(i -> points[i] / weights.get(i))).orElseThrow()]--;
         }
         ArrayNode all = lab.putArray("criteria");
         for (int i = 0; i < points.length; i++) {

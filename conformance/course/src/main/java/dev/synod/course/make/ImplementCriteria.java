@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -61,19 +62,26 @@ final class ImplementCriteria {
     }
 
     /** Adds the criteria, and returns a sentence for the handout on each kind. */
-    List<String> addTo(Draft draft, List<String> actions, Map<String, Witness> rare) {
+    List<String> addTo(Draft draft, List<String> actions, Map<String, Optional<Witness>> rare) {
         List<String> graded = new ArrayList<>();
         List<String> invariants = subject.mistakes().invariants(subject.module(), usual);
         for (int i = 0; i < actions.size(); i++) {
             String id = "part-" + (i + 1);
-            draft.criterion(id, "Part " + (i + 1) + ": " + actions.get(i), (invariants.isEmpty() ? 40.0 : 15.0) / actions.size(),
+            String action = actions.get(i);
+            Optional<Witness> run = rare.getOrDefault(action, Optional.empty());
+            if (rare.containsKey(action) && run.isEmpty()) {
+                draft.warn(action + " occurs too rarely for points of its own, and a solution that never takes it loses none.");
+                continue;
+            }
+            draft.criterion(id, "Part " + (i + 1) + ": " + action, (invariants.isEmpty() ? 40.0 : 15.0) / actions.size(),
                     "conforms", false,
-                    with(with(runs(2), Map.of("actions", List.of(actions.get(i)), "search", 24)), reaching(actions.get(i), rare)));
+                    with(with(runs(2), Map.of("actions", List.of(action), "search", 24)),
+                            run.map(found -> reaching(action, found)).orElse(Map.of())));
             draft.hide(id, Map.of("seed", HIDDEN_SEED + 100 * i));
         }
         draft.criterion("together", "All parts together: every step is one of the specification", invariants.isEmpty() ? 35 : 10,
                 "conforms", true,
-                with(with(runs(6), searching()), Map.of("search", 60, "settings", true)));
+                with(with(runs(6), searching(rare.keySet())), Map.of("search", 60, "settings", true)));
         draft.hide("together", Map.of("seed", HIDDEN_SEED + 1, "search", 120, "sizes", sizes(provider, 2, nodes + 2)));
         graded.add("Conformance: every step of every run must be one that the specification allows, and every action must occur.");
         if (!invariants.isEmpty()) {
@@ -81,7 +89,7 @@ final class ImplementCriteria {
             boolean traitors = usual.mostTraitors() > 0;
             int least = traitors ? nodes : 2;
             draft.criterion("safety", "Safety: " + String.join(", ", invariants), 45, "safe", true,
-                    with(with(runs(4), searching()), Map.of("invariants", invariants, "search", 300,
+                    with(with(runs(4), searching(rare.keySet())), Map.of("invariants", invariants, "search", 300,
                             "sizes", sizes(provider, least, nodes + 1), "options", new TreeMap<>(traitors ? defaults(provider) : Map.of()))));
             draft.hide("safety", Map.of("seed", HIDDEN_SEED + 2, "search", 500, "sizes", sizes(provider, least, nodes + 3)));
             graded.add("Safety: a search of schedules must find no violation of " + String.join(", ", invariants) + ".");
@@ -106,19 +114,15 @@ final class ImplementCriteria {
     }
 
     /** Returns the settings with which a search repeats the run that takes a rare action. */
-    private Map<String, Object> reaching(String action, Map<String, Witness> rare) {
-        Witness run = rare.get(action);
-        if (run == null) {
-            return Map.of();
-        }
+    private Map<String, Object> reaching(String action, Witness run) {
         Map<String, Object> settings = Map.of("counterexamples", "counterexamples/" + action, "nodes",
                 List.of(run.ensemble().nodes().size()), "faults", faults(run.ensemble()));
         Map<String, String> options = run.ensemble().options().values();
         return options.equals(defaults(provider)) ? settings : with(settings, Map.of("options", new TreeMap<>(options)));
     }
 
-    private Map<String, Object> searching() {
-        Map<String, Object> settings = Map.of("sizes", sizes(provider, 2, nodes + 1));
+    private Map<String, Object> searching(Set<String> rare) {
+        Map<String, Object> settings = Map.of("sizes", sizes(provider, 2, nodes + 1), "rare", List.copyOf(rare));
         return hasCounterexamples ? with(settings, Map.of("counterexamples", "counterexamples")) : settings;
     }
 

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -75,8 +76,9 @@ public final class ImplementLab {
         draft.set("parts", parts);
         List<String> open = List.copyOf(comments.keySet());
         List<Script> scripts = new ArrayList<>(subject.mistakes().counterexamples(provider, MOST_STATES));
-        Map<String, Witness> rare = RareSchedules.ofActions(usual, known);
-        rare.forEach((action, run) -> scripts.add(Script.of(action + "/never-" + action, run.ensemble().nodes().size(), run.trace())));
+        Map<String, Optional<Witness>> rare = RareSchedules.ofActions(usual, known);
+        rare.forEach((action, found) -> found.ifPresent(run ->
+                scripts.add(Script.of(action + "/never-" + action, run.ensemble().nodes().size(), run.trace()))));
         try (Replayer replayer = Replayer.ofModule(subject.module())) {
             scripts.addAll(RareSchedules.ofMutants(provider, usual.nodes().size(), replayer));
         }

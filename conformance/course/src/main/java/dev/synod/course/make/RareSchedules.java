@@ -22,21 +22,21 @@ import org.jspecify.annotations.NullMarked;
 final class RareSchedules {
     private static final long SEED = 9_001;
     private static final int SHORT_RUNS = 12;
-    private static final int LONG_RUNS = 3_000;
+    private static final int LONG_RUNS = 1_000;
 
     private RareSchedules() {
     }
 
-    /** Returns a run for each of some actions that occurs less than once in an average run, if a long search finds one. */
-    static Map<String, Witness> ofActions(Ensemble<?, ?> usual, List<String> actions) {
+    /** Returns those actions that occur less than once in an average run, each with a run that takes it if a search finds one. */
+    static Map<String, Optional<Witness>> ofActions(Ensemble<?, ?> usual, List<String> actions) {
         Map<String, Long> taken = new ScheduleSearch(List.of(usual), SEED).run(SHORT_RUNS).actions();
         int nodes = usual.nodes().size();
         List<Ensemble<?, ?>> instances = ScheduleSearch.instances(usual.algorithm(), List.of(nodes, nodes + 1, nodes + 2), Map.of(), SEED);
         // A search has the default options with every seed.
         List<Ensemble<?, ?>> plain = instances.stream().filter(one -> one.options().values().equals(usual.options().values())).toList();
-        Map<String, Witness> runs = new LinkedHashMap<>();
+        Map<String, Optional<Witness>> runs = new LinkedHashMap<>();
         actions.stream().filter(action -> taken.getOrDefault(action, 0L) < SHORT_RUNS)
-                .forEach(action -> taking(action, plain).or(() -> taking(action, instances)).ifPresent(run -> runs.put(action, run)));
+                .forEach(action -> runs.put(action, taking(action, plain).or(() -> taking(action, instances))));
         return runs;
     }
 

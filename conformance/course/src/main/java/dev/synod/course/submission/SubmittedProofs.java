@@ -12,6 +12,7 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.tlc.TlaSource;
@@ -38,6 +39,7 @@ final class SubmittedProofs {
     private static final Pattern FIELD_USE = Pattern.compile("(?<=[\\w\\])!@'])\\s?\\.(?!\\.)([A-Za-z_]\\w*)");
     private static final Pattern FIELD_DEFINITION = Pattern.compile("[\\[,]\\s*(\\w+)\\s*(?:\\|->|:(?![>=:]))|\"(\\w+)\"");
     private static final String WRAPPER = "SynodClaims_proof";
+    private static final String LAST_PROPERTY = "TRUE";
     private static final String IMPLIES = "the invariant implies ";
     private static final String OUT_OF_TIME = "The solver found no proof";
 
@@ -91,21 +93,31 @@ final class SubmittedProofs {
     }
 
     /**
-     * Returns an obligation that is not proved. One on which the solver gives up does not stop the proof, since the kernel may still
-     * complete it.
+     * Returns the first obligation that is not proved, or all properties that fail in a row. An obligation on which the solver gives up
+     * does not stop the proof, since the kernel may still complete it.
      */
-    private static Optional<ProofResult.Judged> firstFailure(Prover prover, Path module) {
+    private static List<ProofResult.Judged> firstFailures(Prover prover, Path module) {
         List<ProofResult.Judged> failed = new ArrayList<>();
         try {
-            return failure(prover.prove(module, List.of(), one -> {
-                if (one.verdict() != ProofVerdict.PROVED && !isOutOfTime(one)) {
+            List<ProofResult.Judged> open = prover.prove(module, List.of(), one -> {
+                if (one.verdict() != ProofVerdict.PROVED && !isOutOfTime(one) && (failed.isEmpty() || isProperty(one))) {
                     failed.add(one);
+                }
+                if (!failed.isEmpty() && (!isProperty(one) || one.goal().equals(LAST_PROPERTY))) {
                     throw new CancellationException();
                 }
-            }));
+            }).obligations().stream().filter(one -> one.verdict() != ProofVerdict.PROVED).toList();
+            return open.stream().allMatch(SubmittedProofs::isProperty) ? open : open.subList(0, 1);
         } catch (CancellationException e) {
-            return Optional.of(failed.stream().findFirst().orElseThrow(() -> e));
+            if (failed.isEmpty()) {
+                throw e;
+            }
+            return failed;
         }
+    }
+
+    private static boolean isProperty(ProofResult.Judged one) {
+        return one.name().startsWith(IMPLIES);
     }
 
     private static Optional<ProofResult.Judged> failure(ProofResult result) {
@@ -235,6 +247,9 @@ final class SubmittedProofs {
             throws IOException {
         List<Expr> conjuncts = spec.definition("Invariant").map(invariant -> Exprs.conjuncts(invariant.body()))
                 .orElseThrow(() -> new IllegalArgumentException("it has neither a definition of Invariant nor a written proof"));
+        if (conjuncts.stream().allMatch(conjunct -> conjunct.level() == Level.CONSTANT)) {
+            return new Claims(Set.of(), false, List.of("Invariant says nothing about the variables."));
+        }
         Prover prover = new Prover().within(limit).remembering(module.resolveSibling("proved"));
         Set<String> claimed = new LinkedHashSet<>(properties);
         Set<String> dropped = new HashSet<>();
@@ -250,23 +265,25 @@ final class SubmittedProofs {
             }
             missing.removeAll(stated(spec, specification));
             // Some theorem must name the lab's specification; the prover refuses theorems about a second one.
-            missing.add("TRUE");
+            missing.add(LAST_PROPERTY);
             Path wrapper = OutputFile.writeString(module.resolveSibling(WRAPPER + ".tla"), "---- MODULE " + WRAPPER + " ----\nEXTENDS "
                     + spec.name()
                     + missing.stream().map(name -> "\nTHEOREM " + specification + " => []" + name).collect(Collectors.joining())
                     + hints(spec, specification, named, claimed) + "\n====\n");
-            Optional<ProofResult.Judged> failure = firstFailure(prover.without(dropped), wrapper);
-            if (failure.isEmpty()) {
+            List<ProofResult.Judged> failures = firstFailures(prover.without(dropped), wrapper);
+            if (failures.isEmpty()) {
                 return new Claims(claimed, undecided, story);
             }
-            String goal = failure.get().goal();
-            story.addAll(failure.get().story());
-            undecided |= isOutOfTime(failure.get());
-            boolean isProperty = failure.get().name().startsWith(IMPLIES);
-            if (goal.isEmpty() || !(isProperty ? failed : dropped).add(goal)) {
+            boolean fewer = false;
+            for (ProofResult.Judged failure : failures) {
+                story.addAll(failure.story());
+                undecided |= isOutOfTime(failure);
+                fewer |= !failure.goal().isEmpty() && (isProperty(failure) ? failed : dropped).add(failure.goal());
+            }
+            if (!fewer) {
                 break;
-            } else if (isProperty) {
-                claimed.remove(goal);
+            } else if (!failed.isEmpty()) {
+                claimed.removeAll(failed);
                 OutputFile.writeString(module, withoutClaims(spec, failed));
             }
         }
