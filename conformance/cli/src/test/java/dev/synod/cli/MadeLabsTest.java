@@ -55,6 +55,9 @@ class MadeLabsTest {
     private static final Path SPECS = Path.of("..", "..", "specs");
     /** The default of the setting "states". */
     private static final int STATES = 2_000;
+    /** The guided search does not reach the first two. The others were written for lies beyond the lab's finite choice. */
+    private static final Map<String, List<String>> SURVIVORS = Map.of("multi-paxos-specify", List.of("asksAMajority"),
+            "pbft-specify", List.of("keepsTheEarliestView", "believesTheNewPrimary", "leavesNumbersOut", "executesARequestAgain"));
 
     @TempDir
     private Path folder;
@@ -106,6 +109,27 @@ class MadeLabsTest {
         implement(Subject.of("flood-set", SPECS));
     }
 
+    @Test
+    @Tag("sweep")
+    void aRareActionGetsItsPoints() throws Exception {
+        implement(Subject.of("gallager-humblet-spira", SPECS));
+    }
+
+    @Test
+    @Tag("sweep")
+    void aMistakeThatNeedsThreeBallotsCostsASpecificationPoints() throws Exception {
+        Subject subject = Subject.of("synod", SPECS);
+        Lab lab = written(SpecifyLab.of(subject, List.of()), subject, "specify");
+        Map<String, String> files = new TreeMap<>(lab.reference());
+        files.replaceAll((path, text) -> text.replace("LET v == Highest(prevVotes[p]) IN v.bal # NoBallot => d = v.dec",
+                "LET V == {v \\in prevVotes[p] : v.bal # NoBallot} IN V # {} => \\E v \\in V : d = v.dec"));
+        assertThat(files).isNotEqualTo(lab.reference());
+        try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL)) {
+            assertThat(new GradeFiles(grader.grade(new Submission("anyVote", files))).lines())
+                    .anyMatch(line -> line.contains("Yours allows this behaviour") && line.contains("probe-"));
+        }
+    }
+
     @TestFactory
     @Tag("deep")
     Stream<DynamicTest> everyAlgorithmCanBeImplemented() {
@@ -143,7 +167,7 @@ class MadeLabsTest {
     private static void report(Lab lab, int mutants, List<String> survivors) {
         System.out.println(lab.name() + ": " + (mutants - survivors.size()) + " of " + mutants + " mutants lose points");
         assertThat(mutants).isPositive();
-        assertThat(survivors).as("mutants with all points").isEmpty();
+        assertThat(survivors).as("mutants with all points").isEqualTo(SURVIVORS.getOrDefault(lab.name(), List.of()));
     }
 
     private void implement(Subject subject) throws Exception {
@@ -175,7 +199,8 @@ class MadeLabsTest {
     }
 
     private void specify(Subject subject) throws Exception {
-        Lab lab = written(SpecifyLab.of(subject, List.of()), subject, "specify");
+        Draft draft = SpecifyLab.of(subject, List.of());
+        Lab lab = written(draft, subject, "specify");
         List<String> survivors = new ArrayList<>();
         try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL)) {
             checkReferenceAndStarter(lab, grader);
@@ -193,7 +218,7 @@ class MadeLabsTest {
                 survivors.add(mutant.name());
             }
         }
-        System.out.println(lab.name() + ": " + probes.size() + " probes");
+        survivors.forEach(name -> assertThat(draft.warnings()).anyMatch(warning -> warning.contains(name)));
         report(lab, mutants.size(), survivors);
     }
 

@@ -39,7 +39,7 @@ import org.jspecify.annotations.NullMarked;
 @API(status = API.Status.INTERNAL)
 public final class MappedMutant {
     private static final long MOST_MODEL_STATES = 200_000;
-    private static final int MOST_GUIDED_STATES = 4_000;
+    private static final int MOST_GUIDED_STATES = 40_000;
 
     private final Model model;
     private final Configuration configuration;

@@ -1,8 +1,11 @@
 package dev.synod.course.make;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.course.lab.Lab;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.spec.Builtin;
+import dev.synod.spec.config.SourceText;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -18,6 +21,7 @@ import dev.synod.tlc.manifest.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -42,6 +46,9 @@ public final class ProveLab {
     private static final String CLAIMS = "LabClaims";
     private static final String SOLUTION = "Solution_proof";
     private static final int MOST_LEMMAS = 3;
+    private static final int TOTAL_SECONDS = 110;
+    /** A submission may use so many times the proof's recorded time, which was measured with several cores. */
+    private static final int MARGIN = 10;
 
     private final Subject subject;
     private final Path module;
@@ -102,7 +109,7 @@ public final class ProveLab {
     }
 
     private Draft make() throws IOException {
-        proof.constants().forEach(constant -> give(constant.position()));
+        Stream.concat(proof.constants().stream(), proof.variables().stream()).forEach(declared -> give(declared.position()));
         proof.statements().stream().filter(step -> isOwn(step.position()) && (!written || step.claim() instanceof Step.Assume))
                 .forEach(this::read);
         Optional<WrittenInvariance> main = WrittenInvariance.last(proof).filter(any -> written);
@@ -117,11 +124,15 @@ public final class ProveLab {
         draft.set("specifications", Stream.concat(Stream.of(subject.module()), extendedProofs().stream()).map(subject::path).toList());
         draft.set("handIn", List.of(file));
         List<String> allowed = List.of(CLAIMS, "TLAPS", "FiniteSetTheorems", "NaturalsInduction", "SequenceTheorems");
+        long seconds = Math.max(TOTAL_SECONDS, MARGIN * recordedSeconds());
+        if (seconds > TOTAL_SECONDS) {
+            draft.warn("this proof is slow, so a submission may take " + seconds + " s of processor time (totalSeconds in lab.json).");
+        }
         for (String property : Stream.concat(lemmas.stream(), theorems.stream()).toList()) {
             boolean lemma = lemmas.contains(property);
             draft.criterion(property, (lemma ? "Lemma: " : "Theorem: ") + specification + " => []" + property,
                     lemma ? 30.0 / lemmas.size() : (lemmas.isEmpty() ? 100.0 : 70.0) / theorems.size(), "proves", true,
-                    Map.of("file", file, "spec", specification, "property", property, "extends", allowed));
+                    Map.of("file", file, "spec", specification, "property", property, "extends", allowed, "totalSeconds", seconds));
         }
         int extension = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("EXTENDS")).findFirst().orElseThrow();
         int end = IntStream.range(0, lines.size()).filter(i -> lines.get(i).startsWith("====")).findFirst().orElse(lines.size());
@@ -132,6 +143,17 @@ public final class ProveLab {
         draft.file(Lab.STARTER + "/" + file, module(SOLUTION, starter(lemmas)));
         draft.file(Lab.HANDOUT, handout(folder, lemmas));
         return draft;
+    }
+
+    /** Returns the proof's runtime as the manifest has it; 0 if it has none. */
+    private long recordedSeconds() throws IOException {
+        for (JsonNode listed : new ObjectMapper().readTree(SourceText.read(subject.manifest().file())).path("modules")) {
+            String runtime = listed.path("proof").path("runtime").asText();
+            if (Path.of(listed.path("path").asText()).endsWith(proof.name() + ".tla") && runtime.matches("[01]\\d(:[0-5]\\d){2}")) {
+                return LocalTime.parse(runtime).toSecondOfDay();
+            }
+        }
+        return 0;
     }
 
     /** Returns the first named conjuncts of an invariant that depend on the state. At least half are left for students to find. */
@@ -193,7 +215,7 @@ public final class ProveLab {
     private void give(Position position) {
         if (isOwn(position)) {
             int from = position.line() - 1;
-            while (lines.get(from - 1).strip().matches("\\\\\\*.*|\\(\\*.*\\*\\)|CONSTANTS?|RECURSIVE .*")) {
+            while (lines.get(from - 1).strip().matches("\\\\\\*.*|\\(\\*.*\\*\\)|CONSTANTS?|VARIABLES?|RECURSIVE .*")) {
                 from--;
             }
             given.set(from, position.endLine());

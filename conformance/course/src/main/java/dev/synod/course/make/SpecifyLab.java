@@ -16,8 +16,6 @@ import dev.synod.files.TemporaryFiles;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.system.Chance;
 import dev.synod.spec.config.SourceText;
-import dev.synod.spec.resolved.Definition;
-import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
@@ -32,7 +30,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,9 +46,8 @@ import org.jspecify.annotations.NullMarked;
 /** Makes a lab in which students specify an algorithm with variables of their own, and map these to the observed ones. */
 @NullMarked
 public final class SpecifyLab {
-    private static final String MODULE = "Solution";
+    static final String MODULE = "Solution";
     private static final Pattern DECLARES = Pattern.compile("\\b(VARIABLES?|CONSTANTS?)\\b");
-    private static final Pattern NAME = Pattern.compile("\\w+");
     private static final int MOST_INSTANCES = 3;
     private static final int EXAMPLE_STEPS = 25;
     private static final int TRIAL_STATES = 200;
@@ -109,8 +105,9 @@ public final class SpecifyLab {
             List<String> probes = probes(reference, instances, work);
             Stream.of("properties", "refines", "allows").skip(invariants.isEmpty() ? 1 : 0).filter(id -> !probes.isEmpty())
                     .forEach(id -> draft.hide(id, Map.of("probes", probes)));
-            draft.file(Lab.STARTER + "/" + file, starter(instances.get(0).constants().keySet()));
-            draft.file(Lab.HANDOUT, handout(file));
+            SpecifyTexts texts = new SpecifyTexts(subject, spec, observed, invariants, libraries);
+            draft.file(Lab.STARTER + "/" + file, texts.starter(instances.get(0).constants().keySet()));
+            draft.file(Lab.HANDOUT, texts.handout(file));
             return draft;
         } finally {
             TemporaryFiles.delete(work);
@@ -120,13 +117,16 @@ public final class SpecifyLab {
     /** Adds a hidden behaviour for each mutant that a short comparison misses, and returns their files. */
     private List<String> probes(ModuleSource reference, List<Example> instances, Path work) throws IOException, InterruptedException {
         List<Example> probes = new ArrayList<>();
+        List<MappedMutant> missed = new ArrayList<>();
         List<String> files = new ArrayList<>();
         for (MappedMutant mutant : MappedMutant.all(subject, instances.get(0), work)) {
             if (instances.stream().noneMatch(one -> mutant.fails(one, both -> both.with(reference, List.of(), TRIAL_STATES, 1)))) {
-                mutant.probe(reference, instances.get(0)).ifPresentOrElse(probes::add,
-                        () -> draft.warn("a solution with the mistake " + mutant.name() + " may get all points."));
+                mutant.probe(reference, instances.get(0)).ifPresentOrElse(probes::add, () -> missed.add(mutant));
             }
         }
+        missed.stream().filter(mutant -> probes.stream().noneMatch(probe -> mutant.fails(probe,
+                        both -> both.along(reference, List.of(), TRIAL_STATES))))
+                .forEach(mutant -> draft.warn("a solution with the mistake " + mutant.name() + " may get all points."));
         for (Example probe : probes) {
             files.add("hidden/probe-" + (files.size() + 1) + ".ndjson");
             draft.file(files.get(files.size() - 1), probe.written(subject.name() + "/" + MODULE));
@@ -142,7 +142,7 @@ public final class SpecifyLab {
     }
 
     /** Returns the small model's finite versions of operators with parameters, such as what a traitor can say. */
-    private static Map<String, String> bounds(Subject subject) {
+    static Map<String, String> bounds(Subject subject) {
         Map<String, String> bounds = new TreeMap<>(subject.provider().map(provider -> provider.smallModel().bounds()).orElse(Map.of()));
         bounds.keySet().removeIf(operator -> !operator.contains("("));
         return bounds;
@@ -272,100 +272,5 @@ public final class SpecifyLab {
     private boolean isParameter(String name) {
         Symbol symbol = spec.names().get(name);
         return symbol != null && symbol.arity() == 0 && symbol.level() == Level.CONSTANT;
-    }
-
-    private String starter(Set<String> constants) {
-        List<String> declared = constants.stream().filter(name -> !name.equals("Nat") && !name.equals("Int")).toList();
-        StringBuilder text = new StringBuilder("---- MODULE " + MODULE + " ----\nEXTENDS "
-                + String.join(", ", Stream.concat(Stream.of("Integers", "Sequences", "FiniteSets"), libraries.stream()).toList()) + "\n");
-        for (String name : declared) {
-            Symbol symbol = spec.names().get(name);
-            if (symbol != null && !(symbol instanceof Definition definition && libraries.contains(definition.source().module()))) {
-                text.append("\nCONSTANT ").append(name).append(commented(symbol));
-            }
-        }
-        return text + """
-
-
-                \\* Replace it by your own variables.
-                VARIABLE todo
-
-                Init == todo = 0
-
-                Next == UNCHANGED todo
-
-                Spec == Init /\\ [][Next]_todo
-
-                \\* The observed variables, as expressions of your own.
-                Mapping ==
-                  [""" + observed.stream().map(name -> name + " |-> todo").collect(Collectors.joining(",\n   ")) + "]\n====\n";
-    }
-
-    private String commented(Symbol symbol) {
-        String comment = Subject.comment(spec, symbol.position());
-        return comment.isEmpty() ? "" : "   \\* " + comment;
-    }
-
-    private String handout(String file) throws IOException {
-        String variables = spec.variables().stream().filter(variable -> observed.contains(variable.name()))
-                .map(variable -> item(variable.name(), Subject.comment(spec, variable.position()))).collect(Collectors.joining("\n"));
-        String actions = spec.names().values().stream().filter(Definition.class::isInstance).map(Definition.class::cast)
-                .filter(action -> action.level() == Level.ACTION && !action.name().equals("Next") && !action.name().contains("!"))
-                .sorted(Comparator.comparing((Definition action) -> action.position().module())
-                .thenComparing(action -> action.position().line()))
-                .map(action -> item(action.name() + (action.arity() == 0 ? "" : action.parameters().stream().map(Symbol::name)
-                        .collect(Collectors.joining(", ", "(", ")"))), Subject.comment(spec, action.position())))
-                .collect(Collectors.joining("\n"));
-        String definitions = Stream.concat(Stream.of("TypeOK"), invariants.stream()).distinct()
-                .flatMap(name -> spec.definition(name).stream())
-                .map(definition -> spec.text(definition.position()).indent(4)).collect(Collectors.joining("\n"));
-        return """
-                # Specify %s
-
-                %s
-
-                ## Your task
-
-                Write `Spec` in `%s`, with variables and actions of your own choice. You may put further modules beside it. Keep the
-                constants. Define `Mapping` as a record that gives, in terms of your variables, the value of each observed variable:
-
-                %s
-
-                The traces in `examples` show the constants, the form of these values, and some behaviours. `mvn verify` checks that your
-                specification allows them.
-
-                ## The steps of the algorithm
-
-                Each of these changes the observed variables in one step. You may add steps that leave them unchanged.
-
-                %s
-
-                ## Types and properties
-
-                %s
-                ## Grading
-
-                With the constants of each example, your specification and the lab's are compared by the values of their mappings. Each
-                must allow all behaviours of the other, and yours must keep the properties. Other values of the constants are tried too.
-                Fairness is not graded. Where a constant is a
-                finite set in the place of an infinite one, a step that needs a value outside of it must be disabled. A
-                specification that allows hardly any of the algorithm's behaviours gets no points for allowing nothing wrong.
-                """.formatted(subject.moduleName(), subject.description(), file, variables, actions, definitions) + restrictions();
-    }
-
-    private String restrictions() {
-        Set<Definition> used = new HashSet<>();
-        bounds(subject).values().forEach(bound -> NAME.matcher(bound).results().flatMap(name -> spec.definition(name.group()).stream())
-                .filter(used::add).forEach(definition -> Exprs.reach(definition.body(), used, part -> { })));
-        return bounds(subject).isEmpty() ? "" : "\n## Finite choices\n\nWhere the algorithm has too many choices, allow exactly these:\n\n"
-                + Stream.concat(used.stream().filter(definition -> !definition.isNested() && definition.source().module().equals(spec.name()))
-                        .sorted(Comparator.comparing(definition -> definition.position().line()))
-                        .map(definition -> spec.text(definition.position())),
-                        bounds(subject).entrySet().stream().map(bound -> bound.getKey() + " == " + bound.getValue()))
-                .map(text -> text.indent(4)).collect(Collectors.joining("\n"));
-    }
-
-    private static String item(String name, String comment) {
-        return "- `" + name + "`" + (comment.isEmpty() ? "" : ": " + comment);
     }
 }

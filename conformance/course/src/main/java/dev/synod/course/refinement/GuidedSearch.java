@@ -57,7 +57,7 @@ final class GuidedSearch {
 
     Optional<List<Node>> run(int mostStates) {
         reference.initial().forEach(node -> add(node, null, inReference.first(node.view), inMutant.first(node.view)));
-        for (int expanded = 0; expanded < mostStates && !waiting.isEmpty(); expanded++) {
+        while (parents.size() < mostStates && !waiting.isEmpty()) {
             Candidate from = waiting.remove();
             if (!inReference.after(from.right()).keySet().equals(inMutant.after(from.wrong()).keySet())) {
                 List<Node> path = new ArrayList<>();
