@@ -117,17 +117,38 @@ class MadeLabsTest {
 
     @Test
     @Tag("sweep")
-    void aMistakeThatNeedsThreeBallotsCostsASpecificationPoints() throws Exception {
+    void mistakesLateInPaxosCostASpecificationPoints() throws Exception {
         Subject subject = Subject.of("synod", SPECS);
         Lab lab = written(SpecifyLab.of(subject, List.of()), subject, "specify");
-        Map<String, String> files = new TreeMap<>(lab.reference());
-        files.replaceAll((path, text) -> text.replace("LET v == Highest(prevVotes[p]) IN v.bal # NoBallot => d = v.dec",
-                "LET V == {v \\in prevVotes[p] : v.bal # NoBallot} IN V # {} => \\E v \\in V : d = v.dec"));
-        assertThat(files).isNotEqualTo(lab.reference());
+        String rule = "LET v == Highest(prevVotes[p]) IN v.bal # NoBallot => d = v.dec";
         try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL)) {
-            assertThat(new GradeFiles(grader.grade(new Submission("anyVote", files))).lines())
-                    .anyMatch(line -> line.contains("Yours allows this behaviour") && line.contains("probe-"));
+            assertThat(points(lab, grader, rule, "LET V == {v \\in prevVotes[p] : v.bal # NoBallot} IN V # {} => \\E v \\in V : d = v.dec"))
+                    .as("any vote").isBetween(15, 70);
+            assertThat(points(lab, grader, "[outcome EXCEPT ![p] = m.dec]",
+                    "[outcome EXCEPT ![p] = IF prevDec[p] # BLANK THEN prevDec[p] ELSE m.dec]")).as("its own vote").isBetween(15, 70);
+            assertThat(points(lab, grader, rule, "(" + rule + ") /\\ \\A R \\in Majority : Q \\cap R # {}")).as("correct").isEqualTo(100);
         }
+    }
+
+    @Test
+    @Tag("sweep")
+    void aSpecificationInWhichNoMessageArrivesGetsNothing() throws Exception {
+        Subject subject = Subject.of("tarry", SPECS);
+        Lab lab = written(SpecifyLab.of(subject, List.of()), subject, "specify");
+        try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL)) {
+            assertThat(points(lab, grader, "ReceiveToken(p, q, m) ==", "ReceiveToken(p, q, m) == FALSE /\\")).isZero();
+        }
+        assertThat(lab.folder().resolve(Lab.HANDOUT)).content().contains("- `ReceiveToken(").doesNotContain("- `Takes(");
+    }
+
+    /** Grades the reference with one text replaced. */
+    private static int points(Lab lab, Grader grader, String text, String replacement) throws Exception {
+        Map<String, String> files = new TreeMap<>(lab.reference());
+        files.replaceAll((path, content) -> content.replace(text, replacement));
+        assertThat(files).isNotEqualTo(lab.reference());
+        Grade grade = grader.grade(new Submission("changed", files));
+        assertThat(new GradeFiles(grade).lines()).noneMatch(line -> line.contains("cannot be evaluated"));
+        return grade.points();
     }
 
     @TestFactory
@@ -209,10 +230,10 @@ class MadeLabsTest {
         Settings settings = lab.criteria().get(lab.criteria().size() - 1).settings();
         List<Example> instances = settings.texts("instances", List.of()).stream().map(lab.starter()::resolve).map(Example::read).toList();
         List<Example> probes = settings.texts("probes", List.of()).stream().map(lab.folder()::resolve).map(Example::read).toList();
-        List<MappedMutant> mutants = MappedMutant.all(subject, instances.get(0), folder.resolve(subject.name()));
-        // These are the grader's comparisons, in this process. Its search begins with the short one, which is enough for most.
+        List<MappedMutant> mutants = MappedMutant.all(subject, instances.get(0), folder.resolve(subject.name()), System.out::println);
+        // These are the grader's comparisons, in this process. Its searches begin with the short ones, which are enough for most.
         for (MappedMutant mutant : mutants) {
-            if (probes.stream().noneMatch(probe -> mutant.fails(probe, both -> both.along(reference, List.of(), STATES)))
+            if (probes.stream().noneMatch(probe -> mutant.fails(probe, both -> both.along(reference, List.of(), STATES / 10, 1)))
                     && Stream.of(STATES / 10, STATES).noneMatch(states -> instances.stream()
                             .anyMatch(instance -> mutant.fails(instance, both -> both.with(reference, List.of(), states, 1))))) {
                 survivors.add(mutant.name());

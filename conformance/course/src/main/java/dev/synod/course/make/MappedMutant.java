@@ -12,6 +12,7 @@ import dev.synod.engine.search.ModelSearch;
 import dev.synod.explore.search.SpecMistakes;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,25 +57,49 @@ public final class MappedMutant {
         engine = loaded.engine();
     }
 
-    /** Returns the mutants that change something other than the constants of an instance, and writes their modules into a directory. */
-    public static List<MappedMutant> all(Subject subject, Example instance, Path work) throws IOException {
+    /**
+     * Returns the mutants that change something other than the constants of an instance, and writes their modules into a directory.
+     *
+     * @param skipped receives the name of each mutant that cannot be loaded as a solution, with the reason
+     */
+    public static List<MappedMutant> all(Subject subject, Example instance, Path work, Consumer<String> skipped) throws IOException {
         ResolvedSpec spec = subject.resolved();
         List<MappedMutant> mutants = new ArrayList<>();
-        for (Model model : subject.manifest().siblings().mistakes()) {
-            Map<String, String> changes = changes(model);
-            if (model.expectation().result() == ExpectedResult.SAFETY_FAILURE && !changes.isEmpty() && changes.keySet().stream()
-                    .noneMatch(instance.constants()::containsKey) && changes.keySet().stream().anyMatch(spec.names()::containsKey)) {
-                String text = "---- MODULE LabMutant ----\nEXTENDS " + ModuleSource.name(model.module()) + "\n"
-                        + SpecifyLab.mapping(subject, instance.states().get(0).keySet())
-                        + changes.entrySet().stream().flatMap(change -> spec.definition(change.getKey())
-                                .map(definition -> override(definition, change.getValue())).stream()).collect(Collectors.joining())
-                        + withoutOwnVariables(spec, subject.mistakes().source(model.module()).resolve(Overrides.NONE)) + "====\n";
-                Path file = OutputFile.writeString(work.resolve(model.shortName()).resolve("LabMutant.tla"), text);
-                mutants.add(new MappedMutant(subject, model, ModuleSource.of(file, Stream.concat(Stream.of(model.module().getParent()),
-                        SharedModules.library(model.module(), List.of()).stream()).toList())));
+        List<String> problems = new ArrayList<>();
+        for (Model model : subject.manifest().siblings().mistakes().stream()
+                .filter(mistake -> mistake.expectation().result() == ExpectedResult.SAFETY_FAILURE).toList()) {
+            Set<String> changed = changes(model).keySet();
+            if (changed.isEmpty() && hasOwnAction(subject, spec, model)) {
+                problems.add(model.shortName() + ": the wrong version of a definition D must be named " + model.shortName() + "_D");
+            } else if (changed.stream().noneMatch(instance.constants()::containsKey) && changed.stream().anyMatch(spec.names()::containsKey)) {
+                ModuleSource source = written(subject, spec, model, instance, work);
+                SpecifyLab.attempt(model.shortName(), problems, () -> {
+                    MappedMutant mutant = new MappedMutant(subject, model, source);
+                    mutant.in(instance);
+                    mutants.add(mutant);
+                });
             }
         }
+        problems.forEach(skipped);
         return mutants;
+    }
+
+    /** Returns whether a model replaces an action in a way that no successful model does. */
+    private static boolean hasOwnAction(Subject subject, ResolvedSpec spec, Model model) {
+        Map<String, String> own = new TreeMap<>(SpecMistakes.configuration(model).substitutions());
+        subject.manifest().models().stream().filter(other -> other.expectation().result() == ExpectedResult.SUCCESS)
+                .forEach(other -> SpecMistakes.configuration(other).substitutions().forEach(own::remove));
+        return own.keySet().stream().flatMap(name -> spec.definition(name).stream()).anyMatch(action -> action.level() == Level.ACTION);
+    }
+
+    private static ModuleSource written(Subject subject, ResolvedSpec spec, Model model, Example instance, Path work) throws IOException {
+        String text = "---- MODULE LabMutant ----\nEXTENDS " + ModuleSource.name(model.module()) + "\n"
+                + SpecifyLab.mapping(subject, instance.states().get(0).keySet())
+                + changes(model).entrySet().stream().flatMap(change -> spec.definition(change.getKey())
+                        .map(definition -> override(definition, change.getValue())).stream()).collect(Collectors.joining())
+                + withoutOwnVariables(spec, subject.mistakes().source(model.module()).resolve(Overrides.NONE)) + "====\n";
+        return ModuleSource.of(OutputFile.writeString(work.resolve(model.shortName()).resolve("LabMutant.tla"), text),
+                Stream.concat(Stream.of(model.module().getParent()), SharedModules.library(model.module(), List.of()).stream()).toList());
     }
 
     /** Returns the substitutions that are a model's mistake. The wrong version of a definition D is named mistake_D. */
@@ -130,8 +156,11 @@ public final class MappedMutant {
             SpecifyLab.attempt(name, new ArrayList<>(), () -> constants.put(name, SpecifyLab.value(engine, configuration, name)));
         }
         SpecifyLab.widenNat(constants);
-        return in(new Example(name(), constants, counterexample(usual.states().get(0).keySet()))).difference(reference, MOST_GUIDED_STATES)
-                .map(states -> new Example(name(), constants, states));
+        Example guide = new Example(name(), constants, counterexample(usual.states().get(0).keySet()));
+        List<Example> found = new ArrayList<>();
+        SpecifyLab.attempt(name(), new ArrayList<>(), () -> in(guide).difference(reference, MOST_GUIDED_STATES)
+                .ifPresent(states -> found.add(new Example(name(), constants, states))));
+        return found.stream().findFirst();
     }
 
     private List<Map<String, Value>> counterexample(Set<String> observed) throws InterruptedException {

@@ -17,6 +17,7 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.system.Chance;
 import dev.synod.spec.config.SourceText;
 import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
@@ -107,7 +108,8 @@ public final class SpecifyLab {
                     .forEach(id -> draft.hide(id, Map.of("probes", probes)));
             SpecifyTexts texts = new SpecifyTexts(subject, spec, observed, invariants, libraries);
             draft.file(Lab.STARTER + "/" + file, texts.starter(instances.get(0).constants().keySet()));
-            draft.file(Lab.HANDOUT, texts.handout(file));
+            draft.file(Lab.HANDOUT, texts.handout(file,
+                    new MappedSpec(reference, instances.get(0), MappedSpec.atoms(instances.get(0))).actions()));
             return draft;
         } finally {
             TemporaryFiles.delete(work);
@@ -119,13 +121,14 @@ public final class SpecifyLab {
         List<Example> probes = new ArrayList<>();
         List<MappedMutant> missed = new ArrayList<>();
         List<String> files = new ArrayList<>();
-        for (MappedMutant mutant : MappedMutant.all(subject, instances.get(0), work)) {
+        for (MappedMutant mutant : MappedMutant.all(subject, instances.get(0), work,
+                skipped -> draft.warn("the lab is not tested against the mistake " + skipped))) {
             if (instances.stream().noneMatch(one -> mutant.fails(one, both -> both.with(reference, List.of(), TRIAL_STATES, 1)))) {
                 mutant.probe(reference, instances.get(0)).ifPresentOrElse(probes::add, () -> missed.add(mutant));
             }
         }
         missed.stream().filter(mutant -> probes.stream().noneMatch(probe -> mutant.fails(probe,
-                        both -> both.along(reference, List.of(), TRIAL_STATES))))
+                        both -> both.along(reference, List.of(), TRIAL_STATES, 1))))
                 .forEach(mutant -> draft.warn("a solution with the mistake " + mutant.name() + " may get all points."));
         for (Example probe : probes) {
             files.add("hidden/probe-" + (files.size() + 1) + ".ndjson");
@@ -213,7 +216,7 @@ public final class SpecifyLab {
         try {
             action.run();
         } catch (RuntimeException e) {
-            if (!Evaluation.isEvaluationError(e) && !(e instanceof IllegalArgumentException)) {
+            if (!Evaluation.isEvaluationError(e) && !(e instanceof IllegalArgumentException) && !(e instanceof ResolutionException)) {
                 throw e;
             }
             problems.add(what + ": " + Evaluation.message(e));
@@ -241,10 +244,9 @@ public final class SpecifyLab {
     /** Returns the values that a model gives to the specification's constants, and to the infinite sets that it replaces. */
     private Map<String, Value> constants(Model model) {
         Configuration configuration = SpecMistakes.configuration(model);
-        if (model.expectation().result() != ExpectedResult.SUCCESS && configuration.substitutions().keySet().stream()
-                .noneMatch(name -> spec.definition(name).filter(replaced -> replaced.level() != Level.CONSTANT || replaced.arity() > 0)
-                .isPresent()) || MappedMutant.changes(model).keySet().stream().anyMatch(this::isParameter)) {
-            throw new IllegalArgumentException("its constants are the mistake");
+        Set<String> changed = MappedMutant.changes(model).keySet();
+        if (model.expectation().result() != ExpectedResult.SUCCESS && (changed.isEmpty() || changed.stream().anyMatch(this::isParameter))) {
+            throw new IllegalArgumentException("its constants may be the mistake");
         }
         Engine engine = ModelLoader.of(subject.mistakes().source(model.module()), configuration).engine();
         Map<String, Value> constants = new TreeMap<>();

@@ -2,7 +2,6 @@ package dev.synod.course.make;
 
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Exprs;
-import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import java.io.IOException;
@@ -57,11 +56,11 @@ record SpecifyTexts(Subject subject, ResolvedSpec spec, Set<String> observed, Li
         return comment.isEmpty() ? "" : "   \\* " + comment;
     }
 
-    String handout(String file) throws IOException {
+    String handout(String file, Set<String> steps) throws IOException {
         String variables = spec.variables().stream().filter(variable -> observed.contains(variable.name()))
                 .map(variable -> item(variable.name(), Subject.comment(spec, variable.position()))).collect(Collectors.joining("\n"));
         String actions = spec.names().values().stream().filter(Definition.class::isInstance).map(Definition.class::cast)
-                .filter(action -> action.level() == Level.ACTION && !action.name().equals("Next") && !action.name().contains("!"))
+                .filter(action -> steps.contains(action.name()))
                 .sorted(Comparator.comparing((Definition action) -> action.position().module())
                 .thenComparing(action -> action.position().line()))
                 .map(action -> item(action.name() + (action.arity() == 0 ? "" : action.parameters().stream().map(Symbol::name)
@@ -87,7 +86,8 @@ record SpecifyTexts(Subject subject, ResolvedSpec spec, Set<String> observed, Li
 
                 ## The steps of the algorithm
 
-                Each of these changes the observed variables in one step. You may add steps that leave them unchanged.
+                Each of these changes the observed variables in one step. You may add steps that leave them unchanged, if these reach
+                only a few further states.
 
                 %s
 

@@ -19,6 +19,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -86,7 +88,10 @@ public record Subject(String name, Path specs, Path module, Manifest manifest, O
         if (at.line() < 1 || at.line() > lines.size()) {
             return "";
         } else if (at.line() == at.endLine() && lines.get(at.line() - 1).contains("\\*")) {
-            return lines.get(at.line() - 1).replaceFirst(".*?\\\\\\*", "").strip();
+            int column = lines.get(at.line() - 1).indexOf("\\*");
+            return Stream.concat(Stream.of(lines.get(at.line() - 1)),
+                            lines.stream().skip(at.line()).takeWhile(line -> line.startsWith(" ".repeat(column) + "\\*")))
+                    .map(line -> line.substring(column + 2).strip()).collect(Collectors.joining(" "));
         }
         List<String> above = new ArrayList<>();
         for (int i = at.line() - 2; i >= 0 && lines.get(i).strip().startsWith("\\*"); i--) {

@@ -31,6 +31,7 @@ public final class Comparison {
     private static final int LONGEST = 400;
     /** Twice as many as a generated example has. */
     private static final int COMMON_VIEWS = 50;
+    private static final int COMMON_STEPS = 10;
     private static final String MISSING = "The lab's specification allows this behaviour, and yours does not";
     private static final String FORBIDDEN = "Yours allows this behaviour, and the lab's specification does not";
 
@@ -93,6 +94,9 @@ public final class Comparison {
                 story.add("to");
                 story.addAll(changes(submitted, views.get(i - 1), views.get(i)));
                 return new Outcome(false, !possible.isCut(), story);
+            } else if (possible.isCut()) {
+                return new Outcome(false, false, List.of("Before step " + i + " of " + instance.name() + ", steps that leave the mapping "
+                        + "unchanged reach too many states to compare. Bound the variables that they change."));
             }
         }
         return new Outcome(true, true, List.of("It allows the behaviour in " + instance.name() + "."));
@@ -113,12 +117,12 @@ public final class Comparison {
         return outcomes;
     }
 
-    /** Runs the same checks only on the steps from the states of the instance's behaviour, which may lie far beyond any search. */
-    public Map<Check, Outcome> along(ModuleSource module, List<String> invariants, int mostStates) {
+    /** Runs the same checks only near the states of the instance's behaviour, which may lie far beyond any search. */
+    public Map<Check, Outcome> along(ModuleSource module, List<String> invariants, int mostStates, long seed) {
         MappedSpec reference = new MappedSpec(module, instance, atoms);
         Set<Value> views = instance.states().stream().map(reference::view).collect(Collectors.toSet());
-        Optional<Inclusion.Difference> missing = new Inclusion(submitted).breadthFirst(reference, mostStates, views::contains);
-        Optional<Inclusion.Difference> forbidden = new Inclusion(reference).breadthFirst(submitted, mostStates, views::contains);
+        Optional<Inclusion.Difference> missing = new Inclusion(submitted).near(reference, views, mostStates, seed);
+        Optional<Inclusion.Difference> forbidden = new Inclusion(reference).near(submitted, views, mostStates, seed);
         Outcome right = new Outcome(true, true, List.of());
         return new EnumMap<>(Map.of(Check.ALLOWS, missing.map(found -> wrong(MISSING, reference, found)).orElse(right),
                 Check.REFINES, forbidden.map(found -> wrong(FORBIDDEN, submitted, found)).orElse(right),
@@ -158,9 +162,15 @@ public final class Comparison {
     private Optional<Outcome> unrelated(MappedSpec reference, int mostStates) {
         int needed = new Inclusion(reference).commonViews(reference, 2 * COMMON_VIEWS, mostStates) / 2;
         int common = new Inclusion(submitted).commonViews(reference, needed, mostStates);
-        return common >= needed ? Optional.empty() : Optional.of(Outcome.wrong("Nothing wrong was found, but it allows too little of the "
-                + "algorithm to count: with the constants of " + instance.name() + ", the behaviours that both allow reach " + common
-                + " values of the mapping, and " + needed + " are needed."));
+        int steps = new Walks(reference, new Inclusion(reference), 1).longestCommon(2 * COMMON_STEPS) / 2;
+        int longest = new Walks(reference, new Inclusion(submitted), 1).longestCommon(steps);
+        String little = "Nothing wrong was found, but it allows too little of the algorithm to count: with the constants of "
+                + instance.name() + ", the behaviours that both allow ";
+        if (common < needed) {
+            return Optional.of(Outcome.wrong(little + "reach " + common + " values of the mapping, and " + needed + " are needed."));
+        }
+        return longest >= steps ? Optional.empty()
+                : Optional.of(Outcome.wrong(little + "end after " + longest + " steps, and " + steps + " are needed."));
     }
 
     private static Set<String> changing(MappedSpec spec, int mostStates) {

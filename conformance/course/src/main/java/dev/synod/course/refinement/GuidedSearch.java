@@ -1,10 +1,10 @@
 package dev.synod.course.refinement;
 
 import dev.synod.course.refinement.Inclusion.Possible;
+import dev.synod.course.refinement.Inclusion.Prefix;
 import dev.synod.course.refinement.MappedSpec.Node;
 import dev.synod.engine.value.Value;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +15,6 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Searches a behaviour of the reference after which a mutant has other steps. The mutant's counterexample guides the search. It often
@@ -36,11 +35,11 @@ final class GuidedSearch {
     private final Map<Long, List<Integer>> wanted = new HashMap<>();
     private final int[] sizes;
     private final Map<Integer, Set<Long>> factsByDistance = new HashMap<>();
-    private final Map<Node, @Nullable Node> parents = new HashMap<>();
+    private final Set<Node> reached = new HashSet<>();
     private final Queue<Candidate> waiting = new PriorityQueue<>(Comparator.comparing(Candidate::known)
-            .thenComparingInt(Candidate::distance).thenComparingInt(Candidate::facts).thenComparingInt(candidate -> candidate.node().id));
+            .thenComparingInt(Candidate::distance).thenComparingInt(Candidate::facts).thenComparingInt(one -> one.prefix().node().id));
 
-    private record Candidate(Node node, Possible right, Possible wrong, boolean known, int distance, int facts) { }
+    private record Candidate(Prefix prefix, Possible wrong, boolean known, int distance, int facts) { }
 
     GuidedSearch(MappedSpec reference, MappedSpec mutant, List<Value> guide) {
         this.reference = reference;
@@ -56,37 +55,32 @@ final class GuidedSearch {
     }
 
     Optional<List<Node>> run(int mostStates) {
-        reference.initial().forEach(node -> add(node, null, inReference.first(node.view), inMutant.first(node.view)));
-        while (parents.size() < mostStates && !waiting.isEmpty()) {
+        inReference.starts(reference).forEach(start -> add(start, inMutant.first(start.node().view)));
+        while (reached.size() < mostStates && !waiting.isEmpty()) {
             Candidate from = waiting.remove();
-            if (!inReference.after(from.right()).keySet().equals(inMutant.after(from.wrong()).keySet())) {
-                List<Node> path = new ArrayList<>();
-                for (Node at = from.node(); at != null; at = parents.get(at)) {
-                    path.add(at);
-                }
-                Collections.reverse(path);
-                return Optional.of(path);
+            Node last = from.prefix().node();
+            if (!inReference.after(from.prefix().possible()).keySet().equals(inMutant.after(from.wrong()).keySet())) {
+                return Optional.of(from.prefix().path());
             }
-            for (Node node : reference.successors(from.node())) {
-                if (!parents.containsKey(node)) {
-                    add(node, from.node(), inReference.next(from.right(), from.node().view, node.view),
-                            inMutant.next(from.wrong(), from.node().view, node.view));
+            for (Node node : reference.successors(last)) {
+                if (!reached.contains(node)) {
+                    add(inReference.extended(from.prefix(), node), inMutant.next(from.wrong(), last.view, node.view));
                 }
             }
         }
         return Optional.empty();
     }
 
-    private void add(Node node, @Nullable Node parent, Possible right, Possible wrong) {
-        parents.put(node, parent);
-        long[] facts = Views.facts(node.view);
+    private void add(Prefix prefix, Possible wrong) {
+        reached.add(prefix.node());
+        long[] facts = Views.facts(prefix.node().view);
         int distance = distance(facts);
         Set<Long> seen = factsByDistance.computeIfAbsent(distance, key -> new HashSet<>());
         boolean known = true;
         for (long fact : facts) {
             known &= !seen.add(fact);
         }
-        waiting.add(new Candidate(node, right, wrong, known, distance, facts.length));
+        waiting.add(new Candidate(prefix, wrong, known, distance, facts.length));
     }
 
     /** Estimates the way to the end of the guide, through any of its states. */

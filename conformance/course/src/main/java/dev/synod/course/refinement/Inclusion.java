@@ -2,15 +2,12 @@ package dev.synod.course.refinement;
 
 import dev.synod.course.refinement.MappedSpec.Node;
 import dev.synod.engine.value.Value;
-import dev.synod.runtime.system.Chance;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class Inclusion {
     /** The most states that steps which leave the view unchanged may reach. */
     private static final int MOST_HIDDEN = 3_000;
-    private static final int WALK = 80;
-    private static final int[] WEIGHTS = {1, 16, 128, 128};
     /** The search ends early where states have more successors than this on average. */
     private static final int SUCCESSORS = 15;
 
@@ -63,6 +58,22 @@ final class Inclusion {
 
     /** A behaviour whose last state the including specification cannot reach; not certainly so if the search was cut. */
     record Difference(List<Node> path, boolean certain) { }
+
+    /** A behaviour of the included specification, and the states in which the including one may be after it. */
+    record Prefix(@Nullable Prefix before, Node node, Possible possible, int steps) {
+        List<Node> path() {
+            List<Node> path = new ArrayList<>();
+            for (Prefix at = this; at != null; at = at.before) {
+                path.add(at.node);
+            }
+            Collections.reverse(path);
+            return path;
+        }
+
+        Difference difference() {
+            return new Difference(path(), !possible.isCut());
+        }
+    }
 
     private record Pair(Node node, Possible possible) { }
 
@@ -113,98 +124,58 @@ final class Inclusion {
         return cut ? new Possible(states, true) : known.computeIfAbsent(states, key -> new Possible(key, false));
     }
 
-    Optional<Difference> search(MappedSpec included, int mostStates, long seed) {
-        return breadthFirst(included, mostStates, view -> true)
-                .or(() -> exhaustive ? Optional.empty() : walks(included, mostStates, new Chance(seed)));
+    List<Prefix> starts(MappedSpec included) {
+        return included.initial().stream().map(node -> new Prefix(null, node, first(node.view), 0)).toList();
     }
 
-    /** Compares all steps from the states whose views pass a test. */
-    Optional<Difference> breadthFirst(MappedSpec included, int mostStates, Predicate<Value> followed) {
-        Map<Pair, @Nullable Pair> parents = new HashMap<>();
-        Deque<Pair> waiting = new ArrayDeque<>();
-        for (Node node : included.initial()) {
-            Pair pair = new Pair(node, first(node.view));
-            if (followed.test(node.view)) {
-                parents.put(pair, null);
-                waiting.add(pair);
-            }
-            if (pair.possible().isEmpty()) {
-                return Optional.of(new Difference(List.of(node), true));
-            }
-        }
-        for (int expanded = 0; !waiting.isEmpty() && expanded < mostStates && parents.size() < SUCCESSORS * mostStates; expanded++) {
-            Pair from = waiting.remove();
-            for (Node node : included.successors(from.node())) {
-                Pair pair = new Pair(node, next(from.possible(), from.node().view, node.view));
-                if ((pair.possible().isEmpty() || followed.test(node.view)) && !parents.containsKey(pair)) {
-                    parents.put(pair, from);
-                    waiting.add(pair);
-                }
-                if (pair.possible().isEmpty()) {
-                    List<Node> path = new ArrayList<>();
-                    for (Pair at = pair; at != null; at = parents.get(at)) {
-                        path.add(at.node());
-                    }
-                    Collections.reverse(path);
-                    return Optional.of(new Difference(path, !from.possible().isCut()));
+    Prefix extended(Prefix prefix, Node node) {
+        return new Prefix(prefix, node, next(prefix.possible(), prefix.node().view, node.view), prefix.steps() + 1);
+    }
+
+    Optional<Difference> search(MappedSpec included, int mostStates, long seed) {
+        return breadthFirst(included, mostStates, view -> true, new ArrayList<>()).or(() -> exhaustive ? Optional.empty()
+                : new Walks(included, this, seed).difference(starts(included), SUCCESSORS * mostStates));
+    }
+
+    /** Searches the steps from the states that have some views, and then by random walks from the last of these states. */
+    Optional<Difference> near(MappedSpec included, Set<Value> views, int mostStates, long seed) {
+        List<Prefix> reached = new ArrayList<>();
+        return breadthFirst(included, mostStates, views::contains, reached).or(() -> new Walks(included, this, seed)
+                .difference(reached.subList(reached.size() * 3 / 4, reached.size()), SUCCESSORS * mostStates / 3));
+    }
+
+    private Optional<Difference> breadthFirst(MappedSpec included, int mostStates, Predicate<Value> followed, List<Prefix> reached) {
+        Set<Pair> seen = new HashSet<>();
+        List<Prefix> next = starts(included);
+        for (int expanded = 0; ; expanded++) {
+            for (Prefix prefix : next) {
+                if (prefix.possible().isEmpty()) {
+                    return Optional.of(prefix.difference());
+                } else if (followed.test(prefix.node().view) && seen.add(new Pair(prefix.node(), prefix.possible()))) {
+                    reached.add(prefix);
                 }
             }
+            exhaustive = expanded == reached.size();
+            if (exhaustive || expanded == mostStates || reached.size() >= SUCCESSORS * mostStates) {
+                return Optional.empty();
+            }
+            Prefix from = reached.get(expanded);
+            next = included.successors(from.node()).stream().map(node -> extended(from, node)).toList();
         }
-        exhaustive = waiting.isEmpty();
-        return Optional.empty();
     }
 
     /** Counts the views on behaviours that both specifications allow, until there are enough. */
     int commonViews(MappedSpec other, int enough, int mostStates) {
         Set<Value> views = new HashSet<>();
         Set<Pair> seen = new HashSet<>();
-        Deque<Pair> waiting = new ArrayDeque<>();
-        other.initial().forEach(node -> waiting.add(new Pair(node, first(node.view))));
+        Deque<Prefix> waiting = new ArrayDeque<>(starts(other));
         while (!waiting.isEmpty() && views.size() < enough && seen.size() < mostStates) {
-            Pair from = waiting.remove();
-            if (!from.possible().isEmpty() && seen.add(from)) {
+            Prefix from = waiting.remove();
+            if (!from.possible().isEmpty() && seen.add(new Pair(from.node(), from.possible()))) {
                 views.add(from.node().view);
-                other.successors(from.node())
-                        .forEach(node -> waiting.add(new Pair(node, next(from.possible(), from.node().view, node.view))));
+                other.successors(from.node()).forEach(node -> waiting.add(extended(from, node)));
             }
         }
         return views.size();
-    }
-
-    private Optional<Difference> walks(MappedSpec included, int steps, Chance chance) {
-        Set<Pair> seen = new HashSet<>();
-        for (int walk = 0; walk < 2 * steps / WALK && seen.size() < SUCCESSORS * steps; walk++) {
-            List<Node> path = new ArrayList<>(List.of(included.initial().get(chance.below(included.initial().size()))));
-            Possible possible = first(path.get(0).view);
-            Map<BitSet, Integer> weights = new HashMap<>();
-            for (Node at = path.get(0); path.size() < WALK && !included.successors(at).isEmpty(); at = path.get(path.size() - 1)) {
-                for (Node node : included.successors(at)) {
-                    Possible after = next(possible, at.view, node.view);
-                    seen.add(new Pair(node, after));
-                    if (after.isEmpty()) {
-                        path.add(node);
-                        return Optional.of(new Difference(path, !possible.isCut()));
-                    }
-                }
-                Node chosen = weighted(at, included.successors(at), weights, chance);
-                possible = next(possible, at.view, chosen.view);
-                path.add(chosen);
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Each walk draws a weight for each kind of step. With equal weights, crashes and new ballots keep every walk from getting far. */
-    private static Node weighted(Node from, List<Node> successors, Map<BitSet, Integer> weights, Chance chance) {
-        Map<BitSet, List<Node>> kinds = successors.stream()
-                .collect(Collectors.groupingBy(node -> Views.changed(from.view, node.view), LinkedHashMap::new, Collectors.toList()));
-        List<Node> chosen = successors;
-        int total = 0;
-        for (Map.Entry<BitSet, List<Node>> kind : kinds.entrySet()) {
-            int weight = weights.computeIfAbsent(kind.getKey(), key -> WEIGHTS[chance.below(WEIGHTS.length)]);
-            total += weight;
-            chosen = chance.below(total) < weight ? kind.getValue() : chosen;
-        }
-        return chosen.get(chance.below(chosen.size()));
     }
 }

@@ -171,6 +171,11 @@ public final class MappedSpec {
         return evaluator.allHold(List.of(Model.formula(model.engine(), invariant)), state, model.engine().unknown());
     }
 
+    /** Returns the names of the innermost actions of the next-state relation. */
+    public Set<String> actions() {
+        return model.actions().plans().stream().map(plan -> plan.disjunct().name()).collect(Collectors.toSet());
+    }
+
     /** Returns the views along a random walk. */
     public List<Map<String, dev.synod.trace.Value>> walk(int steps, Chance chance) {
         List<Map<String, dev.synod.trace.Value>> views = new ArrayList<>();
