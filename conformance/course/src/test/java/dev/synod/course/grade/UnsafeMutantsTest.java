@@ -13,6 +13,7 @@ import dev.synod.course.submission.Sandbox;
 import dev.synod.course.submission.Submission;
 import dev.synod.explore.bytecode.BytecodeMutant;
 import dev.synod.explore.search.SearchResult;
+import dev.synod.files.OutputFile;
 import dev.synod.runtime.AlgorithmProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Whatever a much longer search shows to be unsafe loses its points for safety, and ranks below the correct variants. The system property
@@ -62,16 +64,17 @@ class UnsafeMutantsTest {
         return labs().map(lab -> DynamicTest.dynamicTest(lab.name(), () -> check(lab)));
     }
 
-    /** The search alone finds them, with a teacher's own seed too. */
+    /** The search alone finds them, with the students' settings and any seed. */
     @TestFactory
-    Stream<DynamicTest> theListedUnsafeSolutionsOfPaxosAreFoundWithEverySeed() {
+    Stream<DynamicTest> theListedUnsafeSolutionsOfPaxosAreFoundWithEverySeed(@TempDir Path folder) {
         return labs().filter(lab -> List.of("paxos", "replication").contains(lab.name()))
-                .map(lab -> DynamicTest.dynamicTest(lab.name(), () -> checkSeeds(lab)));
+                .map(lab -> DynamicTest.dynamicTest(lab.name(), () -> checkSeeds(lab, folder)));
     }
 
-    private static void checkSeeds(Lab lab) throws Exception {
+    private static void checkSeeds(Lab lab, Path withoutHidden) throws Exception {
         List<String> missed = new ArrayList<>();
-        Criterion safety = safety(lab.open());
+        OutputFile.copy(lab.folder().resolve(Lab.FILE), withoutHidden.resolve(Lab.FILE));
+        Criterion safety = safety(Lab.read(withoutHidden));
         try (Grader grader = Grader.of(lab, SPECS, Limits.USUAL); LongSearch search = new LongSearch(lab, safety, grader.specs())) {
             Map<String, AlgorithmProvider<?, ?>> mutants = mutants(lab, grader);
             for (Mistake mistake : Mistake.of(lab).stream().filter(listed -> listed.points(safety) == 0).toList()) {
