@@ -198,7 +198,8 @@ class MadeLabsTest {
                 new Replayers(new SpecFolders(List.of(grader.specs())))) {
             checkReferenceAndStarter(lab, grader);
             Files.delete(lab.folder().resolve(Lab.HIDDEN));
-            assertThat(loss(Lab.read(lab.folder()), subject.provider().orElseThrow(), replayers)).as("with the students' settings").isEmpty();
+            assertThat(loss(Lab.read(lab.folder()), subject.provider().orElseThrow(), replayers))
+                    .as("with the students' settings").isEmpty();
             for (Mutant mutant : Mutants.of(subject.name())) {
                 if (loss(lab, mutant.algorithm(), replayers).isEmpty()) {
                     survivors.add(mutant.name());

@@ -90,7 +90,8 @@ final class ImplementCriteria {
             int least = traitors ? nodes : 2;
             draft.criterion("safety", "Safety: " + String.join(", ", invariants), 45, "safe", true,
                     with(with(runs(4), searching(rare.keySet())), Map.of("invariants", invariants, "search", 300,
-                            "sizes", sizes(provider, least, nodes + 1), "options", new TreeMap<>(traitors ? defaults(provider) : Map.of()))));
+                            "sizes", sizes(provider, least, nodes + 1),
+                            "options", new TreeMap<>(traitors ? defaults(provider) : Map.of()))));
             draft.hide("safety", Map.of("seed", HIDDEN_SEED + 2, "search", 500, "sizes", sizes(provider, least, nodes + 3)));
             graded.add("Safety: a search of schedules must find no violation of " + String.join(", ", invariants) + ".");
         }

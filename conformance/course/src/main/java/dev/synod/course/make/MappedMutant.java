@@ -69,9 +69,11 @@ public final class MappedMutant {
         for (Model model : subject.manifest().siblings().mistakes().stream()
                 .filter(mistake -> mistake.expectation().result() == ExpectedResult.SAFETY_FAILURE).toList()) {
             Set<String> changed = changes(model).keySet();
-            if (changed.isEmpty() && hasOwnAction(subject, spec, model)) {
+            if (changed.isEmpty() && ownSubstitutions(subject, model).keySet().stream().flatMap(name -> spec.definition(name).stream())
+                    .anyMatch(action -> action.level() == Level.ACTION)) {
                 problems.add(model.shortName() + ": the wrong version of a definition D must be named " + model.shortName() + "_D");
-            } else if (changed.stream().noneMatch(instance.constants()::containsKey) && changed.stream().anyMatch(spec.names()::containsKey)) {
+            } else if (changed.stream().noneMatch(instance.constants()::containsKey)
+                    && changed.stream().anyMatch(spec.names()::containsKey)) {
                 ModuleSource source = written(subject, spec, model, instance, work);
                 SpecifyLab.attempt(model.shortName(), problems, () -> {
                     MappedMutant mutant = new MappedMutant(subject, model, source);
@@ -84,20 +86,21 @@ public final class MappedMutant {
         return mutants;
     }
 
-    /** Returns whether a model replaces an action in a way that no successful model does. */
-    private static boolean hasOwnAction(Subject subject, ResolvedSpec spec, Model model) {
+    /** Returns the substitutions of a model that no successful model has. */
+    static Map<String, String> ownSubstitutions(Subject subject, Model model) {
         Map<String, String> own = new TreeMap<>(SpecMistakes.configuration(model).substitutions());
         subject.manifest().models().stream().filter(other -> other.expectation().result() == ExpectedResult.SUCCESS)
                 .forEach(other -> SpecMistakes.configuration(other).substitutions().forEach(own::remove));
-        return own.keySet().stream().flatMap(name -> spec.definition(name).stream()).anyMatch(action -> action.level() == Level.ACTION);
+        return own;
     }
 
     private static ModuleSource written(Subject subject, ResolvedSpec spec, Model model, Example instance, Path work) throws IOException {
+        ResolvedSpec module = subject.mistakes().source(model.module()).resolve(Overrides.NONE);
         String text = "---- MODULE LabMutant ----\nEXTENDS " + ModuleSource.name(model.module()) + "\n"
-                + SpecifyLab.mapping(subject, instance.states().get(0).keySet())
+                + SpecifyLab.mapping(subject, module, instance.states().get(0).keySet())
                 + changes(model).entrySet().stream().flatMap(change -> spec.definition(change.getKey())
                         .map(definition -> override(definition, change.getValue())).stream()).collect(Collectors.joining())
-                + withoutOwnVariables(spec, subject.mistakes().source(model.module()).resolve(Overrides.NONE)) + "====\n";
+                + withoutOwnVariables(spec, module) + "====\n";
         return ModuleSource.of(OutputFile.writeString(work.resolve(model.shortName()).resolve("LabMutant.tla"), text),
                 Stream.concat(Stream.of(model.module().getParent()), SharedModules.library(model.module(), List.of()).stream()).toList());
     }

@@ -138,17 +138,9 @@ public final class SpecifyLab {
     }
 
     /** Returns the definitions that turn the algorithm's specification into a solution. */
-    static String mapping(Subject subject, Set<String> observed) {
-        return bounds(subject).entrySet().stream().map(bound -> MappedSpec.OVERRIDE + bound.getKey() + " == " + bound.getValue() + "\n")
-                .collect(Collectors.joining()) + MappedSpec.MAPPING + " == ["
+    static String mapping(Subject subject, ResolvedSpec extended, Set<String> observed) {
+        return new FiniteChoices(subject).overrides(extended) + MappedSpec.MAPPING + " == ["
                 + observed.stream().map(name -> name + " |-> " + name).collect(Collectors.joining(", ")) + "]\n";
-    }
-
-    /** Returns the small model's finite versions of operators with parameters, such as what a traitor can say. */
-    static Map<String, String> bounds(Subject subject) {
-        Map<String, String> bounds = new TreeMap<>(subject.provider().map(provider -> provider.smallModel().bounds()).orElse(Map.of()));
-        bounds.keySet().removeIf(operator -> !operator.contains("("));
-        return bounds;
     }
 
     private void observe(List<String> chosen) {
@@ -181,7 +173,7 @@ public final class SpecifyLab {
             draft.file((given ? Lab.STARTER : Lab.REFERENCE) + "/" + folder + name + ".tla", text);
             OutputFile.writeString(work.resolve(name + ".tla"), text);
         }
-        String reference = "---- MODULE " + MODULE + " ----\nEXTENDS " + subject.moduleName() + "\n\n" + mapping(subject, observed)
+        String reference = "---- MODULE " + MODULE + " ----\nEXTENDS " + subject.moduleName() + "\n\n" + mapping(subject, spec, observed)
                 + "====\n";
         draft.file(Lab.REFERENCE + "/" + folder + MODULE + ".tla", reference);
         return OutputFile.writeString(work.resolve(MODULE + ".tla"), reference);

@@ -1,16 +1,12 @@
 package dev.synod.course.make;
 
 import dev.synod.spec.resolved.Definition;
-import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -22,8 +18,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record SpecifyTexts(Subject subject, ResolvedSpec spec, Set<String> observed, List<String> invariants, List<String> libraries) {
-    private static final Pattern NAME = Pattern.compile("\\w+");
-
     String starter(Set<String> constants) {
         List<String> declared = constants.stream().filter(name -> !name.equals("Nat") && !name.equals("Int")).toList();
         StringBuilder text = new StringBuilder("---- MODULE " + SpecifyLab.MODULE + " ----\nEXTENDS "
@@ -100,20 +94,8 @@ record SpecifyTexts(Subject subject, ResolvedSpec spec, Set<String> observed, Li
                 must allow all behaviours of the other, and yours must keep the properties. Other values of the constants are tried too.
                 Fairness is not graded. Where a constant is a finite set in the place of an infinite one, a step that needs a value outside
                 of it must be disabled. A specification that allows hardly any of the algorithm's behaviours gets no points for safety.
-                """.formatted(subject.moduleName(), subject.description(), file, variables, actions, definitions) + restrictions();
-    }
-
-    private String restrictions() {
-        Map<String, String> bounds = SpecifyLab.bounds(subject);
-        Set<Definition> used = new HashSet<>();
-        bounds.values().forEach(bound -> NAME.matcher(bound).results().flatMap(name -> spec.definition(name.group()).stream())
-                .filter(used::add).forEach(definition -> Exprs.reach(definition.body(), used, part -> { })));
-        return bounds.isEmpty() ? "" : "\n## Finite choices\n\nWhere the algorithm has too many choices, allow exactly these:\n\n"
-                + Stream.concat(used.stream().filter(definition -> !definition.isNested() && definition.source().module().equals(spec.name()))
-                        .sorted(Comparator.comparing(definition -> definition.position().line()))
-                        .map(definition -> spec.text(definition.position())),
-                        bounds.entrySet().stream().map(bound -> bound.getKey() + " == " + bound.getValue()))
-                .map(text -> text.indent(4)).collect(Collectors.joining("\n"));
+                """.formatted(subject.moduleName(), subject.description(), file, variables, actions, definitions)
+                + new FiniteChoices(subject).section();
     }
 
     private static String item(String name, String comment) {
