@@ -1,5 +1,6 @@
 package dev.synod.course.make;
 
+import dev.synod.explore.Schedule;
 import dev.synod.explore.search.ScheduleSearch;
 import dev.synod.explore.search.Witness;
 import dev.synod.runtime.AlgorithmProvider;
@@ -26,6 +27,7 @@ final class ImplementCriteria {
     private static final int HIDDEN_SEED = 5_000;
     private static final int STEPS = 4_000;
     private static final int TRIALS = 12;
+    private static final int FREQUENT = 10;
 
     private final Subject subject;
     private final AlgorithmProvider<?, ?> provider;
@@ -62,7 +64,7 @@ final class ImplementCriteria {
     }
 
     /** Adds the criteria, and returns a sentence for the handout on each kind. */
-    List<String> addTo(Draft draft, List<String> actions, Map<String, Optional<Witness>> rare) {
+    List<String> addTo(Draft draft, List<String> actions, Map<String, Optional<Witness>> rare, Set<Schedule> simulated) {
         List<String> graded = new ArrayList<>();
         List<String> invariants = subject.mistakes().invariants(subject.module(), usual);
         for (int i = 0; i < actions.size(); i++) {
@@ -83,6 +85,12 @@ final class ImplementCriteria {
                 "conforms", true,
                 with(with(runs(6), searching(rare.keySet())), Map.of("search", 60, "settings", true)));
         draft.hide("together", Map.of("seed", HIDDEN_SEED + 1, "search", 120, "sizes", sizes(provider, 2, nodes + 2)));
+        int number = 0;
+        for (Schedule run : simulated) {
+            number++;
+            draft.criterion("run-" + number, "Long run " + number + ": every step is one of the specification", 1, "conforms", true,
+                    repeating(run));
+        }
         graded.add("Conformance: every step of every run must be one that the specification allows, and every action must occur.");
         if (!invariants.isEmpty()) {
             // With fewer nodes or more traitors than usual, the algorithm itself may be unsafe.
@@ -108,6 +116,14 @@ final class ImplementCriteria {
 
     private Map<String, Object> runs(int schedules) {
         return Map.of("nodes", List.of(nodes), "schedules", schedules, "faults", faults(usual));
+    }
+
+    /** Returns the settings of one simulated run, in which only the frequent actions must occur. */
+    private Map<String, Object> repeating(Schedule run) {
+        List<String> rare = run.of(provider).run().actions().entrySet().stream().filter(action -> action.getValue() < FREQUENT)
+                .map(Map.Entry::getKey).toList();
+        return Map.of("nodes", List.of(run.nodes()), "schedules", 1, "faults", run.faults().toString(), "seed", run.seed(),
+                "steps", run.steps(), "options", run.options(), "rare", rare);
     }
 
     private static String faults(Ensemble<?, ?> instance) {

@@ -1,6 +1,7 @@
 package dev.synod.course.make;
 
 import dev.synod.course.lab.Lab;
+import dev.synod.explore.Schedule;
 import dev.synod.explore.search.Script;
 import dev.synod.explore.search.Witness;
 import dev.synod.replay.Replayer;
@@ -79,12 +80,13 @@ public final class ImplementLab {
         Map<String, Optional<Witness>> rare = RareSchedules.ofActions(usual, known);
         rare.forEach((action, found) -> found.ifPresent(run ->
                 scripts.add(Script.of(action + "/never-" + action, run.ensemble().nodes().size(), run.trace()))));
+        Set<Schedule> simulated = new LinkedHashSet<>();
         try (Replayer replayer = Replayer.ofModule(subject.module())) {
-            scripts.addAll(RareSchedules.ofMutants(provider, usual.nodes().size(), replayer));
+            scripts.addAll(RareSchedules.ofMutants(provider, usual.nodes().size(), replayer, simulated::add));
         }
         scripts.forEach(script ->
                 draft.file(Lab.STARTER + "/counterexamples/" + script.name() + ".ndjson", script.written(provider.spec())));
-        List<String> graded = new ImplementCriteria(subject, provider, !scripts.isEmpty()).addTo(draft, open, rare);
+        List<String> graded = new ImplementCriteria(subject, provider, !scripts.isEmpty()).addTo(draft, open, rare, simulated);
         draft.file(Lab.HANDOUT, handout(graded));
         return draft;
     }

@@ -1,6 +1,8 @@
 package dev.synod.course.make;
 
+import dev.synod.explore.Conformance;
 import dev.synod.explore.Mutants;
+import dev.synod.explore.Schedule;
 import dev.synod.explore.search.Faults;
 import dev.synod.explore.search.Goal;
 import dev.synod.explore.search.ScheduleSearch;
@@ -11,10 +13,12 @@ import dev.synod.replay.Replayer;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.Mutant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds schedules that a short search misses with some seeds. A lab stores them, so that its points do not depend on luck. */
@@ -46,15 +50,20 @@ final class RareSchedules {
                 .violation().map(SearchResult.Violation::run);
     }
 
-    /** Returns a schedule up to the first wrong step for each of the algorithm's code mutants that a short search misses. */
-    static List<Script> ofMutants(AlgorithmProvider<?, ?> algorithm, int nodes, Replayer replayer) {
+    /**
+     * Returns a script up to the first wrong step for each of the algorithm's code mutants that a short search misses.
+     *
+     * @param simulated receives a simulated run instead where no script repeats it, as with a traitor's steps
+     */
+    static List<Script> ofMutants(AlgorithmProvider<?, ?> algorithm, int nodes, Replayer replayer, Consumer<Schedule> simulated) {
         return Mutants.of(algorithm.name()).stream()
                 .filter(mutant -> search(mutant, nodes, Map.of(), replayer).run(SHORT_RUNS).departure().isEmpty())
-                .flatMap(mutant -> shown(mutant, replayer).stream()).toList();
+                .flatMap(mutant -> shown(mutant, replayer, simulated).stream()).toList();
     }
 
-    private static Optional<Script> shown(Mutant mutant, Replayer replayer) {
-        for (var failure : Mutants.check(mutant, replayer).rejected()) {
+    private static Optional<Script> shown(Mutant mutant, Replayer replayer, Consumer<Schedule> simulated) {
+        List<Conformance.Failure> rejected = Mutants.check(mutant, replayer).rejected();
+        for (Conformance.Failure failure : rejected) {
             int nodes = failure.schedule().nodes();
             Script whole = Script.of("code-" + mutant.name(), nodes, failure.trace());
             Script start = new Script(whole.name(), nodes, whole.events().stream().limit(failure.result().events() + 1).toList());
@@ -64,6 +73,8 @@ final class RareSchedules {
                 return Optional.of(Script.of(whole.name(), nodes, shortened.get().run().trace()));
             }
         }
+        rejected.stream().min(Comparator.comparing(failure -> failure.result().events())).map(Conformance.Failure::schedule)
+                .ifPresent(simulated);
         return Optional.empty();
     }
 

@@ -60,6 +60,8 @@ class LabsTest {
     Stream<DynamicTest> automaticMutantsOfTheReferenceLosePoints() {
         Labs labs = Labs.in(Path.of("labs"));
         Map<String, List<String>> equivalent = Map.of(
+                "deadlock", List.of("ChandyMisraHaasOrSolution.java:29: replaced call to Guard::and with receiver"),
+                "paxos", List.of("Synod.java:31: changed conditional boundary"),
                 "mutual-exclusion", List.of("RicartAgrawala.java:33: changed conditional boundary"),
                 "replication", List.of("MultiPaxos.java:88: replaced call to Stream::map with receiver"),
                 "synchronizer", List.of("AlphaSynchronizerSolution.java:28: replaced call to Guard::and with receiver"));
