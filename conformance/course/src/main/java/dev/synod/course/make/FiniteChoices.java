@@ -37,7 +37,7 @@ final class FiniteChoices {
         bounds.values().forEach(bound -> NAME.matcher(bound).results().flatMap(name -> spec.definition(name.group()).stream())
                 .forEach(definition -> use(spec, spec, definition)));
         for (Model mutant : subject.manifest().siblings().mistakes()) {
-            if (!MappedMutant.changes(mutant).isEmpty()) {
+            if (!Models.changes(mutant).isEmpty()) {
                 bounds.replaceAll((operator, bound) -> bound + more(subject, spec, mutant, operator));
             }
         }
@@ -45,8 +45,8 @@ final class FiniteChoices {
 
     private String more(Subject subject, ResolvedSpec spec, Model mutant, String operator) {
         String name = operator.substring(0, operator.indexOf('('));
-        String other = MappedMutant.ownSubstitutions(subject, mutant).get(name);
-        if (other == null || definitions.containsKey(other) || MappedMutant.changes(mutant).containsKey(name)) {
+        String other = Models.ownSubstitutions(subject, mutant).get(name);
+        if (other == null || definitions.containsKey(other) || Models.changes(mutant).containsKey(name)) {
             return "";
         }
         ResolvedSpec module = subject.mistakes().source(mutant.module()).resolve(Overrides.NONE);

@@ -68,14 +68,14 @@ public final class MappedMutant {
         List<String> problems = new ArrayList<>();
         for (Model model : subject.manifest().siblings().mistakes().stream()
                 .filter(mistake -> mistake.expectation().result() == ExpectedResult.SAFETY_FAILURE).toList()) {
-            Set<String> changed = changes(model).keySet();
-            if (changed.isEmpty() && ownSubstitutions(subject, model).keySet().stream().flatMap(name -> spec.definition(name).stream())
-                    .anyMatch(action -> action.level() == Level.ACTION)) {
+            Set<String> changed = Models.changes(model).keySet();
+            if (changed.isEmpty() && Models.ownSubstitutions(subject, model).keySet().stream()
+                    .flatMap(name -> spec.definition(name).stream()).anyMatch(action -> action.level() == Level.ACTION)) {
                 problems.add(model.shortName() + ": the wrong version of a definition D must be named " + model.shortName() + "_D");
             } else if (changed.stream().noneMatch(instance.constants()::containsKey)
                     && changed.stream().anyMatch(spec.names()::containsKey)) {
                 ModuleSource source = written(subject, spec, model, instance, work);
-                SpecifyLab.attempt(model.shortName(), problems, () -> {
+                Models.attempt(model.shortName(), problems, () -> {
                     MappedMutant mutant = new MappedMutant(subject, model, source);
                     mutant.in(instance);
                     mutants.add(mutant);
@@ -86,30 +86,15 @@ public final class MappedMutant {
         return mutants;
     }
 
-    /** Returns the substitutions of a model that no successful model has. */
-    static Map<String, String> ownSubstitutions(Subject subject, Model model) {
-        Map<String, String> own = new TreeMap<>(SpecMistakes.configuration(model).substitutions());
-        subject.manifest().models().stream().filter(other -> other.expectation().result() == ExpectedResult.SUCCESS)
-                .forEach(other -> SpecMistakes.configuration(other).substitutions().forEach(own::remove));
-        return own;
-    }
-
     private static ModuleSource written(Subject subject, ResolvedSpec spec, Model model, Example instance, Path work) throws IOException {
         ResolvedSpec module = subject.mistakes().source(model.module()).resolve(Overrides.NONE);
         String text = "---- MODULE LabMutant ----\nEXTENDS " + ModuleSource.name(model.module()) + "\n"
-                + SpecifyLab.mapping(subject, module, instance.states().get(0).keySet())
-                + changes(model).entrySet().stream().flatMap(change -> spec.definition(change.getKey())
+                + SpecifyTexts.mapping(subject, module, instance.states().get(0).keySet())
+                + Models.changes(model).entrySet().stream().flatMap(change -> spec.definition(change.getKey())
                         .map(definition -> override(definition, change.getValue())).stream()).collect(Collectors.joining())
                 + withoutOwnVariables(spec, module) + "====\n";
         return ModuleSource.of(OutputFile.writeString(work.resolve(model.shortName()).resolve("LabMutant.tla"), text),
                 Stream.concat(Stream.of(model.module().getParent()), SharedModules.library(model.module(), List.of()).stream()).toList());
-    }
-
-    /** Returns the substitutions that are a model's mistake. The wrong version of a definition D is named mistake_D. */
-    static Map<String, String> changes(Model model) {
-        Map<String, String> changes = new TreeMap<>(SpecMistakes.configuration(model).substitutions());
-        changes.entrySet().removeIf(change -> !change.getValue().endsWith("_" + change.getKey()));
-        return changes;
     }
 
     private static String override(Definition definition, String other) {
@@ -148,7 +133,7 @@ public final class MappedMutant {
     private Comparison in(Example instance) {
         Map<String, Value> constants = new TreeMap<>(instance.constants());
         source.resolve(Overrides.NONE).constants()
-                .forEach(constant -> constants.computeIfAbsent(constant.name(), name -> SpecifyLab.value(engine, configuration, name)));
+                .forEach(constant -> constants.computeIfAbsent(constant.name(), name -> Models.value(engine, configuration, name)));
         return new Comparison(source, new Example(instance.name(), constants, instance.states()));
     }
 
@@ -156,12 +141,12 @@ public final class MappedMutant {
     Optional<Example> probe(ModuleSource reference, Example usual) throws InterruptedException {
         Map<String, Value> constants = new TreeMap<>(usual.constants());
         for (String name : usual.constants().keySet()) {
-            SpecifyLab.attempt(name, new ArrayList<>(), () -> constants.put(name, SpecifyLab.value(engine, configuration, name)));
+            Models.attempt(name, new ArrayList<>(), () -> constants.put(name, Models.value(engine, configuration, name)));
         }
-        SpecifyLab.widenNat(constants);
+        Models.widenNat(constants);
         Example guide = new Example(name(), constants, counterexample(usual.states().get(0).keySet()));
         List<Example> found = new ArrayList<>();
-        SpecifyLab.attempt(name(), new ArrayList<>(), () -> in(guide).difference(reference, MOST_GUIDED_STATES)
+        Models.attempt(name(), new ArrayList<>(), () -> in(guide).difference(reference, MOST_GUIDED_STATES)
                 .ifPresent(states -> found.add(new Example(name(), constants, states))));
         return found.stream().findFirst();
     }

@@ -5,11 +5,8 @@ import dev.synod.course.refinement.Comparison;
 import dev.synod.course.refinement.Example;
 import dev.synod.course.refinement.MappedSpec;
 import dev.synod.engine.Engine;
-import dev.synod.engine.Evaluator;
-import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
-import dev.synod.engine.model.PlainValues;
 import dev.synod.explore.search.SpecMistakes;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;
@@ -17,7 +14,6 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.system.Chance;
 import dev.synod.spec.config.SourceText;
 import dev.synod.spec.resolved.Level;
-import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
@@ -39,7 +35,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -47,7 +42,7 @@ import org.jspecify.annotations.NullMarked;
 /** Makes a lab in which students specify an algorithm with variables of their own, and map these to the observed ones. */
 @NullMarked
 public final class SpecifyLab {
-    static final String MODULE = "Solution";
+    private static final String MODULE = SpecifyTexts.MODULE;
     private static final Pattern DECLARES = Pattern.compile("\\b(VARIABLES?|CONSTANTS?)\\b");
     private static final int MOST_INSTANCES = 3;
     private static final int EXAMPLE_STEPS = 25;
@@ -137,12 +132,6 @@ public final class SpecifyLab {
         return files;
     }
 
-    /** Returns the definitions that turn the algorithm's specification into a solution. */
-    static String mapping(Subject subject, ResolvedSpec extended, Set<String> observed) {
-        return new FiniteChoices(subject).overrides(extended) + MappedSpec.MAPPING + " == ["
-                + observed.stream().map(name -> name + " |-> " + name).collect(Collectors.joining(", ")) + "]\n";
-    }
-
     private void observe(List<String> chosen) {
         List<String> all = spec.variables().stream().map(Symbol::name).toList();
         chosen.stream().filter(name -> !all.contains(name)).findFirst().ifPresent(name -> {
@@ -173,8 +162,8 @@ public final class SpecifyLab {
             draft.file((given ? Lab.STARTER : Lab.REFERENCE) + "/" + folder + name + ".tla", text);
             OutputFile.writeString(work.resolve(name + ".tla"), text);
         }
-        String reference = "---- MODULE " + MODULE + " ----\nEXTENDS " + subject.moduleName() + "\n\n" + mapping(subject, spec, observed)
-                + "====\n";
+        String reference = "---- MODULE " + MODULE + " ----\nEXTENDS " + subject.moduleName() + "\n\n"
+                + SpecifyTexts.mapping(subject, spec, observed) + "====\n";
         draft.file(Lab.REFERENCE + "/" + folder + MODULE + ".tla", reference);
         return OutputFile.writeString(work.resolve(MODULE + ".tla"), reference);
     }
@@ -185,14 +174,14 @@ public final class SpecifyLab {
         List<String> problems = new ArrayList<>();
         Stream.concat(subject.manifest().listed().stream()
                 .filter(model -> model.expectation().result() == ExpectedResult.SUCCESS && !model.deep()),
-                subject.manifest().siblings().mistakes().stream()).forEach(model -> attempt(model.shortName(), problems,
+                subject.manifest().siblings().mistakes().stream()).forEach(model -> Models.attempt(model.shortName(), problems,
                         () -> candidates.merge(constants(model), 1, Integer::sum)));
         List<Example> instances = new ArrayList<>();
         for (Map<String, Value> constants
                 : candidates.keySet().stream().sorted(Comparator.comparing(candidates::get).reversed()).toList()) {
             if (instances.size() < MOST_INSTANCES
                     && (instances.isEmpty() || instances.get(0).constants().keySet().equals(constants.keySet()))) {
-                attempt("a model", problems,
+                Models.attempt("a model", problems,
                         () -> instances.add(example("example-" + (instances.size() + 1) + ".ndjson", constants, reference)));
             }
         }
@@ -202,17 +191,6 @@ public final class SpecifyLab {
                     "a model that needs to replace only constants and definitions without parameters", "add one");
         }
         return instances;
-    }
-
-    static void attempt(String what, List<String> problems, Runnable action) {
-        try {
-            action.run();
-        } catch (RuntimeException e) {
-            if (!Evaluation.isEvaluationError(e) && !(e instanceof IllegalArgumentException) && !(e instanceof ResolutionException)) {
-                throw e;
-            }
-            problems.add(what + ": " + Evaluation.message(e));
-        }
     }
 
     private Example example(String name, Map<String, Value> constants, ModuleSource reference) {
@@ -236,7 +214,7 @@ public final class SpecifyLab {
     /** Returns the values that a model gives to the specification's constants, and to the infinite sets that it replaces. */
     private Map<String, Value> constants(Model model) {
         Configuration configuration = SpecMistakes.configuration(model);
-        Set<String> changed = MappedMutant.changes(model).keySet();
+        Set<String> changed = Models.changes(model).keySet();
         if (model.expectation().result() != ExpectedResult.SUCCESS && (changed.isEmpty() || changed.stream().anyMatch(this::isParameter))) {
             throw new IllegalArgumentException("its constants may be the mistake");
         }
@@ -244,23 +222,9 @@ public final class SpecifyLab {
         Map<String, Value> constants = new TreeMap<>();
         Stream.of(spec.constants().stream().map(Symbol::name), configuration.values().keySet().stream(),
                 configuration.substitutions().keySet().stream()).flatMap(names -> names).filter(this::isParameter)
-                .forEach(name -> constants.put(name, value(engine, configuration, name)));
-        widenNat(constants);
+                .forEach(name -> constants.put(name, Models.value(engine, configuration, name)));
+        Models.widenNat(constants);
         return constants;
-    }
-
-    static Value value(Engine engine, Configuration configuration, String name) {
-        return new PlainValues(engine.atoms()).plain(new Evaluator(engine).value(
-                dev.synod.engine.model.Model.formula(engine, configuration.substitutions().getOrDefault(name, name)), engine.top(),
-                engine.unknown(), engine.unknown()));
-    }
-
-    /** Makes a finite Nat an interval that contains the numbers in the other constants. */
-    static void widenNat(Map<String, Value> constants) {
-        if (constants.containsKey("Nat")) {
-            long largest = Math.max(2, Example.largest(new Value.Rec(constants)));
-            constants.put("Nat", new Value.SetOf(LongStream.rangeClosed(0, largest).mapToObj(Value::of).map(Value.class::cast).toList()));
-        }
     }
 
     private boolean isParameter(String name) {

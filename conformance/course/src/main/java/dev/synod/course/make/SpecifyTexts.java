@@ -1,5 +1,6 @@
 package dev.synod.course.make;
 
+import dev.synod.course.refinement.MappedSpec;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
@@ -12,15 +13,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Writes the starter and the handout of a lab that asks for a specification.
+ * Writes the reference's mapping, the starter and the handout of a lab that asks for a specification.
  *
  * @param libraries the modules that students get
  */
 @NullMarked
 record SpecifyTexts(Subject subject, ResolvedSpec spec, Set<String> observed, List<String> invariants, List<String> libraries) {
+    static final String MODULE = "Solution";
+
+    /** Returns the definitions that turn the algorithm's specification into a solution. */
+    static String mapping(Subject subject, ResolvedSpec extended, Set<String> observed) {
+        return new FiniteChoices(subject).overrides(extended) + MappedSpec.MAPPING + " == ["
+                + observed.stream().map(name -> name + " |-> " + name).collect(Collectors.joining(", ")) + "]\n";
+    }
+
     String starter(Set<String> constants) {
         List<String> declared = constants.stream().filter(name -> !name.equals("Nat") && !name.equals("Int")).toList();
-        StringBuilder text = new StringBuilder("---- MODULE " + SpecifyLab.MODULE + " ----\nEXTENDS "
+        StringBuilder text = new StringBuilder("---- MODULE " + MODULE + " ----\nEXTENDS "
                 + String.join(", ", Stream.concat(Stream.of("Integers", "Sequences", "FiniteSets"), libraries.stream()).toList()) + "\n");
         for (String name : declared) {
             Symbol symbol = spec.names().get(name);

@@ -121,8 +121,8 @@ public final class Comparison {
     public Map<Check, Outcome> along(ModuleSource module, List<String> invariants, int mostStates, long seed) {
         MappedSpec reference = new MappedSpec(module, instance, atoms);
         Set<Value> views = instance.states().stream().map(reference::view).collect(Collectors.toSet());
-        Optional<Inclusion.Difference> missing = new Inclusion(submitted).near(reference, views, mostStates, seed);
-        Optional<Inclusion.Difference> forbidden = new Inclusion(reference).near(submitted, views, mostStates, seed);
+        Optional<Inclusion.Difference> missing = new Walks(reference, new Inclusion(submitted), seed).near(views, mostStates);
+        Optional<Inclusion.Difference> forbidden = new Walks(submitted, new Inclusion(reference), seed).near(views, mostStates);
         Outcome right = new Outcome(true, true, List.of());
         return new EnumMap<>(Map.of(Check.ALLOWS, missing.map(found -> wrong(MISSING, reference, found)).orElse(right),
                 Check.REFINES, forbidden.map(found -> wrong(FORBIDDEN, submitted, found)).orElse(right),
@@ -143,7 +143,7 @@ public final class Comparison {
 
     private Included included(MappedSpec included, MappedSpec including, String otherwise, int mostStates, long seed) {
         Inclusion inclusion = new Inclusion(including);
-        Optional<Inclusion.Difference> difference = inclusion.search(included, mostStates, seed);
+        Optional<Inclusion.Difference> difference = new Walks(included, inclusion, seed).search(mostStates);
         Outcome outcome = difference.map(found -> wrong(otherwise, included, found))
                 .orElseGet(() -> new Outcome(true, true, List.of(instance.name() + ": no difference in " + (inclusion.wasExhaustive()
                         ? "any behaviour." : "the first " + mostStates + " states and on random walks."))));

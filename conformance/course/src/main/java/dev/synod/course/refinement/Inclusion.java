@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches a behaviour of one specification whose views, apart from repetitions, are those of no behaviour of another. It follows the
  * set of all states in which the other may be, so the two need not have corresponding states. A large instance is searched breadth first
- * up to a limit, and then by random walks.
+ * up to a limit.
  */
 @NullMarked
 final class Inclusion {
     /** The most states that steps which leave the view unchanged may reach. */
     private static final int MOST_HIDDEN = 3_000;
     /** The search ends early where states have more successors than this on average. */
-    private static final int SUCCESSORS = 15;
+    static final int SUCCESSORS = 15;
 
     private final MappedSpec including;
     private final Map<Set<Node>, Possible> known = new HashMap<>();
@@ -132,19 +132,7 @@ final class Inclusion {
         return new Prefix(prefix, node, next(prefix.possible(), prefix.node().view, node.view), prefix.steps() + 1);
     }
 
-    Optional<Difference> search(MappedSpec included, int mostStates, long seed) {
-        return breadthFirst(included, mostStates, view -> true, new ArrayList<>()).or(() -> exhaustive ? Optional.empty()
-                : new Walks(included, this, seed).difference(starts(included), SUCCESSORS * mostStates));
-    }
-
-    /** Searches the steps from the states that have some views, and then by random walks from the last of these states. */
-    Optional<Difference> near(MappedSpec included, Set<Value> views, int mostStates, long seed) {
-        List<Prefix> reached = new ArrayList<>();
-        return breadthFirst(included, mostStates, views::contains, reached).or(() -> new Walks(included, this, seed)
-                .difference(reached.subList(reached.size() * 3 / 4, reached.size()), SUCCESSORS * mostStates / 3));
-    }
-
-    private Optional<Difference> breadthFirst(MappedSpec included, int mostStates, Predicate<Value> followed, List<Prefix> reached) {
+    Optional<Difference> breadthFirst(MappedSpec included, int mostStates, Predicate<Value> followed, List<Prefix> reached) {
         Set<Pair> seen = new HashSet<>();
         List<Prefix> next = starts(included);
         for (int expanded = 0; ; expanded++) {

@@ -3,6 +3,7 @@ package dev.synod.course.refinement;
 import dev.synod.course.refinement.Inclusion.Difference;
 import dev.synod.course.refinement.Inclusion.Prefix;
 import dev.synod.course.refinement.MappedSpec.Node;
+import dev.synod.engine.value.Value;
 import dev.synod.runtime.system.Chance;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -37,8 +39,21 @@ final class Walks {
         this.chance = new Chance(seed);
     }
 
+    /** Searches breadth first, and then walks from the initial states unless that was exhaustive. */
+    Optional<Difference> search(int mostStates) {
+        return inclusion.breadthFirst(included, mostStates, view -> true, new ArrayList<>()).or(() -> inclusion.wasExhaustive()
+                ? Optional.empty() : difference(inclusion.starts(included), Inclusion.SUCCESSORS * mostStates));
+    }
+
+    /** Searches the steps from the states that have some views, and then walks from the last of these states. */
+    Optional<Difference> near(Set<Value> views, int mostStates) {
+        List<Prefix> reached = new ArrayList<>();
+        return inclusion.breadthFirst(included, mostStates, views::contains, reached)
+                .or(() -> difference(reached.subList(reached.size() * 3 / 4, reached.size()), Inclusion.SUCCESSORS * mostStates / 3));
+    }
+
     /** Walks from some starts until about so many steps are compared, which are all that lead away from a walk's states. */
-    Optional<Difference> difference(List<Prefix> starts, int comparisons) {
+    private Optional<Difference> difference(List<Prefix> starts, int comparisons) {
         for (int compared = 0; compared < comparisons && !starts.isEmpty(); compared++) {
             Prefix at = any(prefixes.isEmpty() || chance.oneIn(2) ? starts : rare());
             Map<BitSet, Integer> weights = new HashMap<>();

@@ -1,0 +1,66 @@
+package dev.synod.course.make;
+
+import dev.synod.course.refinement.Example;
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.PlainValues;
+import dev.synod.explore.search.SpecMistakes;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.manifest.ExpectedResult;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.trace.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.NullMarked;
+
+/** Reads the mistakes and the constants of an algorithm's models. */
+@NullMarked
+final class Models {
+    private Models() {
+    }
+
+    /** Returns the substitutions that are a model's mistake. The wrong version of a definition D is named mistake_D. */
+    static Map<String, String> changes(Model model) {
+        Map<String, String> changes = new TreeMap<>(SpecMistakes.configuration(model).substitutions());
+        changes.entrySet().removeIf(change -> !change.getValue().endsWith("_" + change.getKey()));
+        return changes;
+    }
+
+    /** Returns the substitutions of a model that no successful model has. */
+    static Map<String, String> ownSubstitutions(Subject subject, Model model) {
+        Map<String, String> own = new TreeMap<>(SpecMistakes.configuration(model).substitutions());
+        subject.manifest().models().stream().filter(other -> other.expectation().result() == ExpectedResult.SUCCESS)
+                .forEach(other -> SpecMistakes.configuration(other).substitutions().forEach(own::remove));
+        return own;
+    }
+
+    static Value value(Engine engine, Configuration configuration, String name) {
+        return new PlainValues(engine.atoms()).plain(new Evaluator(engine).value(
+                dev.synod.engine.model.Model.formula(engine, configuration.substitutions().getOrDefault(name, name)), engine.top(),
+                engine.unknown(), engine.unknown()));
+    }
+
+    /** Makes a finite Nat an interval that contains the numbers in the other constants. */
+    static void widenNat(Map<String, Value> constants) {
+        if (constants.containsKey("Nat")) {
+            long largest = Math.max(2, Example.largest(new Value.Rec(constants)));
+            constants.put("Nat", new Value.SetOf(LongStream.rangeClosed(0, largest).mapToObj(Value::of).map(Value.class::cast).toList()));
+        }
+    }
+
+    /** Runs an action, and notes the problem if a model cannot be loaded or evaluated. */
+    static void attempt(String what, List<String> problems, Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException e) {
+            if (!Evaluation.isEvaluationError(e) && !(e instanceof IllegalArgumentException) && !(e instanceof ResolutionException)) {
+                throw e;
+            }
+            problems.add(what + ": " + Evaluation.message(e));
+        }
+    }
+}
