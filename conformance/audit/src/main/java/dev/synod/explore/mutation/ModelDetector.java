@@ -144,6 +144,9 @@ public final class ModelDetector implements Detector {
         } else if (search.endedEarly || tooMany(report)) {
             return Finding.noticed(name + ": more than the expected "
                     + model.expectation().distinctStates().getAsLong() + " distinct states");
+        } else if (report.reasons().stream().anyMatch(reason -> reason.contains("the stack overflowed"))) {
+            // Like an evaluation error, this counts only if the unchanged specification is as expected.
+            return Finding.noticed(name + ": the stack overflows");
         }
         return report.verdict() == ModelVerdict.AS_EXPECTED ? Finding.NOTHING
                 : new Finding(Kind.UNDECIDED, name + ": " + String.join("; ", report.reasons()));
