@@ -117,6 +117,16 @@ class MadeLabsTest {
 
     @Test
     @Tag("sweep")
+    void aRareActionWithAStoredScheduleMustOccur() throws Exception {
+        Subject subject = Subject.of("synod", SPECS);
+        Lab lab = written(ImplementLab.of(subject, List.of(), List.of()), subject, "implement");
+
+        assertThat(Lab.texts(lab.starter()).keySet()).anyMatch(path -> path.contains("/never-"));
+        assertThat(lab.criteria()).flatMap(criterion -> criterion.settings().texts("rare", List.of())).isEmpty();
+    }
+
+    @Test
+    @Tag("sweep")
     void mistakesLateInPaxosCostASpecificationPoints() throws Exception {
         Subject subject = Subject.of("synod", SPECS);
         Lab lab = written(SpecifyLab.of(subject, List.of()), subject, "specify");

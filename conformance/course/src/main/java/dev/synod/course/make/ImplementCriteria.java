@@ -83,7 +83,7 @@ final class ImplementCriteria {
         }
         draft.criterion("together", "All parts together: every step is one of the specification", invariants.isEmpty() ? 35 : 10,
                 "conforms", true,
-                with(with(runs(6), searching(rare.keySet())), Map.of("search", 60, "settings", true)));
+                with(with(runs(6), searching(rare)), Map.of("search", 60, "settings", true)));
         draft.hide("together", Map.of("seed", HIDDEN_SEED + 1, "search", 120, "sizes", sizes(provider, 2, nodes + 2)));
         int number = 0;
         for (Schedule run : simulated) {
@@ -97,7 +97,7 @@ final class ImplementCriteria {
             boolean traitors = usual.mostTraitors() > 0;
             int least = traitors ? nodes : 2;
             draft.criterion("safety", "Safety: " + String.join(", ", invariants), 45, "safe", true,
-                    with(with(runs(4), searching(rare.keySet())), Map.of("invariants", invariants, "search", 300,
+                    with(with(runs(4), searching(rare)), Map.of("invariants", invariants, "search", 300,
                             "sizes", sizes(provider, least, nodes + 1),
                             "options", new TreeMap<>(traitors ? defaults(provider) : Map.of()))));
             draft.hide("safety", Map.of("seed", HIDDEN_SEED + 2, "search", 500, "sizes", sizes(provider, least, nodes + 3)));
@@ -138,8 +138,12 @@ final class ImplementCriteria {
         return options.equals(defaults(provider)) ? settings : with(settings, Map.of("options", new TreeMap<>(options)));
     }
 
-    private Map<String, Object> searching(Set<String> rare) {
-        Map<String, Object> settings = Map.of("sizes", sizes(provider, 2, nodes + 1), "rare", List.copyOf(rare));
+    private Map<String, Object> searching(Map<String, Optional<Witness>> rare) {
+        // An action must occur if its stored run is in an instance that every such search has.
+        List<String> exempt = rare.entrySet().stream().filter(action -> action.getValue().map(Witness::ensemble)
+                .filter(instance -> instance.nodes().size() <= nodes + 1 && instance.options().values().equals(defaults(provider)))
+                .isEmpty()).map(Map.Entry::getKey).toList();
+        Map<String, Object> settings = Map.of("sizes", sizes(provider, 2, nodes + 1), "rare", exempt);
         return hasCounterexamples ? with(settings, Map.of("counterexamples", "counterexamples")) : settings;
     }
 
