@@ -2,6 +2,7 @@ package dev.synod.course.refinement;
 
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
+import dev.synod.engine.value.MapValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import java.util.BitSet;
@@ -23,7 +24,8 @@ final class Views {
                     return true;
                 }
             }
-            return false;
+            // A bag has its elements as keys.
+            return function instanceof MapValue && exceeds(function.keys(), limit);
         }
         return value instanceof SetValue set ? set.anyMatch(element -> exceeds(element, limit))
                 : value instanceof IntValue number && number.compare(limit) > 0;

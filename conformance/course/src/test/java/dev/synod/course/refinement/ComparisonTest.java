@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.value.FunctionValue;
+import dev.synod.engine.value.IntValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +62,14 @@ class ComparisonTest {
 
         assertThat(new Comparison(junk, new Example("example", Map.of(), List.of())).with(counter(8), List.of("Small"), STATES, 1).values())
                 .hasSize(3).noneMatch(Comparison.Outcome::right);
+    }
+
+    @Test
+    void aNumberInABagCanExceedTheInstance() {
+        FunctionValue bag = FunctionValue.of(Map.of(IntValue.of(7), IntValue.of(1)));
+
+        assertThat(Views.exceeds(bag, IntValue.of(6))).isTrue();
+        assertThat(Views.exceeds(bag, IntValue.of(7))).isFalse();
     }
 
     @Test
