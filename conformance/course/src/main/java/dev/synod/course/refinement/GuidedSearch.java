@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * Searches a behaviour of the reference after which a mutant has other steps. The mutant's counterexample guides the search. It often
  * cannot be followed exactly, since its model starts in a prepared state or merges steps.
  *
- * <p>This is best-first width search (Lipovetzky and Geffner, AAAI 2017): states that have a fact which is new among those at the same
+ * <p>This is best-first width search: states that have a fact which is new among those at the same
  * distance come first, and among them the closest.
  */
 @NullMarked
