@@ -21,9 +21,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -206,6 +208,11 @@ public final class Replayer implements Closeable {
         }
         List<ReplayResult> results = new ArrayList<>();
         try {
+            Optional<Supplier<TraceSource>> readers = merge ? Optional.empty() : formats.readersInOrder(logs.get(0));
+            if (readers.isPresent()) {
+                results.add(replayInOrder(logs.get(0), readers.get()));
+                return results;
+            }
             formats.eachRun(logs, run -> {
                 ReplayResult of = replayRun(logs, merge, run);
                 results.add(run.runName().isEmpty() ? of : new ReplayResult(of.trace() + "[" + run.runName() + "]", of.header(),
@@ -227,8 +234,12 @@ public final class Replayer implements Closeable {
             return inEitherRelease(release -> orWithLowerLimits(new Validation(release).ofLogs(logs, formats), release,
                     lower -> lower.ofLogs(logs, formats)));
         }
-        return inEitherRelease(release -> orWithLowerLimits(new Validation(release).ofFile(first, formats, true), release,
-                lower -> lower.ofFile(first, formats, false)));
+        return replayInOrder(first, () -> formats.open(first));
+    }
+
+    private ReplayResult replayInOrder(Path file, Supplier<TraceSource> readers) {
+        return inEitherRelease(release -> orWithLowerLimits(new Validation(release).ofFile(file, readers, true), release,
+                lower -> lower.ofFile(file, readers, false)));
     }
 
     private static ReplayResult worst(List<ReplayResult> runs) {

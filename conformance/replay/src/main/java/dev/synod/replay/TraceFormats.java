@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -147,6 +149,24 @@ public final class TraceFormats {
         return open(file, true);
     }
 
+    /**
+     * Returns readers of a file that needs no mapping and is one run in the order of its lines. The first is the reader that found this
+     * out, so the caller must take and close it. Empty for all other files, and for one whose beginning cannot be read.
+     */
+    Optional<Supplier<TraceSource>> readersInOrder(Path file) {
+        if (mapping != null || !rotated.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return LogFiles.openInOrder(LogFiles.bytes(file), file.toString(), constants).map(this::withConstants).map(reader -> {
+                AtomicBoolean taken = new AtomicBoolean();
+                return () -> taken.getAndSet(true) ? open(file) : reader;
+            });
+        } catch (IOException | UncheckedIOException | TraceFormatException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Reports each run in some logs, at least one, as the formats that read only its lines. */
     void eachRun(List<Path> logs, Consumer<TraceFormats> found) {
         if (mapping != null ? !mapping.isReadAhead() : !logs.stream().allMatch(log -> LogFiles.format(log) == LogFiles.Format.SHIVIZ)) {
@@ -230,7 +250,10 @@ public final class TraceFormats {
             throw new TraceFormatException(name, 1, 0, "a file of states, which is not written line by line",
                     "a trace of events", "Replay it when it is written");
         }
-        TraceSource reader = live ? TraceReader.ofLive(in, name) : LogFiles.open(in, name, constants, part);
+        return withConstants(live ? TraceReader.ofLive(in, name) : LogFiles.open(in, name, constants, part));
+    }
+
+    private TraceSource withConstants(TraceSource reader) {
         return constants.isEmpty() || !(reader instanceof TraceReader) ? reader : configured(reader);
     }
 

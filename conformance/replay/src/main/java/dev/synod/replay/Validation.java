@@ -52,10 +52,11 @@ final class Validation {
     /**
      * Validates the trace in a file, in the order of its lines.
      *
+     * @param readers   opens the file, anew for each call
      * @param oneWillDo whether to search for one behaviour where there are too many to follow
      */
-    Outcome ofFile(Path file, TraceFormats formats, boolean oneWillDo) {
-        Supplier<TraceSource> open = () -> ReadAhead.ifPartitioned(BackgroundReader.of(formats.open(file), file), settings);
+    Outcome ofFile(Path file, Supplier<TraceSource> readers, boolean oneWillDo) {
+        Supplier<TraceSource> open = () -> ReadAhead.ifPartitioned(BackgroundReader.of(readers.get(), file), settings);
         boolean searchable = oneWillDo && settings.known.equals(KnownDivergences.NONE) && Files.isRegularFile(file);
         try (TraceSource reader = open.get()) {
             return inOrder(reader, ReplayListener.NONE, searchable ? open : null);

@@ -38,6 +38,7 @@ public final class LogFiles {
     private static final int HEAD = 1 << 12;
     /** How far into a text the first state or operation is looked for. */
     private static final int PREAMBLE = 16 << 20;
+    private static final Pattern ITF_NAME = Pattern.compile("(?i).*\\.itf\\.json(\\.\\w+)?");
     private static final Pattern JSON = Pattern.compile("[\\s\u001e]*+\\[?\\s*+\\{\\s*+\"");
     private static final Pattern STATES = Pattern.compile(
             "\\s*+\\[?\\s*+\\{\\s*+\"(?:(?:#meta|vars|states|params|loop|counterexample)\"|(?:action|state)\"\\s*+:\\s*+\\[)");
@@ -87,7 +88,25 @@ public final class LogFiles {
      * @param part      whether it is one of several logs of a run
      */
     public static TraceSource open(InputStream in, String name, Map<String, Value> constants, boolean part) {
+        return open(recognised(in, name), name, constants, part);
+    }
+
+    /** Opens a trace that is one run in the order of its lines; empty, with the stream closed, if clocks or times order it. */
+    public static Optional<TraceSource> openInOrder(InputStream in, String name, Map<String, Value> constants) throws IOException {
         Recognised file = recognised(in, name);
+        if (file.format() == Format.SHIVIZ) {
+            file.text().close();
+            return Optional.empty();
+        }
+        TraceSource trace = open(file, name, constants, false);
+        if (file.format() == Format.TRACE && Lanes.hasIntervals(trace.header())) {
+            trace.close();
+            return Optional.empty();
+        }
+        return Optional.of(trace);
+    }
+
+    private static TraceSource open(Recognised file, String name, Map<String, Value> constants, boolean part) {
         InputStream text = file.text();
         return switch (file.format()) {
             case TRACE -> part ? TraceReader.ofPart(text, name) : TraceReader.of(text, name);
@@ -127,7 +146,7 @@ public final class LogFiles {
                 read = new SequenceInputStream(read, new ByteArrayInputStream(more));
                 start += new String(more, StandardCharsets.UTF_8);
             }
-            return new Recognised(name.matches("(?i).*\\.itf\\.json(\\.\\w+)?") ? Format.STATES : formatOf(start),
+            return new Recognised(ITF_NAME.matcher(name).matches() ? Format.STATES : formatOf(start),
                     Utf8Input.converted(new SequenceInputStream(read, text)));
         } catch (IOException e) {
             try {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,8 @@ final class Decompressed extends InputStream {
     /** The largest window of the format. It is outside the heap, and takes memory only as the data fills it. */
     private static final int ZSTD_WINDOW_BITS = 31;
     private static final int MAGIC = 6;
+    private static final Pattern BZIP2 = Pattern.compile("BZh[1-9](1A|\u0017r)");
+    private static final Pattern ZSTD_SKIPPABLE_FRAME = Pattern.compile("(?s)[P-_]\\*M\u0018..");
 
     private final InputStream raw;
     private @Nullable InputStream decoded;
@@ -78,14 +81,14 @@ final class Decompressed extends InputStream {
         if (magic.startsWith("\u001f\u008b")) {
             format = "gzip";
             return new GzipMembers(new BufferedInputStream(all, BUFFER));
-        } else if (magic.matches("BZh[1-9](1A|\u0017r)")) {
+        } else if (BZIP2.matcher(magic).matches()) {
             format = "bzip2";
             return Libraries.bzip2(all);
         } else if (magic.equals("\u00fd7zXZ\0")) {
             format = "xz";
             return Libraries.xz(all);
-        } else if (magic.startsWith("(\u00b5/\u00fd") || magic.matches("(?s)[P-_]\\*M\u0018..")) {
-            // The second is a skippable frame, with which pzstd begins.
+        } else if (magic.startsWith("(\u00b5/\u00fd") || ZSTD_SKIPPABLE_FRAME.matcher(magic).matches()) {
+            // pzstd begins with a skippable frame.
             format = "Zstandard";
             return Libraries.zstd(all);
         } else if (magic.startsWith("PK\3\4") || magic.equals("PK\7\bPK") || magic.equals("PK00PK")) {
