@@ -1,11 +1,8 @@
 package dev.synod.course.make;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.course.lab.Lab;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.spec.Builtin;
-import dev.synod.spec.config.SourceText;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -18,10 +15,11 @@ import dev.synod.spec.sany.ResolvedReader;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.Manifest;
+import dev.synod.tlc.manifest.ManifestReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -124,7 +122,8 @@ public final class ProveLab {
         draft.set("specifications", Stream.concat(Stream.of(subject.module()), extendedProofs().stream()).map(subject::path).toList());
         draft.set("handIn", List.of(file));
         List<String> allowed = List.of(CLAIMS, "TLAPS", "FiniteSetTheorems", "NaturalsInduction", "SequenceTheorems");
-        long seconds = Math.max(TOTAL_SECONDS, MARGIN * recordedSeconds());
+        long recorded = ManifestReader.proofRuntime(subject.manifest().file(), module).map(Duration::toSeconds).orElse(0L);
+        long seconds = Math.max(TOTAL_SECONDS, MARGIN * recorded);
         if (seconds > TOTAL_SECONDS) {
             draft.warn("this proof is slow, so a submission may take " + seconds + " s of processor time (totalSeconds in lab.json).");
         }
@@ -143,17 +142,6 @@ public final class ProveLab {
         draft.file(Lab.STARTER + "/" + file, module(SOLUTION, starter(lemmas)));
         draft.file(Lab.HANDOUT, handout(folder, lemmas));
         return draft;
-    }
-
-    /** Returns the proof's runtime as the manifest has it; 0 if it has none. */
-    private long recordedSeconds() throws IOException {
-        for (JsonNode listed : new ObjectMapper().readTree(SourceText.read(subject.manifest().file())).path("modules")) {
-            String runtime = listed.path("proof").path("runtime").asText();
-            if (Path.of(listed.path("path").asText()).endsWith(proof.name() + ".tla") && runtime.matches("[01]\\d(:[0-5]\\d){2}")) {
-                return LocalTime.parse(runtime).toSecondOfDay();
-            }
-        }
-        return 0;
     }
 
     /** Returns the first named conjuncts of an invariant that depend on the state. At least half are left for students to find. */

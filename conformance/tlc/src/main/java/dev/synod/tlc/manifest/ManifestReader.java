@@ -7,6 +7,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,7 @@ public final class ManifestReader {
     private static final Set<String> SYNOD_KEYS = Set.of("deep", "explorer", "violates");
 
     private final Path file;
+    private final Map<Path, Duration> proofRuntimes = new HashMap<>();
     private Path root;
 
     private ManifestReader(Path file) {
@@ -57,6 +59,21 @@ public final class ManifestReader {
      *                                there
      */
     public static Manifest read(Path file) {
+        return new ManifestReader(file).manifest();
+    }
+
+    /**
+     * Returns how long the proof in a module takes according to a manifest; empty if the manifest does not say.
+     *
+     * @throws UnusableInputException as {@link #read} does
+     */
+    public static Optional<Duration> proofRuntime(Path file, Path module) {
+        ManifestReader reader = new ManifestReader(file);
+        reader.manifest();
+        return Optional.ofNullable(reader.proofRuntimes.get(module.toAbsolutePath().normalize()));
+    }
+
+    private Manifest manifest() {
         byte[] bytes;
         try {
             bytes = Files.readAllBytes(file);
@@ -64,7 +81,7 @@ public final class ManifestReader {
             throw new UnusableInputException(file.toString(), "no readable file", "a manifest",
                     "correct the path");
         }
-        return new ManifestReader(file).manifest(LocatedJson.read(file, bytes));
+        return manifest(LocatedJson.read(file, bytes));
     }
 
     private Manifest manifest(LocatedJson json) {
@@ -144,7 +161,7 @@ public final class ManifestReader {
         LocatedJson proof = fields.get("proof");
         if (proof != null) {
             ModelFields.known(proof, Set.of("runtime"));
-            ModelFields.runtime(ModelFields.required(proof, "runtime"));
+            ModelFields.runtime(ModelFields.required(proof, "runtime")).ifPresent(runtime -> proofRuntimes.put(path, runtime));
         }
         List<Model> models = new ArrayList<>();
         for (LocatedJson item : ModelFields.required(json, "models").items()) {

@@ -75,6 +75,8 @@ class ManifestReaderTest {
         Manifest read = read(GOOD);
         assertThat(read.root()).isEqualTo(root.toAbsolutePath().normalize());
         assertThat(read.modules()).extracting(Manifest.Module::proof).containsExactly(true, false);
+        assertThat(read.modules()).extracting(module -> ManifestReader.proofRuntime(manifest, module.file()).orElse(null))
+                .containsExactly(Duration.ofSeconds(1), null);
         assertThat(read.models()).hasSize(2);
 
         Model quick = read.models().get(0);
