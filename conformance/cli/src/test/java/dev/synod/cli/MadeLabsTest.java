@@ -117,6 +117,13 @@ class MadeLabsTest {
 
     @Test
     @Tag("sweep")
+    void actionsThatNeedNotOccurMakeNoLab() {
+        assertThatThrownBy(() -> ImplementLab.of(Subject.of("gallager-humblet-spira", SPECS), List.of("ReceiveAccept"), List.of()))
+                .isInstanceOf(UnusableInputException.class).hasMessageContainingAll("--actions", "an empty solution would get points");
+    }
+
+    @Test
+    @Tag("sweep")
     void aRareActionWithAStoredScheduleMustOccur() throws Exception {
         Subject subject = Subject.of("synod", SPECS);
         Lab lab = written(ImplementLab.of(subject, List.of(), List.of()), subject, "implement");

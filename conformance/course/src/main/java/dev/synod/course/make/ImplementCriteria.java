@@ -11,6 +11,7 @@ import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.runtime.system.Options;
 import dev.synod.runtime.system.SmallModel;
 import dev.synod.runtime.values.NodeId;
+import dev.synod.tlc.UnusableInputException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,6 +66,10 @@ final class ImplementCriteria {
 
     /** Adds the criteria, and returns a sentence for the handout on each kind. */
     List<String> addTo(Draft draft, List<String> actions, Map<String, Optional<Witness>> rare, Set<Schedule> simulated) {
+        if (exempt(rare).containsAll(actions)) {
+            throw new UnusableInputException("--actions", String.join(", ", actions) + ", which usual runs seldom take, so that an empty "
+                    + "solution would get points", "at least one action that they take", "add one");
+        }
         List<String> graded = new ArrayList<>();
         List<String> invariants = subject.mistakes().invariants(subject.module(), usual);
         for (int i = 0; i < actions.size(); i++) {
@@ -138,12 +143,15 @@ final class ImplementCriteria {
         return options.equals(defaults(provider)) ? settings : with(settings, Map.of("options", new TreeMap<>(options)));
     }
 
-    private Map<String, Object> searching(Map<String, Optional<Witness>> rare) {
-        // An action must occur if its stored run is in an instance that every such search has.
-        List<String> exempt = rare.entrySet().stream().filter(action -> action.getValue().map(Witness::ensemble)
+    /** Returns the actions that need not occur in a search: those without a stored run in an instance that every search has. */
+    private List<String> exempt(Map<String, Optional<Witness>> rare) {
+        return rare.entrySet().stream().filter(action -> action.getValue().map(Witness::ensemble)
                 .filter(instance -> instance.nodes().size() <= nodes + 1 && instance.options().values().equals(defaults(provider)))
                 .isEmpty()).map(Map.Entry::getKey).toList();
-        Map<String, Object> settings = Map.of("sizes", sizes(provider, 2, nodes + 1), "rare", exempt);
+    }
+
+    private Map<String, Object> searching(Map<String, Optional<Witness>> rare) {
+        Map<String, Object> settings = Map.of("sizes", sizes(provider, 2, nodes + 1), "rare", exempt(rare));
         return hasCounterexamples ? with(settings, Map.of("counterexamples", "counterexamples")) : settings;
     }
 
