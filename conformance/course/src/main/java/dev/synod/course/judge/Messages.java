@@ -20,6 +20,9 @@ final class Messages implements Judge {
 
     @Override
     public Finding judge(Case one) {
+        if (Progress.hasGoal(one) && one.settings().has(Runs.RARE)) {
+            throw one.settings().wrong("\"rare\" beside a goal, with which no action has to occur", "only one of them", "remove \"rare\"");
+        }
         AlgorithmProvider<?, ?> algorithm = one.algorithm();
         Bound bound = algorithm.bounds().stream()
                 .filter(b -> b.cost() == Bound.Cost.MESSAGES && b.extreme() == Bound.Extreme.MOST).findFirst()

@@ -26,6 +26,7 @@ final class Progress implements Judge {
     @Override
     public Set<String> settings() {
         Set<String> settings = new HashSet<>(ObservedRun.SETTINGS);
+        settings.remove(Runs.RARE);
         settings.addAll(List.of(GOALS, EACH, ObservedRun.DONE, ObservedRun.DOWN, Searches.RUNS, "sizes"));
         return settings;
     }

@@ -28,13 +28,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The simulated schedules of a criterion, and what is said of a run that is wrong. */
 final class Runs {
 
+    /** The setting that names actions which need not occur. */
+    static final String RARE = "rare";
     /** The settings of runs that a criterion can have. */
-    static final Set<String> SETTINGS = Set.of("schedules", "seed", "steps", "nodes", "faults", "options", "settings", "rare");
+    static final Set<String> SETTINGS = Set.of("schedules", "seed", "steps", "nodes", "faults", "options", "settings", RARE);
 
     private static final int SCHEDULES = 4;
     private static final int STEPS = 300;
@@ -123,12 +126,27 @@ final class Runs {
 
     /** Returns a finding if an action of the submission was taken in no run. */
     static Optional<Finding> neverTaken(Case one, Map<String, Long> actions) {
-        List<String> rare = one.settings().texts("rare", List.of());
+        List<String> rare = rare(one, actions.keySet());
         List<String> missing = actions.entrySet().stream().filter(action -> action.getValue() == 0 && !rare.contains(action.getKey()))
                 .map(Map.Entry::getKey).filter(action -> one.actions().isEmpty() || one.actions().contains(action)).toList();
         return missing.isEmpty() ? Optional.empty() : Optional.of(Finding.wrong(List.of("No step is wrong, but no run ever takes "
                 + String.join(", ", missing) + ".", "A program that does nothing would never take a wrong step."))
                 .in(missing.stream().flatMap(action -> part(one, action).stream()).findFirst()));
+    }
+
+    /** Returns the actions that need not occur. Each must be one of the counted actions or one of the machines. */
+    private static List<String> rare(Case one, Set<String> counted) {
+        List<String> rare = one.settings().texts(RARE, List.of());
+        Set<String> known = new TreeSet<>(counted);
+        if (!known.containsAll(rare)) {
+            AlgorithmProvider<?, ?> algorithm = one.algorithm();
+            schedules(algorithm, one.settings())
+                    .forEach(schedule -> schedule.of(algorithm).ensemble().actions().forEach(action -> known.add(action.name())));
+        }
+        rare.stream().filter(name -> !known.contains(name)).findFirst().ifPresent(name -> {
+            throw one.settings().wrongValue(RARE, "\"" + name + "\", which is no action", "some of " + String.join(", ", known));
+        });
+        return rare;
     }
 
     /**
