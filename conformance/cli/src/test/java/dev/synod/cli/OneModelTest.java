@@ -14,9 +14,13 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
+import dev.synod.engine.compile.CompiledAction;
+import dev.synod.engine.compile.Context;
+import dev.synod.engine.compile.Watch;
 import dev.synod.engine.model.Actions;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.value.Atoms;
+import dev.synod.engine.value.Value;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -42,6 +46,11 @@ class OneModelTest {
             .should().accessTargetWhere(member(Evaluator.class, "initialStates", "nextStates", "enumerate"));
 
     @ArchTest
+    static final ArchRule NO_WAY_AROUND_THE_EVALUATOR = noClasses().that().resideOutsideOfPackage("dev.synod.engine.compile")
+            .and().doNotBelongToAnyOf(Evaluator.class)
+            .should().accessTargetWhere(member(CompiledAction.class, "enumerate").or(member(Context.class, "enumerate")));
+
+    @ArchTest
     static final ArchRule THE_PROVER_NEEDS_NO_TRACES = noClasses().that().resideInAPackage("dev.synod.prove..")
             .should().dependOnClassesThat().resideInAPackage("dev.synod.replay..");
 
@@ -57,11 +66,16 @@ class OneModelTest {
             return NextRelation.divide(next, "Next", null, Set.of()).isEmpty()
                     || new Evaluator(engine).nextStates(List.of(), engine.unknown(), engine.unknown(), state -> true);
         }
+
+        boolean steps(CompiledAction action, Value[] state, Watch watch) {
+            return action.enumerate(new Value[0], state, state.clone(), watch, () -> true);
+        }
     }
 
     @ArchTest
     static void eachRuleFindsASecondCopy(JavaClasses ignored) {
         JavaClasses seeded = new ClassFileImporter().importClasses(Seeded.class);
-        assertThat(List.of(ONE_LOADER, ONE_DIVISION, ONE_SOURCE_OF_STATES)).allMatch(rule -> rule.evaluate(seeded).hasViolation());
+        assertThat(List.of(ONE_LOADER, ONE_DIVISION, ONE_SOURCE_OF_STATES, NO_WAY_AROUND_THE_EVALUATOR))
+                .allMatch(rule -> rule.evaluate(seeded).hasViolation());
     }
 }

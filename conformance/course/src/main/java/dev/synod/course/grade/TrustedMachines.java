@@ -1,25 +1,19 @@
 package dev.synod.course.grade;
 
 import dev.synod.course.lab.Lab;
-import dev.synod.course.lab.Settings;
 import dev.synod.course.sandbox.CompiledClasses;
 import dev.synod.course.sandbox.SourceCompiler;
 import dev.synod.course.submission.RefusedSubmissionException;
 import dev.synod.course.submission.Sandbox;
 import dev.synod.course.submission.Submission;
 import dev.synod.runtime.AlgorithmProvider;
-import dev.synod.runtime.Ensemble;
-import dev.synod.runtime.MachineAction;
-import dev.synod.runtime.system.SmallModel;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -53,33 +47,9 @@ record TrustedMachines(AlgorithmProvider<?, ?> algorithm, Map<String, byte[]> gi
             throw new UnusableInputException(lab.folder().toString(), "sources that do not compile: " + String.join("; ", result.errors()),
                     "a lab whose " + (lab.hasReference() ? "reference" : "starter") + " compiles", "correct them");
         }
-        AlgorithmProvider<?, ?> algorithm = provider(lab, result.classes());
-        if (lab.hasReference()) {
-            lab.criteria().forEach(criterion -> checkActions(criterion.settings(), algorithm));
-        }
-        return new TrustedMachines(algorithm, result.classes().entrySet().stream()
+        return new TrustedMachines(provider(lab, result.classes()), result.classes().entrySet().stream()
                 .filter(type -> given.containsKey(result.sources().get(type.getKey())))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
-    }
-
-    /** The reference takes the actions that a criterion does not name, so a misspelt name would give everybody the points. */
-    private static void checkActions(Settings settings, AlgorithmProvider<?, ?> algorithm) {
-        for (String name : settings.texts("actions", List.of())) {
-            SmallModel small = algorithm.smallModel();
-            Set<String> known = actions(Ensemble.of(algorithm, small.nodes(), small.options()));
-            if (!known.contains(name)) {
-                // Some kinds of nodes may exist only in larger instances.
-                settings.numbers("nodes", List.of())
-                        .forEach(nodes -> known.addAll(actions(Ensemble.of(algorithm, nodes, settings.map("options")))));
-            }
-            if (!known.contains(name)) {
-                throw settings.wrongValue("actions", "\"" + name + "\", which is no action", "some of " + String.join(", ", known));
-            }
-        }
-    }
-
-    private static Set<String> actions(Ensemble<?, ?> instance) {
-        return instance.actions().stream().map(MachineAction::name).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns a submission's own classes. */

@@ -80,7 +80,6 @@ final class Refines implements Judge {
                 TextFolder.specifications(one, one.lab().reference())) {
             Map<Check, List<Outcome>> outcomes = new HashMap<>();
             List<Path> probes = instances(one, PROBES, lab);
-            checkProbes(one, lab.resolve(file), probes, lab);
             for (Path instance : Stream.concat(instances(one, INSTANCES, lab).stream(), probes.stream()).toList()) {
                 one.replayers().submitted().compare(own.resolve(file), check == Check.EXAMPLES ? null : lab.resolve(file), instance,
                         invariants(one), (int) one.settings().number("states", STATES), one.settings().number("seed", 1),
@@ -90,24 +89,6 @@ final class Refines implements Judge {
             outcomes.forEach((asked, all) -> one.replayers().keep(question(one, asked), finding(all, own)));
         } catch (SpecificationProcess.NoAnswerException e) {
             checks.forEach(asked -> one.replayers().keep(question(one, asked), Proved.unusable(e)));
-        }
-    }
-
-    /** Comparisons reach a probe's states from the initial ones, so a probe that the reference cannot follow would test too little. */
-    private static void checkProbes(Case one, Path reference, List<Path> probes, TextFolder folder)
-            throws SpecificationProcess.NoAnswerException {
-        List<String> names = one.settings().texts(PROBES, List.of());
-        for (int i = 0; i < probes.size(); i++) {
-            List<Object> question = List.of(PROBES, one.settings().text("file", ""), names.get(i));
-            if (one.replayers().known(question) == null) {
-                one.replayers().keep(question, finding(List.copyOf(one.replayers().submitted()
-                        .compare(reference, null, probes.get(i), List.of(), 0, 0, true).values()), folder));
-            }
-            Finding found = one.replayers().known(question);
-            if (found.decided() && found.share() < Finding.ALL) {
-                throw one.settings().wrongValue(PROBES, names.get(i) + ", which is no behaviour of the reference ("
-                        + found.story().get(0).replaceFirst("(, from|:)$", "") + ")", "a trace that the reference allows");
-            }
         }
     }
 
