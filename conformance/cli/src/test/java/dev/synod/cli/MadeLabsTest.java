@@ -8,6 +8,7 @@ import dev.synod.course.grade.GradeFiles;
 import dev.synod.course.grade.Grader;
 import dev.synod.course.judge.Case;
 import dev.synod.course.judge.Finding;
+import dev.synod.course.judge.GradedActions;
 import dev.synod.course.judge.Judges;
 import dev.synod.course.judge.Replayers;
 import dev.synod.course.lab.Criterion;
@@ -156,6 +157,17 @@ class MadeLabsTest {
             assertThat(points(lab, grader, "ReceiveToken(p, q, m) ==", "ReceiveToken(p, q, m) == FALSE /\\")).isZero();
         }
         assertThat(lab.folder().resolve(Lab.HANDOUT)).content().contains("- `ReceiveToken(").doesNotContain("- `Takes(");
+    }
+
+    @Test
+    void anActionOfTheEnvironmentIsNotTheStudents() throws IOException {
+        Files.writeString(folder.resolve(Lab.FILE), """
+                {"title": "T", "handIn": ["A.java"],
+                 "criteria": [{"id": "c", "title": "C", "points": 1, "kind": "conforms", "actions": ["Crash"]}]}
+                """);
+
+        assertThatThrownBy(() -> GradedActions.check(Lab.read(folder).criteria().get(0), Algorithms.named("synod")))
+                .hasMessageContaining("\"Crash\", which is no action that students implement");
     }
 
     /** Grades the reference with one text replaced. */

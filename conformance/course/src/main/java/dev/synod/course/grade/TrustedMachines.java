@@ -1,5 +1,6 @@
 package dev.synod.course.grade;
 
+import dev.synod.course.judge.GradedActions;
 import dev.synod.course.lab.Lab;
 import dev.synod.course.sandbox.CompiledClasses;
 import dev.synod.course.sandbox.SourceCompiler;
@@ -47,7 +48,11 @@ record TrustedMachines(AlgorithmProvider<?, ?> algorithm, Map<String, byte[]> gi
             throw new UnusableInputException(lab.folder().toString(), "sources that do not compile: " + String.join("; ", result.errors()),
                     "a lab whose " + (lab.hasReference() ? "reference" : "starter") + " compiles", "correct them");
         }
-        return new TrustedMachines(provider(lab, result.classes()), result.classes().entrySet().stream()
+        AlgorithmProvider<?, ?> algorithm = provider(lab, result.classes());
+        if (lab.hasReference()) {
+            lab.criteria().forEach(criterion -> GradedActions.check(criterion, algorithm));
+        }
+        return new TrustedMachines(algorithm, result.classes().entrySet().stream()
                 .filter(type -> given.containsKey(result.sources().get(type.getKey())))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
     }

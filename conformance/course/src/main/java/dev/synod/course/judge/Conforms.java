@@ -23,6 +23,7 @@ final class Conforms implements Judge {
 
     @Override
     public Finding judge(Case one) {
+        Searches.checkRequested(one.settings());
         AlgorithmProvider<?, ?> algorithm = one.algorithm();
         List<Schedule> schedules = Runs.schedules(algorithm, one.settings());
         Map<String, Long> taken = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package dev.synod.course.judge;
 
+import dev.synod.course.lab.Settings;
 import dev.synod.explore.explorer.Exploration;
 import dev.synod.explore.explorer.ExplorationStory;
 import dev.synod.replay.result.ReplayResult;
@@ -28,11 +29,31 @@ final class Explores implements Judge {
     @Override
     public Finding judge(Case one) throws InterruptedException {
         AlgorithmProvider<?, ?> algorithm = one.algorithm();
+        List<String> story = new ArrayList<>();
+        for (SmallModel model : models(algorithm, one.settings())) {
+            Runs.instance(algorithm, one.settings(), model.nodes(), model.options());
+            Finding finding = judged(one, algorithm, Runs.explored(one, algorithm, model));
+            if (!finding.decided() || finding.share() < Finding.ALL) {
+                return finding;
+            }
+            story.addAll(finding.story());
+        }
+        return Finding.part(Finding.ALL, story);
+    }
+
+    /** Returns the provider's small model with the criterion's settings, for each number of nodes. */
+    static List<SmallModel> models(AlgorithmProvider<?, ?> algorithm, Settings settings) {
         SmallModel own = algorithm.smallModel();
-        Exploration found = Runs.explored(one, algorithm, new SmallModel(one.settings().numbers("nodes", List.of(own.nodes())).get(0),
-                one.settings().has("options") ? one.settings().map("options") : own.options(),
-                one.settings().has("bounds") ? one.settings().map("bounds") : own.bounds(), own.without(), own.atMost(), own.constraint(),
-                own.symmetry(), own.over(), own.possible()));
+        List<Integer> sizes = settings.numbers("nodes", List.of(own.nodes()));
+        if (sizes.isEmpty() || sizes.stream().anyMatch(nodes -> nodes < 1)) {
+            throw settings.wrongValue("nodes", "nothing to explore", "one or more positive numbers");
+        }
+        return sizes.stream().map(nodes -> new SmallModel(nodes, settings.has("options") ? settings.map("options") : own.options(),
+                settings.has("bounds") ? settings.map("bounds") : own.bounds(), own.without(), own.atMost(), own.constraint(),
+                own.symmetry(), own.over(), own.possible())).toList();
+    }
+
+    private static Finding judged(Case one, AlgorithmProvider<?, ?> algorithm, Exploration found) {
         if (found.outcome() == Exploration.Outcome.EQUAL) {
             return Finding.right(String.format(Locale.ROOT, "It reaches all %,d states that the specification has, and no others.",
                     found.specStates()));

@@ -36,6 +36,7 @@ final class Progress implements Judge {
         if (!hasGoal(one)) {
             throw one.settings().wrong("no goal, so nothing is graded", "\"goals\", \"each\" or \"done\"", "add one");
         }
+        Searches.checkRequested(one.settings());
         return unfinished(one, ObservedRun.all(one))
                 .or(() -> unfinished(one, one.settings().flag(ObservedRun.DOWN) ? ObservedRun.withNodesDown(one) : Stream.empty()))
                 .or(() -> deadlock(one)).orElseGet(() -> Finding.right("Every run reaches its goal."));

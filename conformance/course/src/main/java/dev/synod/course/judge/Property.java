@@ -8,11 +8,13 @@ import dev.synod.tlc.process.Tlc;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
 import dev.synod.trace.Printable;
+import dev.synod.trace.reader.mapping.SimilarNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +33,7 @@ final class Property implements Judge {
     private static final int MEGABYTES = 512;
     private static final int LINES = 12;
     private static final Pattern REACHED = Pattern.compile("\\b(?:EXTENDS\\s+(\\w+(?:\\s*,\\s*\\w+)*)|INSTANCE\\s+(\\w+))");
+    private static final Pattern DEFINED = Pattern.compile("(?m)^(\\w+)(?:\\([^)]*\\))?\\s*==");
     private static final Set<String> HARMLESS = Set.of("Naturals", "Integers", "Sequences", "FiniteSets", "Bags");
 
     @Override
@@ -106,12 +109,29 @@ final class Property implements Judge {
                 }
             }
         }
-        for (String name : one.settings().texts("without", List.of())) {
+        for (String name : without(one)) {
             if (Pattern.compile("\\b" + Pattern.quote(name) + "\\b").matcher(code).find()) {
                 refused.add("It names " + name + ", which the specification already states. Write your own definition.");
             }
         }
         return refused;
+    }
+
+    /** Returns the forbidden names. One that the lab's specifications lack, while they have a similar one, would forbid nothing. */
+    private static List<String> without(Case one) {
+        List<String> names = one.settings().texts("without", List.of());
+        Collection<String> texts = names.isEmpty() ? List.of() : one.specifications().values();
+        List<String> defined = texts.stream().flatMap(text -> DEFINED.matcher(text).results()).map(found -> found.group(1)).toList();
+        for (String name : names) {
+            Pattern word = Pattern.compile("\\b" + Pattern.quote(name) + "\\b");
+            if (texts.stream().noneMatch(text -> word.matcher(text).find())) {
+                SimilarNames.nearest(name, defined).ifPresent(meant -> {
+                    throw one.settings().wrongValue("without", "\"" + name + "\", which no specification of the lab has",
+                            "\"" + meant + "\"");
+                });
+            }
+        }
+        return names;
     }
 
     private static CheckResult check(Case one, String file, String text, Map<String, String> replace) throws InterruptedException {

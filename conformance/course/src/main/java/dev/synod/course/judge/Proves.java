@@ -39,6 +39,12 @@ final class Proves implements Judge {
         return one.replayers().known(List.of(one.criterion().id(), text));
     }
 
+    /** Returns the greatest limit that one of the criteria sets, since one run of the prover decides them all. */
+    static int limit(List<Criterion> criteria, String name, int otherwise) {
+        return (int) criteria.stream().map(Criterion::settings).filter(settings -> settings.has(name))
+                .mapToLong(settings -> settings.number(name, otherwise)).max().orElse(otherwise);
+    }
+
     private static void judgeAll(Case one, String text) {
         String file = one.settings().text("file", "");
         String spec = one.settings().text("spec", "Spec");
@@ -46,9 +52,8 @@ final class Proves implements Judge {
                 && other.settings().text("file", "").equals(file) && other.settings().text("spec", "Spec").equals(spec)).toList();
         List<String> properties = together.stream().map(criterion -> criterion.settings().text("property", "")).toList();
         try (TextFolder folder = TextFolder.specifications(one, Map.of(file, text));
-                SpecificationProcess process = SpecificationProcess.within((int) one.settings().number("totalSeconds", TOTAL_SECONDS))) {
-            SpecificationProcess.Claims claims = process.claims(folder.resolve(file), spec, properties,
-                    (int) one.settings().number("seconds", SECONDS));
+                SpecificationProcess process = SpecificationProcess.within(limit(together, "totalSeconds", TOTAL_SECONDS))) {
+            SpecificationProcess.Claims claims = process.claims(folder.resolve(file), spec, properties, limit(together, "seconds", SECONDS));
             List<String> why = claims.story().stream().limit(LINES).map(folder::withoutItsName).toList();
             for (int i = 0; i < together.size(); i++) {
                 String theorem = spec + " => []" + properties.get(i);

@@ -20,9 +20,9 @@ import org.jspecify.annotations.NullMarked;
 /** A submitted specification with its own variables agrees with the reference, when both are seen through their mappings. */
 @NullMarked
 final class Refines implements Judge {
+    static final String INSTANCES = "instances";
+    static final String PROBES = "probes";
     private static final int STATES = 2_000;
-    private static final String INSTANCES = "instances";
-    private static final String PROBES = "probes";
 
     private final Check check;
 
@@ -53,6 +53,10 @@ final class Refines implements Judge {
         if (check == Check.PROPERTIES && one.settings().texts("invariants", List.of()).isEmpty()) {
             throw one.settings().wrongValue("invariants", "no invariant, so nothing is graded", "definitions of the reference");
         }
+        if (one.settings().number("states", STATES) < 1) {
+            throw one.settings().wrongValue("states", "no state, so nothing is graded", "one or more");
+        }
+        ReferenceCheck.once(one, check);
         if (one.replayers().known(question(one, check)) == null) {
             judgeAll(one);
         }
@@ -93,7 +97,7 @@ final class Refines implements Judge {
     }
 
     /** Copies the instances to where another process can read them; the lab may be in a jar. */
-    private static List<Path> instances(Case one, String setting, TextFolder folder) {
+    static List<Path> instances(Case one, String setting, TextFolder folder) {
         List<Path> files = new ArrayList<>();
         for (String name : one.settings().texts(setting, List.of())) {
             Path own = one.lab().folder().resolve(name);

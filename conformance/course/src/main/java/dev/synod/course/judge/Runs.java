@@ -13,7 +13,6 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.simulation.FaultPlan;
-import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.system.SmallModel;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
@@ -55,18 +54,21 @@ final class Runs {
         if (count < 1 || nodes.isEmpty()) {
             throw settings.wrongValue(count < 1 ? "schedules" : "nodes", "nothing to run", "one or more");
         }
+        if (settings.number("steps", STEPS) < 1) {
+            throw settings.wrongValue("steps", "nothing to run", "one or more");
+        }
+        count = Math.max(count, nodes.size());
         List<Schedule> schedules = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int size = nodes.get(i * nodes.size() / count);
             Map<String, String> options = options(algorithm, settings, size, i);
-            Simulation<?, ?> simulation = Simulation.of(algorithm).nodes(size);
-            options.forEach(simulation::option);
+            Ensemble<?, ?> instance = instance(algorithm, settings, size, options);
             FaultPlan faults;
             try {
                 // One of the provider's settings may allow fewer faults, such as no traitors.
                 faults = FaultPlan.parse(settings.text("faults", "none"),
-                        settings.flag("settings") ? Ensemble.of(algorithm, size, settings.map("options")) : simulation.ensemble());
-                faults = settings.flag("settings") ? faults.possible(simulation.ensemble()) : faults;
+                        settings.flag("settings") ? Ensemble.of(algorithm, size, settings.map("options")) : instance);
+                faults = settings.flag("settings") ? faults.possible(instance) : faults;
             } catch (IllegalArgumentException e) {
                 throw settings.wrongValue("faults", e.getMessage(), "faults that the lab's network can have");
             }
@@ -74,6 +76,16 @@ final class Runs {
                     settings.number("seed", 1) + i, settings.number("steps", STEPS), options));
         }
         return schedules;
+    }
+
+    /** Returns an instance that a criterion asks for; it is an error of the lab if the provider refuses it. */
+    static Ensemble<?, ?> instance(AlgorithmProvider<?, ?> algorithm, Settings settings, int nodes, Map<String, String> options) {
+        try {
+            return Ensemble.of(algorithm, nodes, options);
+        } catch (IllegalArgumentException e) {
+            throw settings.wrong("no instance with " + nodes + " nodes and the options " + options + " (" + e.getMessage() + ")",
+                    "\"nodes\" and \"options\" that the provider accepts", "correct them");
+        }
     }
 
     /** Returns the criterion's options, and if it asks for that, the provider's settings in turn, such as other topologies. */

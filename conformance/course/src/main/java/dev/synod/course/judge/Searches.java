@@ -41,7 +41,10 @@ final class Searches {
     }
 
     static List<Ensemble<?, ?>> instances(Case one, AlgorithmProvider<?, ?> algorithm, long seed) {
-        Settings settings = one.settings();
+        return instances(one.settings(), algorithm, seed);
+    }
+
+    static List<Ensemble<?, ?>> instances(Settings settings, AlgorithmProvider<?, ?> algorithm, long seed) {
         List<Integer> sizes = settings.numbers("sizes", settings.numbers("nodes", List.of(3)));
         List<Ensemble<?, ?>> instances = ScheduleSearch.instances(algorithm, sizes, settings.map("options"), seed);
         for (int size : sizes) {
@@ -50,6 +53,16 @@ final class Searches {
             }
         }
         return instances;
+    }
+
+    /** Refuses the settings of a search in a criterion that makes none. */
+    static void checkRequested(Settings settings) {
+        if (!settings.has(RUNS)) {
+            SETTINGS.stream().sorted().filter(settings::has).findFirst().ifPresent(name -> {
+                throw settings.wrong("\"" + name + "\" without a search", "\"" + RUNS + "\" beside it",
+                        "add that, or remove \"" + name + "\"");
+            });
+        }
     }
 
     static ScheduleSearch of(Case one, List<Ensemble<?, ?>> instances) {

@@ -12,8 +12,21 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which submitted files are graded. */
+/** Which submitted files are graded, and within which limits. */
 class CaseTest {
+    @Test
+    void criteriaThatShareARunOfTheProverGetTheGreatestLimit(@TempDir Path folder) throws IOException {
+        OutputFile.writeString(folder.resolve(Lab.FILE), """
+                {"title": "T", "handIn": ["specs/Solution.tla"], "criteria": [
+                  {"id": "a", "title": "A", "points": 1, "kind": "proves", "seconds": 2},
+                  {"id": "b", "title": "B", "points": 1, "kind": "proves", "seconds": 5},
+                  {"id": "c", "title": "C", "points": 1, "kind": "proves"}]}
+                """);
+
+        assertThat(Proves.limit(Lab.read(folder).criteria(), "seconds", 10)).isEqualTo(5);
+        assertThat(Proves.limit(Lab.read(folder).criteria(), "totalSeconds", 110)).isEqualTo(110);
+    }
+
     @Test
     void aSubmissionCannotReplaceAGivenModule(@TempDir Path folder) throws IOException {
         OutputFile.writeString(folder.resolve("specs/Given.tla"), "given");
