@@ -51,8 +51,8 @@ class TraceFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {HEADER + ",\"source\":{\"intervals\":true}}\n", "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\na {\"a\":1}\nA\n",
-        HEADER, ""})
+    @ValueSource(strings = {HEADER + ",\"source\":{\"intervals\":true}}\n",
+        "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\na {\"a\":1}\nA\n", HEADER, ""})
     void unorderedAndMalformedFilesAreLeftToTheGeneralRoute(String text, @TempDir Path folder) throws IOException {
         assertThat(TraceFormats.OWN.readersInOrder(Files.writeString(folder.resolve("t.log"), text))).isEmpty();
     }

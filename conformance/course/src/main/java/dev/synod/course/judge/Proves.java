@@ -53,7 +53,8 @@ final class Proves implements Judge {
         List<String> properties = together.stream().map(criterion -> criterion.settings().text("property", "")).toList();
         try (TextFolder folder = TextFolder.specifications(one, Map.of(file, text));
                 SpecificationProcess process = SpecificationProcess.within(limit(together, "totalSeconds", TOTAL_SECONDS))) {
-            SpecificationProcess.Claims claims = process.claims(folder.resolve(file), spec, properties, limit(together, "seconds", SECONDS));
+            SpecificationProcess.Claims claims = process.claims(folder.resolve(file), spec, properties,
+                    limit(together, "seconds", SECONDS));
             List<String> why = claims.story().stream().limit(LINES).map(folder::withoutItsName).toList();
             for (int i = 0; i < together.size(); i++) {
                 String theorem = spec + " => []" + properties.get(i);

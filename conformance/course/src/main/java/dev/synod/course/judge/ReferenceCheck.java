@@ -52,12 +52,13 @@ record ReferenceCheck(Case one, TextFolder folder) {
                     continue;
                 }
                 throw one.settings().wrongValue(setting, names.get(i) + ", with which the reference cannot be evaluated ("
-                        + folder.withoutItsName(String.valueOf(e.getMessage())) + ")", "a trace whose header has the reference's constants");
+                        + folder.withoutItsName(String.valueOf(e.getMessage())) + ")",
+                        "a trace whose header has the reference's constants");
             }
             Outcome example = outcomes.get(Check.EXAMPLES);
             if (example != null && isWrong(example)) {
-                throw one.settings().wrongValue(setting, names.get(i) + ", which is no behaviour of the reference (" + reason(example) + ")",
-                        "a trace that the reference allows");
+                throw one.settings().wrongValue(setting, names.get(i) + ", which is no behaviour of the reference ("
+                        + reason(example) + ")", "a trace that the reference allows");
             }
             Outcome properties = outcomes.get(Check.PROPERTIES);
             if (properties != null && isWrong(properties) && outcomes.getOrDefault(Check.ALLOWS, properties).right()) {
