@@ -90,4 +90,10 @@ takesAnswersToItsLostSelf_ReceivePromise(p, m) ==
   /\ settled'  = [settled EXCEPT ![p] = Max({@, m.applied})]
   /\ reported' = [reported EXCEPT ![p] = @ \cup m.votes]
   /\ UNCHANGED <<stable, status, next, polls, msgs, executed>>
+
+\* A single node, which is a majority but has nobody to recover from.  Its commands are late
+\* after one slot.
+OneNode       == {p1}
+OneSeat       == p1 :> 0
+ShortLifetime == 1
 =============================================================================
