@@ -7,6 +7,7 @@ import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.options.TracesOption;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.explore.audit.LastResults;
+import dev.synod.explore.audit.StepsDetector;
 import dev.synod.explore.mutation.Detector;
 import dev.synod.explore.mutation.EarlierFindings;
 import dev.synod.explore.mutation.ExplorerDetector;
@@ -53,7 +54,8 @@ import picocli.CommandLine.Spec;
 /** Plants mistakes into an algorithm's machine and into its specification, and tells which ones nothing notices. */
 @Command(name = "mutate", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
         description = "Run mutation tests on an algorithm's specification and machine. Each mutant is tried against trace validation, "
-                + "model checking and optionally the explorer, until one kills it. An unexplained survivor is a failure.")
+                + "model checking, the comparison of steps and optionally the explorer, until one kills it. An "
+                + "unexplained survivor is a failure.")
 final class MutateCommand implements Callable<Integer> {
 
     @Spec
@@ -247,6 +249,9 @@ final class MutateCommand implements Callable<Integer> {
                 detectors.add(new ModelDetector(folder, settings(limitOfOne, work), List.of(model), earlier));
             }
             detectors.add(0, ReplayDetector.of(algorithm, specs.folder(), traces.folder(specs.folder()), seed, earlier));
+            if (!noModel && models.isEmpty()) {
+                detectors.add(new StepsDetector(algorithm, specs.folder(), traces.folder(specs.folder()), seed));
+            }
             explorer.ifPresent(detectors::add);
             return mutation.spec(mutants, detectors);
         } finally {

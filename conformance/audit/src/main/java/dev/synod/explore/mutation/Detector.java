@@ -19,6 +19,11 @@ public interface Detector extends AutoCloseable {
      */
     Finding check(Path specs, Path module) throws InterruptedException;
 
+    /** Returns whether it is too slow to be asked about mutants whose survival is explained. */
+    default boolean skipsExplained() {
+        return false;
+    }
+
     /** Releases what the detector holds. */
     @Override
     default void close() {}

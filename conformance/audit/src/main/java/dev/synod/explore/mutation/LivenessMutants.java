@@ -141,7 +141,7 @@ final class LivenessMutants {
         quick.forEach(model -> roots.add(model.module().toAbsolutePath().normalize()));
         ModelFinder.models(folder).forEach(model -> roots.add(model.module().toAbsolutePath().normalize()));
         try (Stream<Path> beside = Files.list(folder)) {
-            for (Path file : beside.filter(f -> f.toString().endsWith(".tla") && !roots.contains(f)).sorted().toList()) {
+            for (Path file : beside.filter(f -> SpecificationFiles.isForModels(f) && !roots.contains(f)).sorted().toList()) {
                 Written module = modules.of(file);
                 module.spec().names().values().stream().filter(symbol -> symbol instanceof Definition unit && module.has(unit))
                         .map(definition -> new Own(module, (Definition) definition))

@@ -154,9 +154,7 @@ public record LivenessRecord(String of, Map<String, String> noticed, List<String
     /** Returns the folder's modules and those of the shared folders that they use, by their names, without comments. */
     private static Map<String, String> modules(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
-            // No model depends on a proof, nor on the examples beside it.
-            return SpecificationFiles.texts(files.filter(file -> file.toString().endsWith(".tla")
-                    && !file.toString().endsWith("_proof.tla") && !file.toString().endsWith("_needed.tla")).toList(), List.of());
+            return SpecificationFiles.texts(files.filter(SpecificationFiles::isForModels).toList(), List.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -87,7 +87,8 @@ public final class Mutation {
                 MutationReport.Status.SURVIVES, null, "", explanations.get(mutant.key()))));
         for (Detector detector : detectors) {
             List<SpecMutant> left = mutants.stream()
-                    .filter(mutant -> rows.get(mutant.key()).status() != MutationReport.Status.CAUGHT).toList();
+                    .filter(mutant -> rows.get(mutant.key()).status() != MutationReport.Status.CAUGHT)
+                    .filter(mutant -> !detector.skipsExplained() || !explanations.containsKey(mutant.key())).toList();
             for (int i = 0; i < left.size(); i++) {
                 SpecMutant mutant = left.get(i);
                 Detector.Finding finding = ask(detector, mutant);

@@ -32,6 +32,12 @@ final class SpecificationFiles {
         }
     }
 
+    /** Returns whether a file is a module on which a model can depend: no proof, and not the examples beside one. */
+    static boolean isForModels(Path file) {
+        String name = file.toString();
+        return name.endsWith(".tla") && !name.endsWith("_proof.tla") && !name.endsWith("_needed.tla");
+    }
+
     /**
      * Returns modules, and those that they use and that are no standard ones, by their names, without comments and blank lines.
      *

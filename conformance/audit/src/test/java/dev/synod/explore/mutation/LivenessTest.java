@@ -98,6 +98,18 @@ class LivenessTest {
     }
 
     @Test
+    void theFairnessOfAProofIsLeftToTheProver() throws IOException {
+        siblings(SIBLING);
+        int before = LivenessMutants.of(folder).size();
+        String text = "---- MODULE %s ----\nEXTENDS Lamp\nStayUp == WF_lit(Next)\n====\n";
+
+        Files.writeString(folder.resolve("Lamp_proof.tla"), text.formatted("Lamp_proof"));
+        assertThat(LivenessMutants.of(folder)).hasSize(before);
+        Files.writeString(folder.resolve("Unused.tla"), text.formatted("Unused"));
+        assertThat(LivenessMutants.of(folder)).hasSizeGreaterThan(before);
+    }
+
+    @Test
     void whatIsPromisedInsteadIsMutatedToo() throws IOException {
         siblings("");
         Files.writeString(folder.resolve("Lamp.tla"), MODULE.replace("TRUE ~> p \\in lit",

@@ -3,6 +3,7 @@ package dev.synod.explore.mutation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.explore.audit.StepsDetector;
 import dev.synod.explore.mutation.MutationReport.Row;
 import dev.synod.explore.mutation.MutationReport.Side;
 import dev.synod.explore.mutation.MutationReport.Status;
@@ -217,7 +218,7 @@ class MutationTest {
         Path specs = new SpecFolders(List.of(SPECS)).module(algorithm.spec()).getParent();
         List<Detector> detectors = List.of(ReplayDetector.of(algorithm, SPECS, TRACES, 1, EarlierFindings.none()),
                 new ModelDetector(specs, settings(folder.resolve("work"), Duration.ofMinutes(10)),
-                        ModelDetector.quick(specs), EarlierFindings.none()));
+                        ModelDetector.quick(specs), EarlierFindings.none()), new StepsDetector(algorithm, SPECS, TRACES, 1));
 
         List<Row> liveness = new Liveness(SPECS, specs, settings(folder.resolve("work"), Duration.ofMinutes(10)),
                 EarlierFindings.none(), System.out::println).rows(key -> true);

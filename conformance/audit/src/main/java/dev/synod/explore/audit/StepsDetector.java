@@ -1,0 +1,79 @@
+package dev.synod.explore.audit;
+
+import dev.synod.explore.RecordedTraces;
+import dev.synod.explore.mutation.Detector;
+import dev.synod.replay.Replayer;
+import dev.synod.replay.source.SpecFolders;
+import dev.synod.runtime.AlgorithmProvider;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Compares the steps of the machines with those of a changed specification, as the audit does. This finds a weaker guard in states that
+ * no small model reaches, for which valid traces are no evidence.
+ */
+@NullMarked
+public final class StepsDetector implements Detector {
+    private static final long STEPS = 500;
+
+    private final AlgorithmProvider<?, ?> algorithm;
+    private final SpecFolders folders;
+    private final Path traces;
+    private final long seed;
+    private final Map<Path, Long> recorded = new LinkedHashMap<>();
+    /** The difference without any change, for the short comparison and the thorough one. */
+    private final Map<Boolean, Optional<String>> unchanged = new HashMap<>();
+
+    /**
+     * Creates the detector.
+     *
+     * @param specs  the folder of specifications, unchanged
+     * @param traces the folder of recorded traces; it need not exist
+     */
+    public StepsDetector(AlgorithmProvider<?, ?> algorithm, Path specs, Path traces, long seed) {
+        this.algorithm = algorithm;
+        this.folders = new SpecFolders(List.of(specs));
+        this.traces = RecordedTraces.folder(traces, specs, folders.module(algorithm.spec()).getParent());
+        this.seed = seed;
+    }
+
+    @Override
+    public String name() {
+        return "steps";
+    }
+
+    @Override
+    public boolean skipsExplained() {
+        return true;
+    }
+
+    @Override
+    public Finding check(Path specs, Path module) {
+        if (recorded.isEmpty() && Files.isDirectory(traces)) {
+            try (Replayer replayer = Replayer.of(folders)) {
+                RecordedTraces.check(traces, replayer).stream().filter(StepChecks::isFollowed)
+                        .forEach(outcome -> recorded.put(outcome.trace(), outcome.result().events()));
+            }
+        }
+        for (boolean thorough : List.of(false, true)) {
+            Optional<String> found = difference(module, thorough);
+            if (found.isPresent()) {
+                return unchanged.computeIfAbsent(thorough, same -> difference(folders.module(algorithm.spec()), same))
+                        .map(own -> new Finding(Kind.UNDECIDED, "code and specification differ without the change too (" + own + ")"))
+                        .orElseGet(() -> Finding.noticed(found.get()));
+            }
+        }
+        return Finding.NOTHING;
+    }
+
+    private Optional<String> difference(Path module, boolean thorough) {
+        return StepChecks.stepCheck(algorithm, module, recorded, StepChecks.compared(algorithm, Sizes.FULL, seed, STEPS, thorough), seed,
+                thorough).result().difference().stream().findFirst();
+    }
+}
