@@ -11,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -248,12 +249,21 @@ final class MappedLogs {
         setupLines.add(syntax.line(fields.put("e", "boot"), FIELDS));
     }
 
-    /** The nodes are the servers, which a line lists, and all that have a line. */
+    /** The nodes are the servers, which a line lists, all that have a line, and those that only the initial state has. */
     private void moveConstantsToLog() {
         ObjectNode servers = nodeField().put("at", "/servers/*");
         ObjectNode constants = mapping.putObject("constants");
         constants.putObject("Server").set("#all", servers);
-        constants.putObject("Node").putArray("#all").add(servers).add(nodeField());
+        ArrayNode nodes = constants.putObject("Node").putArray("#all").add(servers).add(nodeField());
+        Set<Value> silent = new LinkedHashSet<>(GeneratedSpec.elements(run.initial.getOrDefault(Var.SEATED, Value.set(List.of()))));
+        GeneratedSpec.elements(run.initial.getOrDefault(Var.BOX, Value.set(List.of())))
+                .forEach(item -> silent.add(((Value.Rec) item).fields().get("by")));
+        run.spec.servers.forEach(silent::remove);
+        run.lines.forEach(line -> silent.remove(line.node()));
+        if (!silent.isEmpty()) {
+            nodes.add(nodeField().put("at", "/silent/*"));
+            addSetup(JSON.objectNode().set("silent", plain(Value.set(List.copyOf(silent)), false)));
+        }
         addSetup(JSON.objectNode().set("servers", plain(Value.set(run.spec.servers), false)));
     }
 
