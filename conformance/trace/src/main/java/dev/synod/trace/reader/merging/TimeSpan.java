@@ -51,7 +51,10 @@ public final class TimeSpan {
             Long before = last.put(event.node(), part);
             if (before != null && event.hasNode()) {
                 wentBack |= before - part > WIDEST_GAP;
-                LongStream.range(before + 1, part).forEach(passed::add);
+                // From the first part to the last, the clock may as well have stepped back a little.
+                if (part - before < PARTS - 1) {
+                    LongStream.range(before + 1, part).forEach(passed::add);
+                }
             }
         }
     }
