@@ -25,7 +25,7 @@ record ReferenceCheck(Case one, TextFolder folder) {
         String file = one.settings().text(FILE, "");
         List<Object> question = List.of(ReferenceCheck.class, check == Check.EXAMPLES, file, invariants,
                 one.settings().texts(Refines.INSTANCES, List.of()), one.settings().texts(Refines.PROBES, List.of()));
-        if (!one.lab().reference().containsKey(file) || one.replayers().known(question) != null) {
+        if (!one.lab().hasReference() || !one.lab().reference().containsKey(file) || one.replayers().known(question) != null) {
             return;
         }
         try (TextFolder folder = TextFolder.specifications(one, one.lab().reference())) {

@@ -9,6 +9,7 @@ import dev.synod.course.refinement.Example;
 import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.Submission;
 import dev.synod.files.OutputFile;
+import dev.synod.tlc.Folders;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.trace.Value;
 import java.io.IOException;
@@ -143,6 +144,14 @@ class IgnoredSettingsTest {
         Path lab = counter(folder, settings);
 
         assertThatThrownBy(() -> reference(lab)).isInstanceOf(UnusableInputException.class).hasMessageContainingAll(Lab.FILE, message);
+    }
+
+    @Test
+    void inAStudentsProjectAWrongSpecificationIsNoErrorOfTheLab(@TempDir Path folder) throws IOException, InterruptedException {
+        Path lab = counter(folder, "'kind': 'examples', 'instances': ['jumps']");
+        Folders.delete(lab.resolve(Lab.REFERENCE));
+
+        assertThat(reference(lab).marks().get(0).story()).first().asString().contains("It does not allow step 2 of jumps");
     }
 
     @Test
