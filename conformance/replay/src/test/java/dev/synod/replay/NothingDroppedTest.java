@@ -254,6 +254,11 @@ class NothingDroppedTest {
                 2, "midnight");
         expect(replay(keys.formatted(4).replace("'skew'", "'unit':'ms','skew'"),
                 own.formatted("'00:00:00.001'", 1) + own.formatted("'23:59:59.998'", 2)), 2, "midnight");
+        expect(replay(keys.formatted(0), own.formatted("'00:10:00'", 1) + own.formatted("'23:10:00'", 2)), 0);
+        expect(replay(keys.formatted(0), own.formatted("'00:00:01'", 1) + own.formatted("'12:00:00'", 2)
+                + own.formatted("'23:59:59'", 3)), 0);
+        expect(replay(keys.formatted(0), own.formatted("'16:30:00'", 1) + own.formatted("'23:59:59'", 2)
+                + own.replace("'a'", "'b'").formatted("'00:00:01'", 1)), 2, "midnight");
         String shared = STEPS + "'node':'/n','order':'time','time':'/t',";
         String log = "{'n':'a','t':8,'e':'Add','u':1}\n{'n':'a','t':4,'e':'Add','u':1}\n{'n':'b','t':%d,'e':'Take','u':2}";
         expect(replay(shared, log.formatted(6)), 0, "goes back");

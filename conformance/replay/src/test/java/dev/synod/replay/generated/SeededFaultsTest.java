@@ -67,7 +67,7 @@ class SeededFaultsTest {
             new Bug("a pattern reads 2.5 as 2", READER + "syntax/LogSyntax", "word.cutFrom() != null", "false"),
             new Bug("CHOOSE follows only the bundled TLC", REPLAY + "SpecEngine",
                     "specification.engine().atoms().release().hasMattered()", "false"),
-            new Bug("times pass midnight unnoticed", READER + "merging/TimeSpan", "part - previous > WIDEST_GAP", "false"),
+            new Bug("times pass midnight unnoticed", READER + "merging/TimeSpan", "part - previous > widest", "false"),
             new Bug("times reorder the lines of one node", READER + "Lanes", "!shuffled && hasOwnOrder(entries)", "false"),
             new Bug("a node without a variable is malformed", SEARCH + "EventReader", " && taken == null && !mayBeAnywhere",
                     " && !mayBeAnywhere"),

@@ -24,14 +24,18 @@ import org.jspecify.annotations.Nullable;
 public final class TimeSpan {
     private static final int PARTS = 24;
     private static final int WIDEST_GAP = 16;
+    /** Two times are close across the end of the period if less than one in so many parts of it lies between: 15 minutes of a day. */
+    private static final int CLOSE = 96;
 
     private final String log;
     /** The parts, each with its first line. */
     private final Map<Long, Long> parts = new HashMap<>();
-    /** The part of each node's last line. */
+    /** The time of each node's last line. */
     private final Map<String, Long> last = new HashMap<>();
     /** The parts that a node has passed from one of its lines to the next. They count unless some node has gone back as far. */
     private final Set<Long> passed = new HashSet<>();
+    private long earliest = Long.MAX_VALUE;
+    private long latest = Long.MIN_VALUE;
     private boolean wentBack;
     private Timestamps.@Nullable Period period;
 
@@ -46,17 +50,25 @@ public final class TimeSpan {
         period = period != null ? period : times.period(record);
         EventDetails.Time time = event.details().time();
         if (period != Timestamps.Period.NONE && time != null) {
-            long part = time.start() / (period.nanos() / PARTS);
+            long length = period.nanos() / PARTS;
+            long part = time.start() / length;
             parts.putIfAbsent(part, line);
-            Long before = last.put(event.node(), part);
+            earliest = Math.min(earliest, time.start());
+            latest = Math.max(latest, time.start());
+            Long before = last.put(event.node(), time.start());
             if (before != null && event.hasNode()) {
-                wentBack |= before - part > WIDEST_GAP;
-                // From the first part to the last, the clock may as well have stepped back a little.
-                if (part - before < PARTS - 1) {
-                    LongStream.range(before + 1, part).forEach(passed::add);
+                wentBack |= before / length - part > WIDEST_GAP;
+                // Such a step forward may as well be a small one back.
+                if (!areClose(before, time.start())) {
+                    LongStream.range(before / length + 1, part).forEach(passed::add);
                 }
             }
         }
+    }
+
+    /** Returns whether a late time is just before an early one of the next period. */
+    private boolean areClose(long early, long late) {
+        return period != null && period.nanos() - (late - early) < period.nanos() / CLOSE;
     }
 
     /** Refuses to order logs whose times seem to start again, as far as they were read. */
@@ -66,12 +78,16 @@ public final class TimeSpan {
         if (logs.stream().noneMatch(log -> log.wentBack)) {
             logs.forEach(log -> all.addAll(log.passed));
         }
+        long early = logs.stream().mapToLong(log -> log.earliest).min().orElse(0);
+        long late = logs.stream().mapToLong(log -> log.latest).max().orElse(0);
+        // With times on both sides of the period's end, the run may have begun after any part that it is not known to have passed.
+        int widest = logs.stream().anyMatch(log -> log.isPeriodic() && log.areClose(early, late)) ? 1 : WIDEST_GAP;
         long previous = all.isEmpty() ? 0 : all.first();
         for (long part : all) {
-            if (part - previous > WIDEST_GAP) {
-                TimeSpan late = logs.stream().filter(each -> each.parts.containsKey(part)).findFirst().orElseThrow();
-                boolean days = late.period == Timestamps.Period.DAY;
-                throw new TraceFormatException(late.log, late.parts.getOrDefault(part, 1L), 0,
+            if (part - previous > widest) {
+                TimeSpan after = logs.stream().filter(each -> each.parts.containsKey(part)).findFirst().orElseThrow();
+                boolean days = after.period == Timestamps.Period.DAY;
+                throw new TraceFormatException(after.log, after.parts.getOrDefault(part, 1L), 0,
                         "times without a " + (days ? "date that pass midnight" : "year that pass New Year"), "times that order the events",
                         "Log the whole date, or order the events by a vector clock or by their lines");
             }
