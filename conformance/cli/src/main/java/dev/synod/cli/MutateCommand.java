@@ -238,9 +238,10 @@ final class MutateCommand implements Callable<Integer> {
             throw new UnusableInputException("--only", "no mutant of the specification with " + String.join(" or ", only),
                     "a part of a mutant's name", "see the names without --only");
         }
+        boolean steps = !noModel && models.isEmpty();
         progress(algorithm.name() + ": " + mutants.size() + " mutants of the specification, checked by replay"
                 + chosen.stream().map(m -> ", " + m).collect(Collectors.joining())
-                + (explorer.isPresent() ? ", the explorer" : ""));
+                + (steps ? ", the comparison of steps" : "") + (explorer.isPresent() ? ", the explorer" : ""));
         Path work = temporary();
         List<Detector> detectors = new ArrayList<>();
         try {
@@ -249,7 +250,7 @@ final class MutateCommand implements Callable<Integer> {
                 detectors.add(new ModelDetector(folder, settings(limitOfOne, work), List.of(model), earlier));
             }
             detectors.add(0, ReplayDetector.of(algorithm, specs.folder(), traces.folder(specs.folder()), seed, earlier));
-            if (!noModel && models.isEmpty()) {
+            if (steps) {
                 detectors.add(new StepsDetector(algorithm, specs.folder(), traces.folder(specs.folder()), seed));
             }
             explorer.ifPresent(detectors::add);

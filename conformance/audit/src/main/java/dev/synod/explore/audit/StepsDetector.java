@@ -2,6 +2,7 @@ package dev.synod.explore.audit;
 
 import dev.synod.explore.RecordedTraces;
 import dev.synod.explore.mutation.Detector;
+import dev.synod.explore.steps.StepCheck;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
@@ -11,7 +12,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,8 +27,8 @@ public final class StepsDetector implements Detector {
     private final Path traces;
     private final long seed;
     private final Map<Path, Long> recorded = new LinkedHashMap<>();
-    /** The difference without any change, for the short comparison and the thorough one. */
-    private final Map<Boolean, Optional<String>> unchanged = new HashMap<>();
+    /** The result without any change, for the short comparison and the thorough one. */
+    private final Map<Boolean, StepCheck.Result> unchanged = new HashMap<>();
 
     /**
      * Creates the detector.
@@ -62,18 +62,28 @@ public final class StepsDetector implements Detector {
             }
         }
         for (boolean thorough : List.of(false, true)) {
-            Optional<String> found = difference(module, thorough);
-            if (found.isPresent()) {
-                return unchanged.computeIfAbsent(thorough, same -> difference(folders.module(algorithm.spec()), same))
-                        .map(own -> new Finding(Kind.UNDECIDED, "code and specification differ without the change too (" + own + ")"))
-                        .orElseGet(() -> Finding.noticed(found.get()));
+            StepCheck.Result changed = compared(module, thorough);
+            if (!changed.difference().isEmpty() || changed.unsupported().isPresent()) {
+                return finding(changed, unchanged.computeIfAbsent(thorough, same -> compared(folders.module(algorithm.spec()), same)));
             }
         }
         return Finding.NOTHING;
     }
 
-    private Optional<String> difference(Path module, boolean thorough) {
+    private static Finding finding(StepCheck.Result changed, StepCheck.Result unchanged) {
+        if (!unchanged.difference().isEmpty()) {
+            return new Finding(Kind.UNDECIDED, "code and specification differ without the change too ("
+                    + unchanged.difference().get(0) + ")");
+        } else if (!changed.difference().isEmpty()) {
+            return Finding.noticed(changed.difference().get(0));
+        }
+        // A specification whose steps can never be compared is left to the other checks.
+        return unchanged.unsupported().isPresent() ? Finding.NOTHING
+                : new Finding(Kind.UNDECIDED, "not compared: " + changed.unsupported().orElseThrow());
+    }
+
+    private StepCheck.Result compared(Path module, boolean thorough) {
         return StepChecks.stepCheck(algorithm, module, recorded, StepChecks.compared(algorithm, Sizes.FULL, seed, STEPS, thorough), seed,
-                thorough).result().difference().stream().findFirst();
+                thorough).result();
     }
 }
