@@ -24,15 +24,15 @@ record ReferenceCheck(Case one, TextFolder folder) {
         List<String> invariants = one.settings().texts(INVARIANTS, List.of());
         String file = one.settings().text(FILE, "");
         List<Object> question = List.of(ReferenceCheck.class, check == Check.EXAMPLES, file, invariants,
-                one.settings().texts(Refines.INSTANCES, List.of()), one.settings().texts(Refines.PROBES, List.of()));
+                one.settings().texts(LabTraces.INSTANCES, List.of()), one.settings().texts(LabTraces.PROBES, List.of()));
         if (!one.lab().hasReference() || !one.lab().reference().containsKey(file) || one.replayers().known(question) != null) {
             return;
         }
         try (TextFolder folder = TextFolder.specifications(one, one.lab().reference())) {
             ReferenceCheck reference = new ReferenceCheck(one, folder);
             // Only the criterion "examples" reads more of an instance than its constants.
-            reference.each(Refines.INSTANCES, check == Check.EXAMPLES ? null : invariants);
-            reference.each(Refines.PROBES, null);
+            reference.each(LabTraces.INSTANCES, check == Check.EXAMPLES ? null : invariants);
+            reference.each(LabTraces.PROBES, null);
         }
         one.replayers().keep(question, Finding.right("The reference passes."));
     }
@@ -41,7 +41,7 @@ record ReferenceCheck(Case one, TextFolder folder) {
     private void each(String setting, @Nullable List<String> invariants) {
         Path module = folder.resolve(one.settings().text(FILE, ""));
         List<String> names = one.settings().texts(setting, List.of());
-        List<Path> traces = Refines.instances(one, setting, folder);
+        List<Path> traces = LabTraces.copied(one, setting, folder);
         for (int i = 0; i < traces.size(); i++) {
             Map<Check, Outcome> outcomes;
             try {

@@ -1,11 +1,11 @@
 package dev.synod.course.judge;
 
+import static dev.synod.course.judge.LabTraces.INSTANCES;
+import static dev.synod.course.judge.LabTraces.PROBES;
+
 import dev.synod.course.refinement.Comparison.Check;
 import dev.synod.course.refinement.Comparison.Outcome;
 import dev.synod.course.submission.SpecificationProcess;
-import dev.synod.files.OutputFile;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,8 +20,6 @@ import org.jspecify.annotations.NullMarked;
 /** A submitted specification with its own variables agrees with the reference, when both are seen through their mappings. */
 @NullMarked
 final class Refines implements Judge {
-    static final String INSTANCES = "instances";
-    static final String PROBES = "probes";
     private static final int STATES = 2_000;
 
     private final Check check;
@@ -83,8 +81,8 @@ final class Refines implements Judge {
         try (TextFolder own = TextFolder.specifications(one, one.ownFiles()); TextFolder lab =
                 TextFolder.specifications(one, one.lab().reference())) {
             Map<Check, List<Outcome>> outcomes = new HashMap<>();
-            List<Path> probes = instances(one, PROBES, lab);
-            for (Path instance : Stream.concat(instances(one, INSTANCES, lab).stream(), probes.stream()).toList()) {
+            List<Path> probes = LabTraces.copied(one, PROBES, lab);
+            for (Path instance : Stream.concat(LabTraces.copied(one, INSTANCES, lab).stream(), probes.stream()).toList()) {
                 one.replayers().submitted().compare(own.resolve(file), check == Check.EXAMPLES ? null : lab.resolve(file), instance,
                         invariants(one), (int) one.settings().number("states", STATES), one.settings().number("seed", 1),
                         probes.contains(instance))
@@ -94,22 +92,6 @@ final class Refines implements Judge {
         } catch (SpecificationProcess.NoAnswerException e) {
             checks.forEach(asked -> one.replayers().keep(question(one, asked), Proved.unusable(e)));
         }
-    }
-
-    /** Copies the instances to where another process can read them; the lab may be in a jar. */
-    static List<Path> instances(Case one, String setting, TextFolder folder) {
-        List<Path> files = new ArrayList<>();
-        for (String name : one.settings().texts(setting, List.of())) {
-            Path own = one.lab().folder().resolve(name);
-            Path source = Files.exists(own) ? own : one.lab().starter().resolve(name);
-            try {
-                files.add(OutputFile.write(folder.resolve(setting + "/" + files.size() + "/" + source.getFileName()),
-                        Files.readAllBytes(source)));
-            } catch (IOException e) {
-                throw one.settings().wrongValue(setting, name + ", which cannot be read", "a trace in the lab or its starter");
-            }
-        }
-        return files;
     }
 
     private static Finding finding(List<Outcome> outcomes, TextFolder folder) {
