@@ -80,6 +80,8 @@ public final class ZyzzyvaRecordings extends Recordings {
         forged("reported-certificate", viewChange(report("r4", 1, 0, NONE, set(execution("r1", 0, NONE)))));
         forged("beginning", newView("r1", 1));
         forged("gathered-report", newView("r4", 1, report("r1", 1, 0, NONE)));
+        forged("confirmation", viewConfirm("r1", 1, NONE));
+        forged("confirmed-request", viewConfirm("r4", 1, history(A)));
 
         String[] reports = {report("r1", 1, 0, NONE), report("r2", 1, 0, NONE), report("r4", 1, 0, NONE)};
         written("forged-answer-to-nothing", "A traitor forges the answer of a replica that begins a view with nothing, and answers nobody.",
@@ -302,6 +304,9 @@ public final class ZyzzyvaRecordings extends Recordings {
                 retried.does("r2", "NoticeHole", response("r1", 0, a)));
         written("fills-a-hole-as-a-backup", "A backup repeats an order.",
                 noticed.does("r3", "Execute", response("r1", 0, a)).does("r3", "FillHole", hole));
+        String later = "{'type': 'FillHole', 'view': 1, 'missing': 1}";
+        written("fills-a-hole-of-a-later-view", "The primary answers a FillHole from a view that has not begun.",
+                retried.betrays("r4", later).does("r1", "FillHole", later));
 
         String proof = message("Proof", "orders", set(execution("r1", 0, history(B)), execution("r1", 0, ab)));
         written("proves-misbehaviour", "The primary orders a request in two ways, and one replica that sees both reports to the next.",
@@ -315,6 +320,10 @@ public final class ZyzzyvaRecordings extends Recordings {
         String own = message("Proof", "orders", set(execution("r4", 0, history(B)), execution("r4", 0, ab)));
         written("believes-a-proof-against-a-backup", "A traitor passes two answers of its own off as a proof.",
                 ZyzzyvaScript.asked().betrays("r4", own).does("r2", "ReceiveProof", own));
+        String empty = message("Proof", "orders", set(execution("r1", 0, NONE), execution("r1", 0, a)));
+        written("believes-a-proof-with-an-empty-order", "A replica accepts a proof in which one order has no request.",
+                ZyzzyvaScript.asked().betrays("r1", empty).does("r2", "ReceiveProof", empty));
+        honest("accepts-a-proof", ZyzzyvaScript.asked().betrays("r1", proof).does("r1", "ReceiveProof", proof));
 
         String[] reports = {report("r1", 1, 0, NONE), report("r2", 1, 0, NONE), report("r4", 1, 0, NONE)};
         ZyzzyvaScript begun = ZyzzyvaScript.asked().toViewOne("r4", reports)
@@ -327,6 +336,9 @@ public final class ZyzzyvaRecordings extends Recordings {
                 .does("r3", "NoticeHole", response("r2", 1, ab)));
         written("believes-a-confirmation-of-another-history", "A replica counts a confirmation of a history that it has not begun with.",
                 begun.betrays("r1", viewConfirm("r1", 1, a)).does("r2", "ReceiveViewConfirm", viewConfirm("r1", 1, a)));
+        written("fills-a-hole-of-the-last-view", "The primary answers a FillHole from the previous view.",
+                ZyzzyvaScript.asked().toViewOne("r4", reports).begun("r2", "r4", "r1", newView("r2", 1, reports), 1, NONE)
+                .does("r2", "Order", ask(A)).betrays("r1", hole).does("r2", "FillHole", hole));
     }
 
     /** A checkpoint after two requests. */
