@@ -206,6 +206,9 @@
                     <include>**/*Mutants$*.class</include>
                     <include>META-INF/services/dev.synod.runtime.MutantProvider</include>
                     <include>**/*Recordings.class</include>
+                    <include>**/*Recordings$*.class</include>
+                    <include>**/*Script.class</include>
+                    <include>**/*Script$*.class</include>
                     <include>META-INF/services/dev.synod.recordings.Recordings</include>
                   </includes>
                 </filter>

@@ -68,6 +68,18 @@ class InstalledTest {
     }
 
     @Test
+    void mutantsAndRecordingsThatCannotBeLoadedAreErrorsOfTheClassPath() throws IOException {
+        Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+        Files.writeString(services.resolve("dev.synod.runtime.MutantProvider"), "lock.LockMutants");
+        Files.writeString(services.resolve("dev.synod.recordings.Recordings"), "lock.LockRecordings");
+
+        assertThat(CommandRun.of(List.of("mutate", "tarry", "--code-only", "--specs", "../../specs", "--classpath", folder)).ending(2))
+                .contains("cannot be loaded", "LockMutants");
+        assertThat(CommandRun.of(List.of("record", "tarry", "--traces", folder, "--classpath", folder)).ending(2))
+                .contains("cannot be loaded", "LockRecordings");
+    }
+
+    @Test
     void aProjectGetsTheArtifactsOfTheArchive() throws IOException {
         CommandRun.of(List.of("course", "new", "time", "--out", folder.resolve("lab"))).ending(0);
         Files.writeString(Files.createDirectories(folder.resolve("repository/dev/synod/a/1")).resolve("a-1.jar"), "abc");

@@ -47,6 +47,8 @@ public final class ClassPathOption {
             thread.setContextClassLoader(loader);
             requireLoadable();
             return command.getAsInt();
+        } catch (ServiceConfigurationError e) {
+            throw unloadable("a class", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -83,9 +85,14 @@ public final class ClassPathOption {
         try {
             Algorithms.all();
         } catch (ServiceConfigurationError | LinkageError e) {
-            throw new UnusableInputException(NAME, "an algorithm that cannot be loaded (" + e.getMessage() + ")",
-                    "its classes, compiled for this Java version, and all libraries that they use",
-                    "compile the project again, or add what is missing to " + NAME);
+            throw unloadable("an algorithm", e);
         }
+    }
+
+    private static UnusableInputException unloadable(String what, Error error) {
+        String cause = error.getCause() == null ? "" : ": " + error.getCause();
+        return new UnusableInputException(NAME, what + " that cannot be loaded (" + error.getMessage() + cause + ")",
+                "its classes, compiled for this Java version, and all libraries that they use",
+                "compile the project again, or add what is missing to " + NAME);
     }
 }
