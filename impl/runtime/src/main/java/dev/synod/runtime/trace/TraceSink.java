@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Turns the steps of a run into the events of a trace: what was done, by whom, and what it changed. */
@@ -50,18 +51,23 @@ public final class TraceSink implements EventSink<Record> {
         ValueEncoder encoder = new ValueEncoder(machine.messageType());
         Map<String, Value> constants = new LinkedHashMap<>();
         try {
-            machine.constants().forEach((name, value) -> constants.put(name, encoder.encode(value)));
+            inFixedOrder(machine.constants()).forEach((name, value) -> constants.put(name, encoder.encode(value)));
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             throw FailedMachineException.threw(machine.self(), "its constants", e);
         }
         Map<String, Value> from = new LinkedHashMap<>();
         from.put("algorithm", Value.of(ensemble.algorithm().name()));
-        from.putAll(source);
+        from.putAll(inFixedOrder(source));
         return TraceHeader.of(ensemble.algorithm().spec()).withConstants(constants)
                 .withNullConstant(machine.nullConstant()).withSelf(self(ensemble))
                 .withObserved(List.copyOf(ensemble.components().keySet()))
                 .withShared(ensemble.memory() == null ? List.of() : RecordShape.of(ensemble.memory().getClass()).names())
                 .withOptional(ensemble.optional()).withInitial(initial(ensemble, encoder)).withSource(from);
+    }
+
+    /** Sorts a map that is not known to keep an order. The order of {@code Map.of} differs from one JVM to the next. */
+    private static <V> Map<String, V> inFixedOrder(Map<String, V> map) {
+        return map instanceof LinkedHashMap ? map : new TreeMap<>(map);
     }
 
     /** Returns the state in which each of the machines begins, variable by variable and node by node. */
