@@ -77,6 +77,10 @@ class InstalledTest {
                 .contains("cannot be loaded", "LockMutants");
         assertThat(CommandRun.of(List.of("record", "tarry", "--traces", folder, "--classpath", folder)).ending(2))
                 .contains("cannot be loaded", "LockRecordings");
+
+        Files.writeString(Files.createDirectories(folder.resolve("lock")).resolve("LockRecordings.class"), "no class file");
+        assertThat(CommandRun.of(List.of("record", "tarry", "--traces", folder, "--classpath", folder)).ending(2))
+                .contains("cannot be loaded", "lock/LockRecordings");
     }
 
     @Test

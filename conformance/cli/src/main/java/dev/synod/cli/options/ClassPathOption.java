@@ -47,7 +47,7 @@ public final class ClassPathOption {
             thread.setContextClassLoader(loader);
             requireLoadable();
             return command.getAsInt();
-        } catch (ServiceConfigurationError e) {
+        } catch (ServiceConfigurationError | NoClassDefFoundError | ClassFormatError | IncompatibleClassChangeError e) {
             throw unloadable("a class", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
