@@ -31,7 +31,8 @@ record LoadedModel<S extends Record, M>(SearchSettings settings, List<Instance<S
             return ensemble;
         } catch (IllegalArgumentException e) {
             throw new UnusableInputException("the model of " + algorithm.name(), e.getMessage(),
-                    "nodes and options that the algorithm can run with", "see synod explore --help and synod list");
+                    "nodes and options that the algorithm can run with",
+                    "the model keeps its own options unless you change them with --option; see synod explore --help and synod list");
         }
     }
 
