@@ -1,6 +1,7 @@
 package dev.synod.junit;
 
 import dev.synod.explore.check.CheckRunner;
+import dev.synod.junit.support.SpecPaths;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckListener;
@@ -17,7 +18,6 @@ import dev.synod.tlc.report.ModelStory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -74,13 +74,13 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
 
     private static List<OneModel> models(ModelCheck check, ExtensionContext context) {
         boolean deep = check.deep() || context.getConfigurationParameter("synod.deep", Boolean::valueOf).orElse(false);
-        List<Path> paths = Arrays.stream(check.value()).map(Paths::nearest).toList();
+        List<Path> paths = SpecPaths.findAll(List.of(check.value()));
         if (!check.config().isEmpty() && paths.size() != 1) {
             throw new UnusableInputException("@ModelCheck", "a config and " + paths.size() + " paths", "one module",
                     "name only the module");
         }
         List<Model> models = check.config().isEmpty() ? ModelFinder.modelsAndStrays(paths)
-                : List.of(ModelFinder.model(paths.get(0), Paths.nearest(check.config())));
+                : List.of(ModelFinder.model(paths.get(0), SpecPaths.find(check.config())));
         return ModelFinder.filter(models, List.of(check.models())).stream()
                 .map(model -> new OneModel(model, deep, check))
                 .toList();
@@ -92,7 +92,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         String allowed = System.getProperty("synod.allow", "");
         TlaTools tools = ToolsSetting.usual(WorkFiles.cache()).tools(System.getProperty(ToolsSetting.PROPERTY), Path.of(""))
                 .allowing(allowed.isEmpty() ? List.of() : List.of(allowed.split(",")));
-        CheckSettings settings = new CheckSettings(tools, defaults.library(), one.deep(), defaults.rerun(),
+        CheckSettings settings = new CheckSettings(tools, SpecPaths.library(model.module(), List.of()), one.deep(), defaults.rerun(),
                 defaults.timeLimit(), defaults.workers(), defaults.heapMegabytes(), defaults.cores(),
                 defaults.work());
         ModelCheck check = one.check();

@@ -1,6 +1,7 @@
 package dev.synod.junit;
 
 import dev.synod.explore.Mutants;
+import dev.synod.junit.support.SpecPaths;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.Mutant;
 import dev.synod.runtime.MutantProvider;
@@ -34,7 +35,7 @@ final class MutantCheckExtension implements TestTemplateInvocationContextProvide
                     "a " + MutantProvider.class.getSimpleName() + " whose algorithm() is \"" + check.value() + "\"",
                     "write one, and name its class in META-INF/services/" + MutantProvider.class.getName());
         }
-        SpecFolders specs = TraceReplay.folders(check.specs());
+        SpecFolders specs = SpecPaths.folders(check.specs());
         return mutants.stream().map(mutant -> new OneMutant(mutant, specs));
     }
 

@@ -1,6 +1,7 @@
 package dev.synod.junit;
 
 import dev.synod.junit.support.BuildTool;
+import dev.synod.junit.support.SpecPaths;
 import dev.synod.replay.OptionStyle;
 import dev.synod.replay.ReplayExamination;
 import dev.synod.replay.ReplayExamination.Wanted;
@@ -16,6 +17,7 @@ import dev.synod.replay.run.ReplayRunner;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.classpath.ClassPathSpecs;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.Mapping;
 import java.io.IOException;
@@ -23,7 +25,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +49,9 @@ public final class TraceReplay implements AutoCloseable {
     private final ReplayRunner runner;
     private final TraceFormats formats;
     private final ReplayExamination examination;
+    private final ClassPathSpecs classPath = SpecPaths.classPath();
+    private final SpecFolders folders;
+    private final List<Path> library;
     private final Path module;
     private final boolean minimise;
     private final String options;
@@ -89,20 +93,20 @@ public final class TraceReplay implements AutoCloseable {
     private TraceReplay(String module, String specs, String cfg, Conforms conforms) {
         StringBuilder named = new StringBuilder();
         this.module = file(named, "spec", module);
-        SpecFolders folders = folders(specs);
-        if (module.isEmpty()) {
-            option(named, "specs", specs);
+        folders = SpecPaths.folders(specs);
+        if (module.isEmpty() && !specs.isEmpty()) {
+            option(named, "specs", folders.folders().get(0));
         }
         Path config = file(named, "cfg", cfg);
         SpecConfiguration configuration = config == null ? SpecConfiguration.NONE : SpecConfiguration.read(config);
-        List<Path> library = List.of();
+        library = conforms == null ? List.of() : SpecPaths.findAll(List.of(conforms.library()));
         String by = null;
         Mapping mapping = null;
         ReplayLimits limits = ReplayLimits.DEFAULT;
         Wanted wanted = new Wanted(null, List.of(), List.of(), false, null, null, false, false);
         if (conforms != null) {
             configuration = configuration.withInit(word(named, "init", conforms.init())).withNext(word(named, "next", conforms.next()));
-            library = Arrays.stream(conforms.library()).map(entry -> option(named, "library", entry)).toList();
+            library.forEach(entry -> option(named, "library", entry));
             for (String allowed : conforms.allowJava()) {
                 word(named, "allow-java", allowed);
             }
@@ -116,11 +120,11 @@ public final class TraceReplay implements AutoCloseable {
                     conforms.mergeSteps());
             wanted = new Wanted(conforms.model().isEmpty() ? null : conforms.model(), List.of(conforms.invariant()),
                     List.of(conforms.property()), false, conforms.coverageThreshold() == 0 ? null : conforms.coverageThreshold(),
-                    conforms.allow().isEmpty() ? null : Paths.nearestFile(conforms.allow()), conforms.incomplete(),
+                    conforms.allow().isEmpty() ? null : SpecPaths.file(conforms.allow()), conforms.incomplete(),
                     conforms.secondOpinion());
         }
         formats = TraceFormats.of(mapping, configuration.constants());
-        runner = new ReplayRunner(new ReplayRequest(this.module, folders, library,
+        runner = new ReplayRunner(new ReplayRequest(this.module, folders, classPath.library(library),
                 conforms == null ? Set.of() : Set.of(conforms.allowJava()), configuration, formats, limits,
                 conforms == null ? Replayer.TIME_LIMIT_SECONDS : conforms.timeLimit(), by, conforms != null && conforms.merge(), wanted,
                 OptionStyle.ANNOTATION));
@@ -131,15 +135,11 @@ public final class TraceReplay implements AutoCloseable {
 
     /** Returns the file with a given name, also as an option of a command; null if there is no name. */
     private static Path file(StringBuilder command, String option, String path) {
-        return path.isEmpty() ? null : option(command, option, Paths.nearestFile(path).toString());
+        return path.isEmpty() ? null : option(command, option, SpecPaths.file(path));
     }
 
-    /** Returns the file or folder with a given name, also as an option of a command; null if there is no name. */
-    private static Path option(StringBuilder command, String option, String path) {
-        if (path.isEmpty()) {
-            return null;
-        }
-        Path found = Paths.nearest(path);
+    /** Adds a file or folder to a command, and returns it. */
+    private static Path option(StringBuilder command, String option, Path found) {
         command.append(" --").append(option).append(' ').append(Words.shell(Words.path(found)));
         return found;
     }
@@ -152,8 +152,21 @@ public final class TraceReplay implements AutoCloseable {
         return text;
     }
 
-    static SpecFolders folders(String specs) {
-        return specs.isEmpty() ? SpecFolders.near(Path.of("")) : new SpecFolders(List.of(Paths.nearest(specs)));
+    /** Returns the options of the command that repeats a replay, with the files that were found on the class path. */
+    private String options(ReplayResult result) {
+        StringBuilder command = new StringBuilder(options);
+        Path used = module;
+        if (used == null && result.header() != null && result.header().spec() != null && result.verdict().exitCode() != 2) {
+            used = folders.find(result.header().spec()).orElse(null);
+            if (used != null && classPath.folders().stream().anyMatch(used::startsWith)) {
+                option(command, "spec", used);
+            }
+        }
+        if (used != null) {
+            classPath.library(library, List.of(used)).stream().filter(entry -> !library.contains(entry))
+                    .forEach(entry -> option(command, "library", entry));
+        }
+        return command.toString();
     }
 
     /** Returns the folder for traces: the one configured, or {@code target/synod/traces}. */
@@ -203,7 +216,7 @@ public final class TraceReplay implements AutoCloseable {
             return new Judgement(null, result);
         }
         String command = "synod replay " + (merge ? "--merge " : "")
-                + traces.stream().map(Words::shell).collect(Collectors.joining(" ")) + options;
+                + traces.stream().map(Words::shell).collect(Collectors.joining(" ")) + options(result);
         List<String> lines = new ArrayList<>(examination.story(result, command, formats));
         if (traces.stream().anyMatch(Files::notExists)) {
             lines.add("  remedy    let the program write its log to the file that recorder.file() returns");
@@ -223,7 +236,7 @@ public final class TraceReplay implements AutoCloseable {
         SmallerTraces smaller = new SmallerTraces(SmallerTraces.Wanted.inBuild(null), OptionStyle.ANNOTATION);
         try {
             return runner.using(trace, replayer -> smaller.write(replayer, trace, formats, result, module, null))
-                    .map(written -> written.lines(options)).orElse(List.of());
+                    .map(written -> written.lines(options(result))).orElse(List.of());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -250,14 +263,14 @@ public final class TraceReplay implements AutoCloseable {
      * @throws dev.synod.tlc.UnusableInputException if there is no such file
      */
     public void assertDiverges(String trace, String action, String conjunct) {
-        Path file = Paths.nearest(trace);
+        Path file = SpecPaths.find(trace);
         ReplayResult result = runner.replay(file);
         if (result.verdict() instanceof Verdict.Diverged diverged
                 && diverged.divergence().closest().action().equals(action)
                 && diverged.divergence().closest().conjunct().equals(conjunct)) {
             return;
         }
-        List<String> lines = new ArrayList<>(ReplayStory.of(result, "synod replay " + Words.shell(Words.path(file)) + options));
+        List<String> lines = new ArrayList<>(ReplayStory.of(result, "synod replay " + Words.shell(Words.path(file)) + options(result)));
         lines.add("  expected  the trace to leave the specification where " + action + " has " + conjunct);
         throw Failures.of(String.join(System.lineSeparator(), lines));
     }

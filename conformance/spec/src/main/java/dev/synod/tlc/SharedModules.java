@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -56,6 +57,8 @@ public final class SharedModules {
             others(own).filter(folder -> !library.contains(folder) && !ForeignFiles.isOpen(folder))
                     .forEach(library::add);
         }
+        // A copy from the class path must not hide a source file.
+        library.sort(Comparator.comparing(entry -> entry.endsWith("synod-class-path")));
         return List.copyOf(library);
     }
 

@@ -4,12 +4,12 @@ import dev.synod.engine.State;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.value.LimitException;
 import dev.synod.junit.support.FailureFrames;
+import dev.synod.junit.support.SpecPaths;
 import dev.synod.runtime.system.Chance;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import java.lang.reflect.Modifier;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,7 +65,7 @@ public final class ModelTest {
         this.supplier = supplier;
     }
 
-    /** Returns a test of a driver against a module. All paths are relative to the working directory or to a directory above it. */
+    /** Returns a test of a driver against a module. Paths are found in the working directory, above it, or on the class path. */
     public static ModelTest of(String spec, Class<? extends ModelDriver> driver) {
         return new ModelTest(spec, driver, Map.of(), List.of(), null);
     }
@@ -168,7 +168,7 @@ public final class ModelTest {
      */
     public Summary counterexample(String file) {
         return evaluating(() -> {
-            Counterexample behaviour = Counterexample.read(locate(file), model());
+            Counterexample behaviour = Counterexample.read(SpecPaths.file(file), model());
             List<Call> calls = behaviour.calls();
             Tally tally = new Tally();
             Set<State> end = tally.run(file, true, run -> run.calls().size() < calls.size()
@@ -344,10 +344,11 @@ public final class ModelTest {
 
     private DrivenModel model() {
         if (model == null) {
-            Path module = locate(spec);
-            Path cfg = locate(option("cfg").isEmpty() ? module.toString().replaceFirst("(\\.tla)?$", ".cfg") : option("cfg").get(0));
+            Path module = SpecPaths.file(spec);
+            Path cfg = SpecPaths.file(option("cfg").isEmpty() ? module.toString().replaceFirst("(\\.tla)?$", ".cfg")
+                    : option("cfg").get(0));
             model = new DrivenModel(ModelLoader.load(module, Configuration.read(cfg),
-                    option("library").stream().map(ModelTest::locate).toList()), driver, source(), new Converters(driver, instances),
+                    SpecPaths.library(module, option("library"))), driver, source(), new Converters(driver, instances),
                     option("skip"), option("hidden"), String.join("", option("nullIs")));
         }
         return model;
@@ -359,12 +360,5 @@ public final class ModelTest {
         }
         return option("factory").isEmpty() ? DriverSource.ofConstructor(driver, instances)
                 : DriverSource.ofMethod(driver, option("factory").get(0), instances);
-    }
-
-    private static Path locate(String path) {
-        Path here = Path.of("").toAbsolutePath();
-        return Stream.iterate(here, directory -> directory != null, Path::getParent).map(directory -> directory.resolve(path).normalize())
-                .filter(Files::exists).findFirst().orElseThrow(() -> new UnusableInputException(path, "no such file",
-                        "a path relative to " + here + " or to a directory above it", "correct the path, or create the file"));
     }
 }

@@ -1,0 +1,177 @@
+package dev.synod.tlc.classpath;
+
+import dev.synod.files.OutputFile;
+import dev.synod.spec.library.BundledModules;
+import dev.synod.tlc.ContentHash;
+import dev.synod.tlc.ModuleScan;
+import dev.synod.tlc.SharedModules;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The specifications on a class path. The tools read files, so those in jars are copied into directories named by their content. */
+@NullMarked
+public final class ClassPathSpecs {
+    /**
+     * A directory or a jar.
+     *
+     * @param prefix the directory of the class path in which its files appear; empty for the root
+     */
+    public record Entry(Path path, String prefix) {
+        /** Returns whether it has a module. */
+        public boolean hasModules() throws IOException {
+            return !new SpecFiles(path).modules().isEmpty();
+        }
+    }
+
+    /** {@link SharedModules} searches a directory of this name last. */
+    private static final String MODULES = "synod-class-path";
+
+    private final Path copies;
+    private final List<Path> roots = new ArrayList<>();
+    private final List<Path> folders = new ArrayList<>();
+    private final List<Path> library = new ArrayList<>();
+    private final Map<String, byte[]> modules = new TreeMap<>();
+    private final Set<String> moduleNames = new HashSet<>();
+
+    /** Reads the entries of a class path, and makes the necessary copies below a work directory. */
+    public ClassPathSpecs(List<Entry> entries, Path work) {
+        copies = work.toAbsolutePath().normalize().resolve(".class-path");
+        try {
+            for (Entry entry : entries.stream().distinct().toList()) {
+                add(entry);
+            }
+            if (!modules.isEmpty()) {
+                library.add(copy("modules", MODULES, modules).resolve(MODULES));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void add(Entry entry) throws IOException {
+        SpecFiles files = new SpecFiles(entry.path());
+        boolean inPlace = files.isUsableInPlace() && entry.prefix().isEmpty();
+        if (files.modules().isEmpty()) {
+            if (inPlace) {
+                roots.add(entry.path());
+            }
+            return;
+        }
+        Path root = inPlace ? entry.path() : copy(String.valueOf(entry.path().getFileName()), entry.prefix(), files.read());
+        roots.add(root);
+        Stream.of(root.resolve("specs"), root).filter(Files::isDirectory).forEach(folders::add);
+        if (!files.hasOverrides()) {
+            addModules(files.modules().stream().map(root.resolve(entry.prefix())::resolve).toList());
+        } else if (files.modules().stream().noneMatch(BundledModules::has)) {
+            library.add(entry.path());
+            moduleNames.addAll(files.modules());
+        }
+    }
+
+    /** The first entry with a name decides. If it has different modules of that name, none of them is found by name alone. */
+    private void addModules(List<Path> files) throws IOException {
+        Set<String> earlier = Set.copyOf(moduleNames);
+        for (Path file : files) {
+            String name = String.valueOf(file.getFileName());
+            if (earlier.contains(name) || BundledModules.has(name) || isStandard(name)) {
+                continue;
+            }
+            byte[] text = Files.readAllBytes(file);
+            if (moduleNames.add(name)) {
+                modules.put(name, text);
+            } else if (!Arrays.equals(modules.get(name), text)) {
+                modules.remove(name);
+            }
+        }
+    }
+
+    private static boolean isStandard(String file) {
+        return ClassPathSpecs.class.getResource("/tla2sany/StandardModules/" + file) != null;
+    }
+
+    private Path copy(String name, String prefix, Map<String, byte[]> files) throws IOException {
+        ContentHash hash = new ContentHash().add("prefix", prefix);
+        files.forEach(hash::add);
+        Path root = copies.resolve(hash.hex().substring(0, 12)).resolve(name);
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+            Path copy = root.resolve(prefix).resolve(file.getKey()).normalize();
+            if (!copy.startsWith(root)) {
+                throw new UnusableInputException(name, "the file " + file.getKey(), "paths inside the jar", "rebuild the jar");
+            }
+            if (!Files.isRegularFile(copy) || !Arrays.equals(Files.readAllBytes(copy), file.getValue())) {
+                OutputFile.write(copy, file.getValue());
+            }
+        }
+        return root;
+    }
+
+    /** Returns the first file with a relative path, or all directories with it. */
+    public List<Path> findAll(Path path) {
+        List<Path> found = new ArrayList<>();
+        for (Path root : roots) {
+            Path file = root.resolve(path).normalize();
+            if (file.startsWith(root) && Files.exists(file) && (found.isEmpty() || Files.isDirectory(file))) {
+                found.add(file);
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Returns the file or directory with a relative path.
+     *
+     * @throws UnusableInputException if several entries have such a directory
+     */
+    public Optional<Path> find(Path path) {
+        List<Path> found = findAll(path);
+        if (found.size() > 1) {
+            throw new UnusableInputException(path.toString(), "several such directories on the class path: "
+                    + found.stream().map(Words::path).collect(Collectors.joining(", ")), "one", "name a subdirectory or a file");
+        }
+        return found.stream().findFirst();
+    }
+
+    /** Returns the directories in which to look for the specification that a trace names. */
+    public List<Path> folders() {
+        return List.copyOf(folders);
+    }
+
+    /** Returns the given library, followed by the modules of the class path. */
+    public List<Path> library(List<Path> given) {
+        return Stream.concat(given.stream(), library.stream()).distinct().toList();
+    }
+
+    /** Returns the given library, followed by the modules of the class path if one of the {@code users} needs them. */
+    public List<Path> library(List<Path> given, List<Path> users) {
+        return !library.isEmpty() && users.stream().distinct().anyMatch(module -> needs(module, given)) ? library(given) : given;
+    }
+
+    private boolean needs(Path module, List<Path> given) {
+        List<Path> own = new ArrayList<>(SharedModules.library(module, given));
+        own.add(module.toAbsolutePath().resolveSibling("."));
+        ModuleScan scan = new ModuleScan(own, given);
+        try {
+            scan.scan(String.valueOf(module.getFileName()).replace(SpecFiles.MODULE, ""));
+        } catch (IOException unreadable) {
+            // The tool that reads the module reports this.
+            return true;
+        }
+        return scan.names().stream().map(name -> name + SpecFiles.MODULE).filter(moduleNames::contains)
+                .anyMatch(name -> own.stream().noneMatch(folder -> Files.isRegularFile(folder.resolve(name))));
+    }
+}
