@@ -5,6 +5,7 @@ import dev.synod.junit.threads.Invoker;
 import dev.synod.junit.threads.Scheduler;
 import dev.synod.junit.threads.Schedules;
 import dev.synod.junit.threads.Schedules.Ending;
+import dev.synod.junit.threads.Undecided;
 import dev.synod.replay.history.Timeline;
 import dev.synod.tlc.Words;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class ScheduledTest {
         Scheduler scheduler = Scheduler.load(name, "remove the attribute schedules");
         String failure = scheduler.session(() -> explore(scheduler, name, limit, false));
         if (failure.isEmpty()) {
-            System.out.println(name + ": ok, " + (all ? "all " : "") + Words.of(executions, "schedule") + ", "
+            System.out.println(name + ": ok, " + Words.of(executions, "schedule") + (all ? " (none left), " : ", ")
                     + Words.of(seen.size(), "different trace"));
         }
         return failure.isEmpty() ? null : failure;
@@ -81,7 +82,7 @@ final class ScheduledTest {
                     throw new AssertionFailedError(story, failure);
                 } else if (ending != Ending.COMPLETED) {
                     recorder.discard();
-                    throw new TestAbortedException(name + ": unknown; in schedule " + (executions + 1) + ", a thread loops without end, "
+                    throw Undecided.failure(name + ": unknown; in schedule " + (executions + 1) + ", a thread loops without end, "
                             + "or the test runs for longer than the scheduler follows it");
                 }
                 recorder.close();

@@ -5,6 +5,7 @@ import dev.synod.junit.threads.Program;
 import dev.synod.junit.threads.Run;
 import dev.synod.junit.threads.Scheduler;
 import dev.synod.junit.threads.Schedules;
+import dev.synod.junit.threads.Undecided;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,6 @@ import org.jetbrains.lincheck.jvm.agent.InstrumentationMode;
 import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
 import org.jetbrains.lincheck.trace.TraceContext;
 import org.jspecify.annotations.NullMarked;
-import org.opentest4j.TestAbortedException;
 
 /** Provides Lincheck's model checker as the scheduler. */
 @NullMarked
@@ -56,7 +56,7 @@ public final class LincheckScheduler implements Scheduler {
             return Unit.INSTANCE;
         });
         if (!uninstrumented.isEmpty()) {
-            throw new TestAbortedException("unknown; Lincheck could not instrument " + String.join(", ", uninstrumented)
+            throw Undecided.failure("unknown; Lincheck could not instrument " + String.join(", ", uninstrumented)
                     + ", and would miss a race there. Use the stress mode");
         }
         return result.get(0);

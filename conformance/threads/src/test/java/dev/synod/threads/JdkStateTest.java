@@ -1,7 +1,6 @@
 package dev.synod.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.junit.model.ThreadTest;
@@ -86,7 +85,6 @@ class JdkStateTest {
     void theRaceIsFoundAndALockRemovesIt(Kind kind) {
         assertThatThrownBy(() -> incrementTwice(kind, false)).isInstanceOf(AssertionFailedError.class)
                 .hasMessageContainingAll("not linearizable", "JdkStateTest.java:");
-        // An unknown would only abort this test.
-        assertThatCode(() -> assertThat(incrementTwice(kind, true).executions()).isGreaterThan(1)).doesNotThrowAnyException();
+        assertThat(incrementTwice(kind, true).executions()).isGreaterThan(1);
     }
 }

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.opentest4j.AssertionFailedError;
-import org.opentest4j.TestAbortedException;
 
 /** Faults that the scheduler or the judge could overlook, and the limits. */
 class VerdictsTest {
@@ -150,7 +149,7 @@ class VerdictsTest {
 
     @Test
     void aLoopWithoutEndIsUnknown() {
-        assertThatThrownBy(() -> incrementTwice(Endless.class)).isInstanceOf(TestAbortedException.class).hasMessageContaining("unknown");
+        assertThatThrownBy(() -> incrementTwice(Endless.class)).isInstanceOf(AssertionFailedError.class).hasMessageContaining("unknown");
     }
 
     /** It never releases its lock, so {@code state()} waits for good. */
@@ -180,7 +179,7 @@ class VerdictsTest {
     void anExecutionThatStopsEarlyIsUnknown() {
         assertThatThrownBy(() -> Drivers.of("Counter", LeakedLock.class).threads(1).stress().schedules(1)
                 .run(List.of(), List.of(List.of("Increment")), List.of()))
-                .isInstanceOf(TestAbortedException.class).hasMessageContaining("state() does not return");
+                .isInstanceOf(AssertionFailedError.class).hasMessageContaining("state() does not return");
         assertThatThrownBy(() -> Drivers.of("Counter", Interrupting.class).threads(1).stress().schedules(1)
                 .run(List.of(), List.of(List.of("Increment", "Increment")), List.of()))
                 .hasMessageContaining("not linearizable");
@@ -198,7 +197,7 @@ class VerdictsTest {
         Class<?> huge = MethodHandles.lookup().defineClass(Files.readAllBytes(folder.resolve("Huge.class")));
         assertThatThrownBy(() -> Drivers.of("Counter", OfSupplier.class)
                 .factory(() -> new OfSupplier((IntSupplier) ReflectionSupport.newInstance(huge))).threads(2).scenarios(1, 1))
-                .isInstanceOf(TestAbortedException.class).hasMessageContaining("could not instrument dev.synod.threads.Huge");
+                .isInstanceOf(AssertionFailedError.class).hasMessageContaining("could not instrument dev.synod.threads.Huge");
     }
 
     /** Producers and consumers share a condition, and {@code signal} wakes only one of them. */
@@ -264,7 +263,7 @@ class VerdictsTest {
     @Test
     void aCallOutsideItsPreconditionIsNeitherAFailureNorAPass() {
         assertThatThrownBy(() -> Drivers.of("Registry", LockedRegistry.class).threads(2).schedules(10).scenarios(5, 1))
-                .isInstanceOf(TestAbortedException.class).hasMessageContaining("a result from an infinite set");
+                .isInstanceOf(AssertionFailedError.class).hasMessageContaining("a result from an infinite set");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.synod.junit.model;
 
 import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
@@ -42,6 +43,7 @@ final class DrivenModel {
     final JavaValues values;
     final DriverType driver;
     final Transitions transitions;
+    final Guards guards;
     /** The names of the actions that have a method. */
     final Set<String> actions = new LinkedHashSet<>();
 
@@ -65,8 +67,10 @@ final class DrivenModel {
         values = new JavaValues(nullIs.isEmpty() ? null : evaluator.value(function(nullIs, "nullIs"), engine.unknown()),
                 converters, engine.atoms());
         driver = new DriverType(type, source, values);
-        transitions = new Transitions(model, bind(model, skip, hidden),
+        List<Action> bound = bind(model, skip, hidden);
+        transitions = new Transitions(model, bound,
                 source.names().stream().map(name -> function(name, driver.name() + ", @From")).toList());
+        guards = new Guards(new Evaluator(engine), transitions, bound, driver);
         if (transitions.enabled(List.of(), true).isEmpty()) {
             throw new UnusableInputException(name(), "no initial state", "at least one", "correct the initial predicate or the constants");
         }
@@ -166,7 +170,8 @@ final class DrivenModel {
 
     private Action bind(ActionPath action, Method method) {
         String where = driver.name() + "." + method.getName();
-        boolean returns = method.getReturnType() != void.class;
+        Refusal refusal = driver.refusal(action.name());
+        boolean returns = method.getReturnType() != void.class && !refusal.isBoolean();
         List<String> named = Arrays.stream(method.getParameters()).filter(parameter -> parameter.isAnnotationPresent(From.class))
                 .map(parameter -> parameter.getAnnotation(From.class).value()).toList();
         int positional = method.getParameterCount() - named.size() + (returns ? 1 : 0);
@@ -178,7 +183,10 @@ final class DrivenModel {
             }
             path = inner;
         }
-        if (path.parameters().size() < positional) {
+        if (returns && !refusal.results().isEmpty() && path.parameters().size() == positional - 1) {
+            // The action has no result, so the method's result only tells whether the call was refused.
+            returns = false;
+        } else if (path.parameters().size() < positional) {
             throw new UnusableInputException(where, (returns ? "parameters and a result, " : "parameters, ") + positional + " in all",
                     "at most one for each of " + path.parameters() + ", the parameters and inner choices of " + path.name(),
                     returns ? "make the method void, or give the action a parameter for the result" : "remove some, or use @From");

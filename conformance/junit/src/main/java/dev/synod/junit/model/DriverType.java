@@ -28,6 +28,7 @@ final class DriverType {
     private final DriverSource source;
     private final Map<String, Optional<Method>> methods = new HashMap<>();
     private final Map<String, Boolean> blocking = new HashMap<>();
+    private final Map<String, Refusal> refusals = new HashMap<>();
     private final Map<String, Integer> callers = new HashMap<>();
 
     DriverType(Class<? extends ModelDriver> type, DriverSource source, JavaValues values) {
@@ -49,7 +50,13 @@ final class DriverType {
     boolean blocks(String action) {
         return blocking.computeIfAbsent(action, key -> method(key).map(method -> method.isAnnotationPresent(Blocking.class)
                 ? method.getAnnotation(Blocking.class).value()
-                : List.of(method.getExceptionTypes()).contains(InterruptedException.class)).orElse(false));
+                : List.of(method.getExceptionTypes()).contains(InterruptedException.class) && !method.isAnnotationPresent(Refuses.class))
+                .orElse(false));
+    }
+
+    /** Returns how the method of an action refuses a call. */
+    Refusal refusal(String action) {
+        return refusals.computeIfAbsent(action, key -> Refusal.of(type, method(key).orElseThrow(), blocks(key)));
     }
 
     /** Returns whether the method of an action has a result. */

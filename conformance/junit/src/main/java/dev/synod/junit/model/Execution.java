@@ -4,6 +4,7 @@ import dev.synod.engine.State;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.junit.model.Transitions.Outcome;
+import dev.synod.replay.linearize.Obstructions;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,16 +30,20 @@ final class Execution implements AutoCloseable {
     private @Nullable ModelDriver driver;
     private @Nullable Failure failure;
     private boolean compared;
+    private final Set<Guards.Element> met = new LinkedHashSet<>();
+    private List<Call> refusable = List.of();
+    private boolean refused;
 
     Execution(DrivenModel model) {
         this.model = model;
     }
 
-    /** Makes some calls. One that is not enabled gets other arguments, or is left out. Returns the failure, or null. */
+    /** Makes some calls. One that cannot be made gets other arguments, or is left out. Returns the failure, or null. */
     static @Nullable Failure attempt(DrivenModel model, List<Call> calls) {
         try (Execution run = new Execution(model)) {
             for (Call call : calls) {
-                List<Call> enabled = run.enabled(false).stream().filter(other -> other.action().equals(call.action())).toList();
+                List<Call> enabled = run.refusable.contains(call) ? List.of(call)
+                        : run.enabled(false).stream().filter(other -> other.action().equals(call.action())).toList();
                 if (!enabled.isEmpty() && !run.make(enabled.contains(call) ? call : enabled.get(0))) {
                     break;
                 }
@@ -68,28 +73,74 @@ final class Execution implements AutoCloseable {
         return model.transitions.enabled(states, inModel);
     }
 
-    /** Makes an enabled call, and returns whether the specification allows what happened. */
+    /** Returns the disabled calls that the driver must refuse now. */
+    List<Call> refusable() {
+        return refusable;
+    }
+
+    /** Returns whether the last call was one to refuse. */
+    boolean wasRefused() {
+        return refused;
+    }
+
+    /** Makes a call that is enabled or must be refused, and returns whether the specification allows what happened. */
     boolean make(Call call) {
         calls.add(call);
-        Object result = null;
-        Map<String, ?> observed;
+        refused = refusable.contains(call);
         try {
             if (driver == null) {
                 driver = model.driver.create(call);
-            } else {
-                result = model.driver.invoke(driver, call);
+                return judge(call, null, null, observe(driver));
             }
-            observed = observe(driver);
+            Object result = null;
+            Throwable refusal = null;
+            try {
+                result = model.driver.invoke(driver, call);
+            } catch (InvocationTargetException e) {
+                refusal = e.getCause();
+                if (!model.driver.refusal(call.action()).matches(null, refusal)) {
+                    throw e;
+                }
+            }
+            return judge(call, result, refusal, observe(driver));
         } catch (InvocationTargetException e) {
             Throwable thrown = Objects.requireNonNull(e.getCause());
-            return fail(thrown.getClass().getName(), List.of("threw     " + thrown), thrown);
+            return fail(thrown.getClass().getName(), refused ? unrefused("threw     " + thrown, call) : List.of("threw     " + thrown),
+                    thrown);
+        }
+    }
+
+    private boolean judge(Call call, @Nullable Object result, @Nullable Throwable thrown, Map<String, ?> observed) {
+        boolean refusal = !states.isEmpty() && model.driver.refusal(call.action()).matches(result, thrown);
+        if (refused && !refusal) {
+            return fail("accepted", unrefused("accepted  a call that must be refused", call), null);
+        } else if (refusal && !refused) {
+            return fail("refused", List.of("refused   although its action is enabled: it "
+                    + (thrown != null ? "threw " + thrown : "returned " + result), before()), thrown);
         }
         try {
-            Object returned = result;
-            return compare(model.transitions.outcomes(states, call, () -> model.values.value(returned)), result, observed);
+            compared |= refused;
+            List<Outcome> outcomes = refused ? states.stream().map(state -> new Outcome(null, state, true)).toList()
+                    : model.transitions.outcomes(states, call, () -> model.values.value(result));
+            if (!compare(outcomes, result, observed)) {
+                return false;
+            }
         } catch (IllegalArgumentException e) {
             throw model.unconvertible(model.driver.name() + ", after " + call, e);
         }
+        refusable = model.guards.refusable(states, met);
+        return true;
+    }
+
+    private List<String> unrefused(String found, Call call) {
+        List<String> details = new ArrayList<>(List.of(found,
+                "expected  to " + model.driver.refusal(call.action()) + ", because the action is disabled", before()));
+        model.transitions.whyDisabled(states.iterator().next(), call, null).ifPresent(why -> details.addAll(Obstructions.lines(why)));
+        return details;
+    }
+
+    private String before() {
+        return "state     " + model.transitions.shown(states.iterator().next());
     }
 
     private static Map<String, ?> observe(ModelDriver driver) throws InvocationTargetException {
@@ -147,6 +198,9 @@ final class Execution implements AutoCloseable {
         all.stream().limit(SHOWN).forEach(each -> details.add((details.size() == 1 ? "allowed   " : "or        ") + each));
         if (all.size() > SHOWN) {
             details.add("or        " + (all.size() - SHOWN) + " more");
+        }
+        if (refused) {
+            details.add(0, "refused   the call, but changed the state");
         }
         return fail("difference", details, null);
     }

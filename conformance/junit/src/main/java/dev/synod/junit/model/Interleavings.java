@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs all interleavings of a scenario on the specification. A scenario is usable if each call is enabled whenever its thread can make it.
- * A concurrent call that blocks need be enabled in only one interleaving.
+ * A concurrent call that blocks need be enabled in only one interleaving, and one that the driver can refuse in none.
  */
 @NullMarked
 final class Interleavings {
@@ -44,6 +44,11 @@ final class Interleavings {
         return problem;
     }
 
+    /** Returns the states that some interleaving passes. */
+    List<State> states() {
+        return reached.stream().map(Point::state).distinct().toList();
+    }
+
     /** Returns the states in which a further call of a part could be made. */
     List<State> atEndOf(int part) {
         return reached.stream().filter(point -> isDone(point, part) && isActive(point, part)).map(Point::state).distinct().toList();
@@ -67,6 +72,9 @@ final class Interleavings {
                 int index = point.made().get(part);
                 Call call = scenario.parts().get(part).get(index);
                 Set<State> after = model.transitions.after(List.of(point.state()), call);
+                if (after.isEmpty() && model.guards.mustRefuse(point.state(), call)) {
+                    after = Set.of(point.state());
+                }
                 if (strict && after.isEmpty() && (part == Scenario.BEFORE || !model.driver.blocks(call.action()))) {
                     return call + " can be made while its action is disabled";
                 } else if (!after.isEmpty()) {

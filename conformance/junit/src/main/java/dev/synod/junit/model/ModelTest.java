@@ -5,6 +5,7 @@ import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.value.LimitException;
 import dev.synod.junit.support.FailureFrames;
 import dev.synod.junit.support.SpecPaths;
+import dev.synod.junit.threads.Undecided;
 import dev.synod.runtime.system.Chance;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
@@ -13,11 +14,12 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -50,9 +52,19 @@ public final class ModelTest {
      * @param calls the number of calls of each action
      */
     public record Summary(String description, int runs, Map<String, Long> calls) {
+        /** Returns the number of disabled calls of each action that the driver has refused; see {@link Refuses}. */
+        public Map<String, Long> refused() {
+            return CallCounts.of(calls).refused;
+        }
+
+        /** Returns the actions that were disabled in some state, but were never called while they were disabled. */
+        public Set<String> untestedGuards() {
+            return CallCounts.of(calls).untestedGuards;
+        }
+
         @Override
         public String toString() {
-            return description + ": ok, " + Words.of(runs, "run") + ", calls " + calls;
+            return description + ": ok, " + Words.of(runs, "run") + ", calls " + calls + CallCounts.of(calls).guards();
         }
     }
 
@@ -138,7 +150,8 @@ public final class ModelTest {
             Tally tally = new Tally();
             for (int walk = 1; walk <= walks; walk++) {
                 RandomCalls random = new RandomCalls(model(), new Chance(seed).split("walk " + walk));
-                tally.run("walk " + walk + " of seed " + seed, true, run -> run.calls().size() > steps ? null : random.next(run.states()));
+                tally.run("walk " + walk + " of seed " + seed, true,
+                        run -> run.calls().size() > steps ? null : random.next(run.states(), run.refusable()));
             }
             return tally.complete("seed " + seed);
         });
@@ -151,10 +164,10 @@ public final class ModelTest {
             TransitionTour tour = new TransitionTour(model().transitions);
             boolean more = true;
             while (more) {
-                more = !tally.run("the tour of all transitions", true, run -> tour.next(run.states())).isEmpty();
+                more = !tally.run("the tour of all transitions", true, run -> tour.next(run.states(), run.refusable())).isEmpty();
             }
             if (tour.missed() > 0) {
-                throw new TestAbortedException(title() + ": unknown; " + Words.of(tour.missed(), "transition")
+                throw Undecided.failure(title() + ": unknown; " + Words.of(tour.missed(), "transition")
                         + " could not be tested, because the object does not return to their states. Use random walks.");
             }
             return tally.complete("every transition of " + Words.of(tour.states(), "state"));
@@ -187,7 +200,7 @@ public final class ModelTest {
             List<String> left = new ArrayList<>(List.of(calls));
             Tally tally = new Tally();
             tally.run("the given calls", false, run -> {
-                List<Call> enabled = run.enabled(false);
+                List<Call> enabled = Stream.concat(run.enabled(false).stream(), run.refusable().stream()).toList();
                 boolean implied = run.calls().isEmpty() && enabled.size() == 1
                         && (left.isEmpty() || !left.get(0).matches(Call.INIT + "\\b.*"));
                 return implied ? enabled.get(0) : left.isEmpty() ? null : named(left.remove(0), enabled, calls.length - left.size());
@@ -210,11 +223,13 @@ public final class ModelTest {
             Transitions transitions = model().transitions;
             List<Call> calls = new ArrayList<>();
             List<State> state = List.of();
-            for (Call call = random.next(state); call != null && calls.size() <= steps; call = random.next(state)) {
+            Set<Guards.Element> met = new LinkedHashSet<>();
+            for (Call call = random.next(state, List.of()); call != null && calls.size() <= steps;
+                    call = random.next(state, model().guards.refusable(state, met))) {
                 calls.add(call);
                 List<State> outcomes = List.copyOf(transitions.withHiddenSteps(
                         transitions.outcomes(state, call).stream().map(Transitions.Outcome::state).toList()));
-                state = List.of(outcomes.get(chance.below(outcomes.size())));
+                state = outcomes.isEmpty() ? state : List.of(outcomes.get(chance.below(outcomes.size())));
             }
             return new Behaviour(calls);
         });
@@ -254,7 +269,11 @@ public final class ModelTest {
 
     /** Runs drivers and counts their calls. */
     private final class Tally {
+        private static final int MOST_VISITED = 100_000;
+
         private final Map<String, Long> calls = new LinkedHashMap<>();
+        private final Map<String, Long> refused = new TreeMap<>();
+        private final Set<State> visited = new LinkedHashSet<>();
         private int runs;
         private boolean compared;
 
@@ -267,7 +286,14 @@ public final class ModelTest {
             Failure failure;
             try (Execution run = new Execution(model())) {
                 for (Call call = strategy.apply(run); call != null && run.make(call); call = strategy.apply(run)) {
-                    calls.computeIfPresent(call.action(), (action, count) -> count + 1);
+                    if (run.wasRefused()) {
+                        refused.merge(call.action(), 1L, Long::sum);
+                    } else {
+                        calls.computeIfPresent(call.action(), (action, count) -> count + 1);
+                    }
+                    if (visited.size() < MOST_VISITED) {
+                        visited.addAll(run.states());
+                    }
                     LimitException.checkInterrupt();
                 }
                 failure = run.failure();
@@ -299,7 +325,8 @@ public final class ModelTest {
         }
 
         Summary summary(String how) {
-            return new Summary(title() + ", " + how, runs, Collections.unmodifiableMap(calls));
+            return new Summary(title() + ", " + how, runs,
+                    CallCounts.of(calls, refused, action -> model().guards.isGuarded(action, visited)));
         }
     }
 

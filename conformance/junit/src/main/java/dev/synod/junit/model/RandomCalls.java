@@ -29,6 +29,8 @@ final class RandomCalls {
     private static final double DEAD_END = 0.02;
     /** The share of walks that go on in a final state, where the object may have state that the specification lacks, such as a cache. */
     private static final double STAYING = 0.05;
+    /** The share of calls that must be refused, where there are any. */
+    private static final double DISABLED = 0.25;
     /** The most states of a dead end. */
     private static final int FEW = 8;
 
@@ -37,14 +39,29 @@ final class RandomCalls {
     private final Map<String, Double> weights = new HashMap<>();
     private @Nullable Set<State> first;
     private int idle;
+    /** The disabled calls that are left to make at the end of the walk; null before the end. */
+    private @Nullable List<Call> last;
 
     RandomCalls(DrivenModel model, Chance chance) {
         this.model = model;
         this.chance = chance;
     }
 
-    /** Returns the next call, or null if there is none, or if the walk has come to a final state and made some calls there. */
-    @Nullable Call next(Collection<State> states) {
+    /** Returns the next call, which is enabled or one of those that the driver must refuse; null at the end of the walk. */
+    @Nullable Call next(Collection<State> states, List<Call> refusable) {
+        if (last == null) {
+            Call call = !refusable.isEmpty() && chance.happens(DISABLED) ? among(refusable) : enabled(states);
+            if (call != null) {
+                return call;
+            }
+            last = new ArrayList<>(refusable);
+        }
+        last.retainAll(refusable);
+        return last.isEmpty() ? null : last.remove(chance.below(last.size()));
+    }
+
+    /** Returns an enabled call, or null if there is none, or if the walk has come to a final state and made some calls there. */
+    private @Nullable Call enabled(Collection<State> states) {
         List<Call> enabled = model.transitions.enabled(states, true);
         if (enabled.isEmpty()) {
             return null;

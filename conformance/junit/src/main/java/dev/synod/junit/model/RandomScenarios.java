@@ -12,6 +12,8 @@ final class RandomScenarios {
     private static final int MOST_BEFORE = 4;
     private static final int MOST_AFTER = 2;
     private static final int ATTEMPTS = 12;
+    /** How often a call may be one that is refused in every interleaving. */
+    private static final double DISABLED = 0.3;
 
     private final DrivenModel model;
     private final Chance chance;
@@ -52,7 +54,11 @@ final class RandomScenarios {
         List<State> states = interleavings.atEndOf(part);
         List<Call> candidates = new ArrayList<>();
         for (int i = 0; i < ATTEMPTS && !states.isEmpty(); i++) {
-            model.transitions.enabled(List.of(states.get(chance.below(states.size()))), true).stream()
+            State state = states.get(chance.below(states.size()));
+            List<Call> enabled = model.transitions.enabled(List.of(state), true);
+            List<Call> callable = model.guards.callable(state, true);
+            boolean disabled = i == 0 && callable.size() > enabled.size() && (enabled.isEmpty() || chance.happens(DISABLED));
+            (disabled ? callable : enabled).stream()
                     .filter(call -> !candidates.contains(call)).forEach(candidates::add);
         }
         candidates.removeIf(call -> !scenario.plus(part, call).hasOwnCallers(model.driver));

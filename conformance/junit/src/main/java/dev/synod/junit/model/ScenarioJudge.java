@@ -78,7 +78,7 @@ final class ScenarioJudge {
 
     private @Nullable Finding decide(Run run, boolean blocked) {
         Judged judged = new Judged(run, blocked, true);
-        int failed = IntStream.rangeClosed(0, calls.size()).filter(call -> run.thrown(call) != null).boxed()
+        int failed = IntStream.rangeClosed(0, calls.size()).filter(call -> run.thrown(call) != null && !isRefused(run, call)).boxed()
                 .min(Comparator.comparingLong(run::ended)).orElse(-1);
         skipped = false;
         // A call may throw because an unforeseen result has disabled it. If the results fail anyway, they decide.
@@ -115,6 +115,15 @@ final class ScenarioJudge {
         return new Judged(run, false, true).finding(null, why, List.of(), List.of(), null);
     }
 
+    /** Returns whether the driver has refused a call. */
+    boolean isRefused(Run run, int call) {
+        return call < calls.size() && run.ended(call) != History.PENDING && refusal(call).matches(run.result(call), run.thrown(call));
+    }
+
+    private Refusal refusal(int call) {
+        return model.driver.refusal(calls.get(call).action());
+    }
+
     private String by(int call) {
         return calls.get(call) + " of " + Program.threadName(threads[call]);
     }
@@ -144,8 +153,14 @@ final class ScenarioJudge {
         List<Object> key() {
             List<Object> key = new ArrayList<>(List.of(made, blocked, model.values.show(observed)));
             IntStream.range(0, history.events()).forEach(event -> key.add(history.at(event)));
-            made.forEach(call -> key.add(model.values.show(run.result(call))));
+            made.forEach(call -> key.add(isRefused(run, call) ? refusal(call) : result(call)));
             return key;
+        }
+
+        /** A result that only tells whether the call was refused need not stand for a value. */
+        private String result(int call) {
+            boolean compared = refusal(call).results().isEmpty() || model.guards.hasResult(calls.get(call).action());
+            return compared ? model.values.show(run.result(call)) : "accepted";
         }
 
         Linearizability<State> decide() {
@@ -164,8 +179,11 @@ final class ScenarioJudge {
         @Override
         public List<State> after(State state, int number) {
             Call call = calls.get(made.get(number));
-            boolean mustBeEnabled = model.transitions.hasOpenResults() && !model.driver.blocks(call.action());
-            if (history.isPending(number) || run.thrown(made.get(number)) != null) {
+            boolean mustBeEnabled = model.transitions.hasOpenResults() && !model.driver.blocks(call.action())
+                    && !refusal(made.get(number)).isDeclared();
+            if (isRefused(run, made.get(number))) {
+                return model.transitions.outcomes(List.of(state), call).isEmpty() ? List.of(state) : List.of();
+            } else if (history.isPending(number) || run.thrown(made.get(number)) != null) {
                 Set<State> states = model.transitions.after(List.of(state), call);
                 unforeseen |= states.isEmpty() && mustBeEnabled && !history.isPending(number);
                 return allowed(states);
@@ -184,7 +202,8 @@ final class ScenarioJudge {
         }
 
         private List<Integer> enabled(State state) {
-            return blocked.stream().filter(call -> !model.transitions.outcomes(List.of(state), calls.get(call)).isEmpty()).toList();
+            return blocked.stream().filter(call -> refusal(call).isDeclared()
+                    || !model.transitions.outcomes(List.of(state), calls.get(call)).isEmpty()).toList();
         }
 
         private boolean agrees(String name, State state) {
@@ -211,8 +230,9 @@ final class ScenarioJudge {
             List<Integer> enabled = enabled(attempt.state());
             if (!enabled.isEmpty()) {
                 model.position(calls.get(enabled.get(0))).ifPresent(position -> details.add("at        " + position));
-                return finding("blocked", "deadlock; " + by(enabled.get(0)) + " stays blocked although its action is enabled", enabled,
-                        details, null);
+                boolean disabled = model.transitions.outcomes(List.of(attempt.state()), calls.get(enabled.get(0))).isEmpty();
+                return finding("blocked", "deadlock; " + by(enabled.get(0)) + " stays blocked although "
+                        + (disabled ? "it must be refused" : "its action is enabled"), enabled, details, null);
             }
             Set<String> names = new TreeSet<>(observed.keySet());
             names.removeIf(name -> no.attempts().stream().allMatch(order -> agrees(name, order.state())));
@@ -227,12 +247,19 @@ final class ScenarioJudge {
             Call call = calls.get(failed);
             Object result = run.result(failed);
             List<Outcome> outcomes = model.transitions.outcomes(List.of(state), call);
-            if (!outcomes.isEmpty() && outcomes.get(0).result() != null && model.transitions.isExact(state)) {
+            if (isRefused(run, failed)) {
+                return finding("result", "not linearizable; " + by(failed) + " was refused although its action is enabled",
+                        List.of(failed), details, run.thrown(failed));
+            } else if (!outcomes.isEmpty() && outcomes.get(0).result() != null && model.transitions.isExact(state)) {
                 details.addAll(alternatives(outcomes.stream().map(outcome -> ValueText.brief(Objects.requireNonNull(outcome.result())))
                         .toList()));
             }
             model.transitions.whyDisabled(state, call, outcomes.isEmpty() ? null : model.values.valueLike(result, outcomes.get(0).result()))
                     .ifPresent(obstacle -> details.addAll(Obstructions.lines(obstacle)));
+            if (outcomes.isEmpty() && refusal(failed).isDeclared()) {
+                return finding("result", "not linearizable; " + by(failed) + " was not refused although its action is disabled",
+                        List.of(failed), details, null);
+            }
             return finding("result", "not linearizable; " + by(failed) + (model.driver.returns(call.action())
                     ? " returned " + model.values.show(result) : " returned") + ", which no order of the calls allows", List.of(failed),
                     details, null);
@@ -262,10 +289,12 @@ final class ScenarioJudge {
 
         private String text(int call) {
             Throwable thrown = run.thrown(call);
-            if (run.ended(call) == History.PENDING || thrown != null) {
+            if (isRefused(run, call)) {
+                return calls.get(call) + " is refused";
+            } else if (run.ended(call) == History.PENDING || thrown != null) {
                 return calls.get(call) + (thrown == null ? " does not return" : " throws " + thrown.getClass().getSimpleName());
             }
-            return calls.get(call) + (model.driver.returns(calls.get(call).action()) ? ": " + model.values.show(run.result(call)) : "");
+            return calls.get(call) + (model.driver.returns(calls.get(call).action()) ? ": " + result(call) : "");
         }
     }
 }

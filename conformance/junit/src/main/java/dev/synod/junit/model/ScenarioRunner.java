@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -37,6 +38,8 @@ final class ScenarioRunner {
     final Map<String, Long> calls = new LinkedHashMap<>();
     /** The actions that have been seen to wait for good. */
     final Set<String> blocked = new TreeSet<>();
+    /** The number of calls of each action that were refused. They are not among {@link #calls}. */
+    final Map<String, Long> refused = new TreeMap<>();
     long executions;
     long histories;
     /** The executions that were not judged. Their calls do not count. */
@@ -78,7 +81,7 @@ final class ScenarioRunner {
                 if (judge.skipped()) {
                     skipped++;
                 } else if (ending != Ending.SPINNING || patient == wasPatient) {
-                    count(scenario, run);
+                    count(scenario, judge, run);
                 }
                 if (finding != null && finding.kind() != null) {
                     return new Failed(scenario, finding, explained ? schedules.repeat() : List.of());
@@ -120,11 +123,14 @@ final class ScenarioRunner {
                 && run.ended(call) == History.PENDING);
     }
 
-    private void count(Scenario scenario, Run run) {
+    private void count(Scenario scenario, ScenarioJudge judge, Run run) {
         List<Call> all = scenario.calls();
         for (int call = 0; call < all.size(); call++) {
             String action = all.get(call).action();
-            if (run.ended(call) != History.PENDING) {
+            if (judge.isRefused(run, call)) {
+                refused.merge(action, 1L, Long::sum);
+                compared = true;
+            } else if (run.ended(call) != History.PENDING) {
                 calls.merge(action, 1L, Long::sum);
                 compared |= model.driver.returns(action) || model.driver.blocks(action);
             } else if (run.started(call) != History.PENDING) {

@@ -6,6 +6,7 @@ import dev.synod.junit.model.ScenarioRunner.Failed;
 import dev.synod.junit.support.BuildTool;
 import dev.synod.junit.support.FailureFrames;
 import dev.synod.junit.threads.Scheduler;
+import dev.synod.junit.threads.Undecided;
 import dev.synod.replay.history.Timeline;
 import dev.synod.runtime.system.Chance;
 import dev.synod.tlc.UnusableInputException;
@@ -32,14 +33,16 @@ import org.opentest4j.TestAbortedException;
  *
  * <p>A scenario gives each thread some calls. The scheduler of the artifact {@code synod-threads} executes it with many interleavings,
  * unless the test uses {@link #stress}. A test fails with an {@link AssertionFailedError} if no order explains the results and the final
- * state, if a call throws, or if a call stays blocked although its action is enabled. It ends with a {@link TestAbortedException} if an
- * execution reaches a limit.
+ * state, if a call throws, or if a call stays blocked although its action is enabled. It also fails if the verdict is unknown, as when an
+ * execution reaches a limit; with the system property {@code synod.skipUnknown}, it then ends with a {@link TestAbortedException}.
  */
 @NullMarked
 public final class ThreadTest {
     static final int SCENARIOS = 50;
     static final int CALLS = 3;
     static final int SCHEDULES = 300;
+    /** The most small scenarios for each random one. */
+    private static final int SMALL_PER_RANDOM = 4;
     /** The most smaller scenarios that are run for one failure. */
     private static final int MOST_SHRINKS = 100;
     private static final long SHRINK_SECONDS_UNDER_STRESS = 20;
@@ -53,17 +56,27 @@ public final class ThreadTest {
      * @param executions the number of executions of all scenarios
      * @param histories  how many of them differed in their results or in how their calls overlapped
      * @param skipped    how many were not judged, because a result from an infinite set left a later call without its precondition
-     * @param exhausted  the number of scenarios of which the scheduler tried every interleaving
+     * @param exhausted  the number of scenarios for which the scheduler had no further schedule; it does not switch threads everywhere
      * @param calls      the number of calls of each action that returned
      * @param blocked    the actions of which some call rightly never returned
      */
     public record Summary(String description, int scenarios, long executions, long histories, long skipped, int exhausted,
             Map<String, Long> calls, Set<String> blocked) {
+        /** Returns the number of disabled calls of each action that the driver has refused; see {@link Refuses}. */
+        public Map<String, Long> refused() {
+            return CallCounts.of(calls).refused;
+        }
+
+        /** Returns the actions that were disabled in some state, but were never called while they were disabled. */
+        public Set<String> untestedGuards() {
+            return CallCounts.of(calls).untestedGuards;
+        }
+
         @Override
         public String toString() {
-            return description + ": ok, " + Words.of(scenarios, "scenario") + " (" + exhausted + " with all interleavings), "
+            return description + ": ok, " + Words.of(scenarios, "scenario") + " (" + exhausted + " with no schedule left), "
                     + Words.of(executions, "execution") + ", " + histories + " different histories, calls " + calls
-                    + (blocked.isEmpty() ? "" : ", blocked " + blocked)
+                    + (blocked.isEmpty() ? "" : ", blocked " + blocked) + CallCounts.of(calls).guards()
                     + (skipped == 0 ? "" : "; warning: " + Words.of(skipped, "execution") + " with a disabled call not judged");
         }
     }
@@ -107,33 +120,45 @@ public final class ThreadTest {
         return new ThreadTest(subject, threads, calls, schedules, true);
     }
 
-    /** Runs random scenarios. It also fails if some action is never called, or if no calls can be made at once. */
+    /**
+     * Runs the smallest scenarios, and then so many random ones. The smallest get at most as many executions as the random ones may take.
+     * It also fails if some action is never called, or if no calls can be made at once.
+     */
     public Summary scenarios(int scenarios, long seed) {
         if (scenarios < 1) {
             throw new IllegalArgumentException("scenarios must be positive; found " + scenarios);
         }
         return running(runner -> {
             Set<Scenario> tried = new HashSet<>();
-            for (int number = 1; number <= scenarios; number++) {
-                LimitException.checkInterrupt();
-                Scenario scenario = RandomScenarios.next(model, new Chance(seed).split("scenario " + number), threads, calls);
-                Failed failed = tried.add(scenario) ? runner.run(scenario, schedules, false) : null;
-                if (failed != null) {
-                    throw report(shrunk(runner, failed), "scenario " + number + " of seed " + seed + ", with "
-                            + Words.of(scenario.calls().size(), "call"));
-                } else if (runner.undecided != null) {
-                    break;
+            int small = (int) Math.min(Integer.MAX_VALUE, (long) SMALL_PER_RANDOM * scenarios);
+            for (Scenario scenario : threads == 1 ? List.<Scenario>of() : SmallScenarios.of(model, calls, small)) {
+                if (runner.undecided == null && runner.executions < (long) scenarios * schedules && tried.add(scenario)) {
+                    check(runner, scenario, "small scenario " + tried.size());
                 }
             }
-            Summary summary = summary(runner, "seed " + seed, tried.size());
+            for (int number = 1; number <= scenarios && runner.undecided == null; number++) {
+                Scenario scenario = RandomScenarios.next(model, new Chance(seed).split("scenario " + number), threads, calls);
+                if (tried.add(scenario)) {
+                    check(runner, scenario, "scenario " + number + " of seed " + seed);
+                }
+            }
+            Summary summary = summary(runner, "seed " + seed, tried);
             requireCoverage(runner, tried, summary.description());
             return summary;
         });
     }
 
+    private void check(ScenarioRunner runner, Scenario scenario, String origin) {
+        LimitException.checkInterrupt();
+        Failed failed = runner.run(scenario, schedules, false);
+        if (failed != null) {
+            throw report(shrunk(runner, failed), origin + ", with " + Words.of(scenario.calls().size(), "call"));
+        }
+    }
+
     private void requireCoverage(ScenarioRunner runner, Set<Scenario> tried, String title) {
         List<String> never = runner.calls.entrySet().stream().filter(action -> action.getValue() == 0).map(Map.Entry::getKey).toList();
-        String rule = " A call is made only if its action is enabled in every interleaving, or if its method is @Blocking.";
+        String rule = " A call is made only if its action is enabled in every interleaving, or if its method has @Blocking or @Refuses.";
         if (!never.isEmpty()) {
             throw new AssertionFailedError(title + ": never called " + String.join(", ", never) + "." + rule
                     + " Run more scenarios, or skip it.");
@@ -157,11 +182,12 @@ public final class ThreadTest {
             throw new IllegalArgumentException("the test has " + Words.of(threads, "thread") + "; found calls for " + concurrent.size());
         }
         return running(runner -> {
-            Failed failed = runner.run(written(before, concurrent, after), schedules, true);
+            Scenario scenario = written(before, concurrent, after);
+            Failed failed = runner.run(scenario, schedules, true);
             if (failed != null) {
                 throw report(failed, "the given calls");
             }
-            return summary(runner, "the given calls", 1);
+            return summary(runner, "the given calls", Set.of(scenario));
         });
     }
 
@@ -201,7 +227,7 @@ public final class ThreadTest {
 
     private @Nullable Call find(Scenario scenario, int part, String text) {
         for (State state : new Interleavings(model, scenario, false).atEndOf(part)) {
-            for (Call call : model.transitions.enabled(List.of(state), false)) {
+            for (Call call : model.guards.callable(state, false)) {
                 if (call.isWritten(text)) {
                     return call;
                 }
@@ -226,20 +252,23 @@ public final class ThreadTest {
                 () -> scheduler == null ? work.apply(runner) : scheduler.session(() -> work.apply(runner)));
     }
 
-    private Summary summary(ScenarioRunner runner, String how, int scenarios) {
+    private Summary summary(ScenarioRunner runner, String how, Set<Scenario> tried) {
+        int scenarios = tried.size();
         if (runner.undecided != null) {
             throw unknown(runner.undecided, runner.undecided.finding().headline());
         } else if (runner.skipped > 0 && (runner.skipped == runner.executions || scenarios > 1 && runner.calls.containsValue(0L))) {
-            throw new TestAbortedException(title() + ": unknown; the calls are chosen before the threads start, and those that depend on "
+            throw Undecided.failure(title() + ": unknown; the calls are chosen before the threads start, and those that depend on "
                     + "a result from an infinite set were disabled. Take the results from a finite set, or skip those actions");
         }
+        List<State> states = tried.stream().flatMap(scenario -> new Interleavings(model, scenario).states().stream()).distinct().toList();
+        CallCounts counts = CallCounts.of(runner.calls, runner.refused,
+                action -> !model.driver.blocks(action) && model.guards.isGuarded(action, states));
         return new Summary(title() + ", " + Words.of(threads, stress ? "free thread" : "thread") + ", " + how, scenarios, runner.executions,
-                runner.histories, runner.skipped, runner.exhausted, Collections.unmodifiableMap(runner.calls),
-                Collections.unmodifiableSet(runner.blocked));
+                runner.histories, runner.skipped, runner.exhausted, counts, Collections.unmodifiableSet(runner.blocked));
     }
 
-    private TestAbortedException unknown(Failed failed, String why) {
-        return new TestAbortedException(title() + ": unknown; " + why + "\n" + Timeline.labelled("calls",
+    private AssertionFailedError unknown(Failed failed, String why) {
+        return Undecided.failure(title() + ": unknown; " + why + "\n" + Timeline.labelled("calls",
                 new Timeline("", failed.finding().calls(), List.of(), List.of()).bars()).stream().map(line -> "  " + line)
                 .collect(Collectors.joining("\n")));
     }

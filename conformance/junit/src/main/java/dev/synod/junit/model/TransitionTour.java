@@ -5,6 +5,7 @@ import dev.synod.engine.value.LimitException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class TransitionTour {
         final Map<Node, Call> edges = new LinkedHashMap<>();
         /** The run that first reached it, which a deterministic object repeats even if it has state that is not observed. */
         @Nullable Path discovery;
+        final Set<Call> refused = new HashSet<>();
         int detours;
 
         Node(List<Call> enabled) {
@@ -65,10 +67,16 @@ final class TransitionTour {
     }
 
     /** Returns the next call of a run, or null to end it. The tour is over when a run ends before its first call. */
-    @Nullable Call next(Set<State> states) {
+    @Nullable Call next(Set<State> states, List<Call> refusable) {
         Node here = nodes.computeIfAbsent(states, key -> new Node(transitions.enabled(key, true)));
         if (nodes.size() > MAX_STATES) {
             throw new LimitException("the model has more than " + MAX_STATES + " states, too many to cover every transition");
+        }
+        // A refused call stays in its state, so it is no part of a route.
+        for (Call call : refusable) {
+            if (here.refused.add(call)) {
+                return call;
+            }
         }
         if (run != null && last != null) {
             run.end.edges.putIfAbsent(here, last);

@@ -16,7 +16,7 @@ public interface Scheduler {
 
     /**
      * Does some work with instrumented classes. The other methods can be called only from it. One session runs at a time. If the work
-     * returns although a class could not be instrumented, it aborts the test.
+     * returns although a class could not be instrumented, the test is {@link Undecided}.
      */
     <T> T session(Supplier<T> work);
 
