@@ -39,7 +39,7 @@ abstract class AbstractAlgorithmMojo extends AbstractWorkMojo {
         }
         ProjectClasses classes = new ProjectClasses(project());
         try (classes) {
-            String name = algorithm != null ? algorithm : onlyAlgorithm("synod.algorithm");
+            String name = name();
             run(mutant == null ? Algorithms.named(name) : Mutants.named(name, mutant).algorithm());
         } catch (IllegalArgumentException e) {
             throw new UnusableInputException(goal(), String.valueOf(e.getMessage()), "an algorithm and settings that it can run with",
@@ -47,6 +47,23 @@ abstract class AbstractAlgorithmMojo extends AbstractWorkMojo {
         } catch (FailedMachineException | InvalidMachineException e) {
             throw new MojoFailureException(e.getMessage());
         }
+    }
+
+    private String name() {
+        List<String> known = Algorithms.all().stream().map(AlgorithmProvider::name).toList();
+        if (known.isEmpty()) {
+            throw inputs().none("algorithm", new UnusableInputException("synod.algorithm", algorithm == null ? "no name" : algorithm,
+                    "an algorithm among the project's classes", "run mvn test-compile first"), "algorithm");
+        }
+        List<String> named = inputs().select("algorithm", List.of(algorithm != null ? algorithm : onlyAlgorithm("synod.algorithm")), known,
+                name -> {
+                    if (!known.contains(name)) {
+                        throw new UnusableInputException("synod.algorithm", name, "one of " + String.join(", ", known), "correct the name");
+                    }
+                    return List.of(name);
+                });
+        // A module also sees the algorithms of the modules that it depends on.
+        return inputs().claim("algorithm", named, name -> reactor().home(), name -> Algorithms.named(name).getClass().getName()).get(0);
     }
 
     abstract void run(AlgorithmProvider<?, ?> provider) throws IOException, InterruptedException, MojoFailureException;

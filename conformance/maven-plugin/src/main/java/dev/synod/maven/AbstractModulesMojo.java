@@ -5,6 +5,7 @@ import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.process.ModuleTools;
 import dev.synod.tlc.report.ModuleStory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +21,10 @@ abstract class AbstractModulesMojo extends AbstractToolMojo {
 
     @Override
     final void run() throws IOException, InterruptedException, MojoFailureException {
-        ModuleTools tools = new ModuleTools(tools(), library(), work().resolve("logs"), timeLimit());
+        List<Path> modules = modules();
+        ModuleTools tools = new ModuleTools(tools(), library(modules), work().resolve("logs"), timeLimit());
         List<ModuleReport> reports = new ArrayList<>();
-        for (Path file : ModelFinder.modules(List.of(specs()), names(module), "synod.module")) {
+        for (Path file : modules) {
             ModuleReport report = apply(tools, file);
             reports.add(report);
             StringBuilder command = again("verify");
@@ -35,6 +37,18 @@ abstract class AbstractModulesMojo extends AbstractToolMojo {
         if (!bad.isEmpty()) {
             throw new MojoFailureException(goal() + ": " + String.join(", ", bad) + "; see the diagnostics above.");
         }
+    }
+
+    private List<Path> modules() {
+        Exclusions exclusions = exclusions();
+        List<Path> found = (Files.isDirectory(sources()) ? ModelFinder.modulesBelow(sources(), notSources()::contains)
+                : ModelFinder.modules(sources())).stream().filter(file -> !exclusions.excludes(file)).toList();
+        exclusions.report(getLog(), false);
+        if (found.isEmpty()) {
+            throw none("module", "no module (.tla)");
+        }
+        List<Path> named = inputs().select("module", names(module), found, name -> ModelFinder.modules(found, List.of(name), "synod.module"));
+        return inputs().claim(SPECS, named, file -> file, file -> file + " " + library(List.of(file)));
     }
 
     /** Runs the goal's tool on a module. */

@@ -1,8 +1,11 @@
 package dev.synod.maven;
 
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.classpath.ClassPathSpecs;
+import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.trace.TraceFormatException;
 import java.io.File;
 import java.io.IOException;
@@ -10,8 +13,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecution;
@@ -19,16 +27,16 @@ import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectDependenciesResolver;
 
 /** Base class of all goals on specifications: where these are, which tools check them, and how a failure is reported. */
 abstract class AbstractSpecMojo extends AbstractMojo {
 
-    private static final String SPECS = "specs";
+    static final String SPECS = "specs";
 
     /**
-     * A manifest, a module, or the folder below which both are found. If not set: the project's folder, where the goal
-     * is bound to a phase; where it is called by hand, the folder in which Maven was started, or the nearest folder
-     * above it that holds specifications.
+     * A manifest, a module, or the directory below which both are found, in the project or on its test class path. If not set: the
+     * directory of the Maven module, without the submodules that run the goal themselves.
      */
     @Parameter(property = "synod.specs")
     private File specs;
@@ -39,7 +47,7 @@ abstract class AbstractSpecMojo extends AbstractMojo {
 
     /**
      * Folders and jars with more modules, such as the CommunityModules, searched in order; separated as in the
-     * platform's class paths. None, if not set, besides {@code lib} beside a specification's own folder.
+     * platform's class paths. If not set: only {@code lib} beside a specification's directory, and the test class path.
      */
     @Parameter(property = "synod.libraryPath")
     private String libraryPath;
@@ -53,18 +61,23 @@ abstract class AbstractSpecMojo extends AbstractMojo {
     @Parameter(defaultValue = "${mojoExecution}", readonly = true, required = true)
     private MojoExecution execution;
 
+    @Inject
+    private ProjectDependenciesResolver dependencies;
+
+    private ClassPathSpecs classPath;
+
     @Override
     public final void execute() throws MojoExecutionException, MojoFailureException {
-        if (isSkipped()) {
-            getLog().info(goal() + " is skipped: a skip property is set.");
-            return;
-        }
-        if (isByHand() && !isTheOneToDoIt()) {
-            getLog().debug("The specifications are checked once, from the folder in which Maven was started.");
-            return;
-        }
+        GoalProgress progress = new GoalProgress(reactor());
         try {
-            run();
+            if (isSkipped()) {
+                getLog().info(goal() + " is skipped: a skip property is set.");
+            } else {
+                run();
+            }
+            progress.found(GoalProgress.ANYTHING);
+        } catch (NothingToDo e) {
+            getLog().info(goal() + " has nothing to do in this module: " + e.getMessage() + ".");
         } catch (UnusableInputException | SpecException | TraceFormatException e) {
             throw new MojoExecutionException(e.getMessage());
         } catch (UncheckedIOException e) {
@@ -75,20 +88,26 @@ abstract class AbstractSpecMojo extends AbstractMojo {
             Thread.currentThread().interrupt();
             throw new MojoExecutionException("interrupted");
         }
+        progress.finish();
     }
 
     private MojoExecutionException failed(IOException e) {
         return new MojoExecutionException(goal() + " failed: " + e.getMessage() + " (" + Words.why(e) + ")", e);
     }
 
-    /**
-     * Returns whether the goal does its work in this project. Called by hand, it does so once: at the root, or, where {@code -pl}
-     * leaves that out, at the first project.
-     */
-    private boolean isTheOneToDoIt() {
-        List<MavenProject> projects = session.getProjects();
-        return project.isExecutionRoot()
-                || projects.stream().noneMatch(MavenProject::isExecutionRoot) && projects.get(0).equals(project);
+    final Reactor reactor() {
+        return new Reactor(session, project, execution);
+    }
+
+    final GoalInputs inputs() {
+        return new GoalInputs(reactor(), this::classPath, getLog());
+    }
+
+    final ClassPathSpecs classPath() {
+        if (classPath == null) {
+            classPath = ProjectClassPath.of(reactor(), dependencies, getLog());
+        }
+        return classPath;
     }
 
     /** Does the goal's work. */
@@ -104,27 +123,47 @@ abstract class AbstractSpecMojo extends AbstractMojo {
 
     /** Returns whether the goal was called on the command line, and not by a phase. */
     final boolean isByHand() {
-        return execution.getSource() == MojoExecution.Source.CLI;
+        return reactor().isByHand();
     }
 
-    /** Returns where the specifications are. */
+    /** Returns where to look up a specification by name. */
     final Path specs() {
         if (specs != null) {
-            return specs.toPath();
+            return inputs().locate(SPECS, specs.toPath());
         }
-        if (!isByHand()) {
-            return project.getBasedir().toPath();
+        return isByHand() ? nearSpecs().findFirst().orElse(reactor().home()) : reactor().home();
+    }
+
+    private Stream<Path> nearSpecs() {
+        return Stream.iterate(reactor().home(), Objects::nonNull, Path::getParent).map(at -> at.endsWith(SPECS) ? at : at.resolve(SPECS))
+                .filter(Files::isDirectory);
+    }
+
+    /** Returns all the directories in which to look up a specification by name. */
+    final SpecFolders specFolders() {
+        return new SpecFolders(specs != null ? List.of(specs()) : Stream.of(List.of(specs(), reactor().home()), classPath().folders(),
+                SpecFolders.near(reactor().home()).folders()).flatMap(List::stream).distinct().toList());
+    }
+
+    /**
+     * Returns the path whose models or modules the goal processes. A goal that is called in a single directory without any takes the
+     * nearest directory named specs.
+     */
+    final Path sources() {
+        if (specs != null) {
+            return inputs().subject(SPECS, specs.toPath());
         }
-        Path start = Path.of(session.getExecutionRootDirectory()).toAbsolutePath().normalize();
-        for (Path at = start; at != null; at = at.getParent()) {
-            if (at.endsWith(SPECS)) {
-                return at;
-            }
-            if (Files.isDirectory(at.resolve(SPECS))) {
-                return at.resolve(SPECS);
-            }
-        }
-        return start;
+        boolean alone = isByHand() && reactor().all().size() == 1 && project.getModules().isEmpty();
+        return project.getBasedir() == null || alone && ModelFinder.modulesBelow(reactor().home(), path -> false).isEmpty() ? specs()
+                : reactor().home();
+    }
+
+    /** Returns the directories that a search of {@link #sources} leaves out. */
+    final Set<Path> notSources() {
+        Set<Path> directories = new HashSet<>(sources().equals(reactor().home()) && specs == null ? reactor().nested() : Set.of());
+        reactor().all().stream().filter(module -> module.getBasedir() != null && module.getBuild().getDirectory() != null)
+                .forEach(module -> directories.add(Path.of(module.getBuild().getDirectory()).normalize()));
+        return directories;
     }
 
     final boolean specsAreSet() {
@@ -133,11 +172,13 @@ abstract class AbstractSpecMojo extends AbstractMojo {
 
     final List<Path> library() {
         return libraryPath == null || libraryPath.isBlank() ? List.of()
-                : Arrays.stream(libraryPath.split(Pattern.quote(File.pathSeparator))).map(this::fromProject).toList();
+                : Arrays.stream(libraryPath.split(Pattern.quote(File.pathSeparator)))
+                        .map(entry -> inputs().locate("libraryPath", Path.of(entry))).toList();
     }
 
-    final Path fromProject(String path) {
-        return project.getBasedir() == null ? Path.of(path) : project.getBasedir().toPath().resolve(path);
+    /** Returns the named library, and the modules of the class path if one of these modules needs them. */
+    final List<Path> library(List<Path> modules) {
+        return classPath().library(library(), modules);
     }
 
     /**
@@ -146,11 +187,12 @@ abstract class AbstractSpecMojo extends AbstractMojo {
      * @param what what the file should be
      * @throws UnusableInputException if there is no such file
      */
-    static Path existing(File file, String property, String what) {
-        if (file != null && !file.isFile()) {
+    final Path existing(File file, String property, String what) {
+        Path found = file == null ? null : inputs().locate(property.substring("synod.".length()), file.toPath());
+        if (found != null && !Files.isRegularFile(found)) {
             throw new UnusableInputException(property, file + " (no such file)", what, "name its file");
         }
-        return file == null ? null : file.toPath();
+        return found;
     }
 
     static List<String> names(String list) {
@@ -163,6 +205,8 @@ abstract class AbstractSpecMojo extends AbstractMojo {
         StringBuilder command = new StringBuilder("mvn ").append(isByHand() ? calledByHand() : lifecycle);
         if (!isByHand() && session.getProjects().size() > 1) {
             command.append(" -DskipTests -pl :").append(project.getArtifactId()).append(" -am");
+        } else if (!project.isExecutionRoot() && project.getBasedir() != null) {
+            command.append(" -pl :").append(project.getArtifactId()).append(isByHand() ? "" : " -am");
         }
         // What the pom configures holds again by itself, and would win over a property.
         for (String name : repeated()) {

@@ -42,16 +42,44 @@ abstract class AbstractToolMojo extends AbstractWorkMojo {
     @Parameter(property = ALLOW)
     private List<String> allow;
 
+    /**
+     * Configurations, modules and directories to leave out, relative to the Maven module, with the wildcards {@code *} and {@code **}.
+     * None, if not set.
+     */
+    @Parameter(property = "synod.excludes")
+    private List<String> excludes;
+
+    /**
+     * Whether a Maven module without models or TLA+ modules fails. If not set: only if its own POM binds the goal and it has no
+     * submodules, or if no module of the reactor has any.
+     */
+    @Parameter(property = "synod.failIfEmpty")
+    private Boolean failIfEmpty;
+
     @Inject
     private RepositorySystem resolver;
+
+    final Exclusions exclusions() {
+        return new Exclusions(reactor().home(), excludes);
+    }
+
+    /** Returns the exception that ends the goal where it has found no inputs of a kind. */
+    final RuntimeException none(String kind, String found) {
+        UnusableInputException error = new UnusableInputException(sources().toString(), found, "at least one " + kind,
+                "add one, name another directory in <specs>, or set <failIfEmpty> to false");
+        if (failIfEmpty != null && !reactor().isTyped(kind)) {
+            return failIfEmpty && project().getModules().isEmpty() ? error : new NothingToDo("it has no " + kind);
+        }
+        return specsAreSet() && !reactor().isShared(SPECS) ? error : inputs().none(kind, error, kind, SPECS);
+    }
 
     final TlaTools tools() {
         TlaTools tools;
         if (tla2tools != null) {
-            File base = project() == null ? null : project().getBasedir();
-            tools = new ToolsSetting(WorkFiles.cache(), this::artifact).tools(tla2tools, base == null ? Path.of("") : base.toPath());
+            String jar = tla2tools.contains(":") ? tla2tools : inputs().locate("tla2tools", Path.of(tla2tools)).toString();
+            tools = new ToolsSetting(WorkFiles.cache(), this::artifact).tools(tla2tools.isBlank() ? tla2tools : jar, reactor().home());
         } else {
-            tools = tla2toolsJar == null ? TlaTools.bundled() : TlaTools.of(tla2toolsJar.toPath());
+            tools = tla2toolsJar == null ? TlaTools.bundled() : TlaTools.of(inputs().locate("tla2toolsJar", tla2toolsJar.toPath()));
         }
         return tools.allowing(allow == null ? List.of() : allow);
     }

@@ -22,7 +22,11 @@ abstract class AbstractWorkMojo extends AbstractSpecMojo {
         if (work != null) {
             return work.toPath();
         }
-        return isByHand() ? WorkFiles.defaultFolder(specs()) : target.toPath().resolve("synod");
+        if (!isByHand()) {
+            return target.toPath().resolve("synod");
+        }
+        // Each module of a reactor keeps its own reports.
+        return WorkFiles.defaultFolder(reactor().peers().size() > 1 ? reactor().home() : specsAreSet() ? specs() : sources());
     }
 
     /** Returns a folder for what the build leaves behind, where the user named none. */

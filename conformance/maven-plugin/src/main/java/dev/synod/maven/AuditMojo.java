@@ -16,14 +16,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.MavenProject;
 
 /**
  * Audits every algorithm among the plugin's dependencies and fails the build if a check fails. TLC checks the models, simulated
@@ -93,16 +97,47 @@ public final class AuditMojo extends AbstractMojo {
     @Parameter(property = "synod.brief", defaultValue = "false")
     private boolean brief;
 
+    @Parameter(defaultValue = "${project}", readonly = true, required = true)
+    private MavenProject project;
+
+    @Parameter(defaultValue = "${session}", readonly = true, required = true)
+    private MavenSession session;
+
+    @Parameter(defaultValue = "${mojoExecution}", readonly = true, required = true)
+    private MojoExecution execution;
+
     /** Creates the goal; Maven fills in the parameters. */
     public AuditMojo() {
     }
 
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
+        Reactor reactor = new Reactor(session, project, execution);
+        GoalProgress progress = new GoalProgress(reactor);
+        boolean named = !specs.toPath().normalize().equals(reactor.home().resolve("specs")) || reactor.configures(project, "specs");
         if (skip) {
             getLog().info("Nothing is examined: synod.skip is set.");
-            return;
+            progress.found(GoalProgress.ANYTHING);
+        } else if (named || specs.exists() || reactor.isBoundHereOnly()) {
+            Optional<String> other = progress.claim(specs.toPath().normalize() + " " + traces.toPath().normalize()
+                    + Algorithms.all().stream().map(AlgorithmProvider::name).toList());
+            if (other.isPresent()) {
+                getLog().info("The audit is left to " + other.get() + ".");
+            } else {
+                audit();
+            }
+            progress.found(GoalProgress.ANYTHING);
+        } else {
+            getLog().info("synod:audit has nothing to do in this module: it has no directory specs.");
+            if (reactor.isWhole()) {
+                progress.missing(GoalProgress.ANYTHING, new UnusableInputException(specs.toString(), "no such directory",
+                        "the directory of specifications", "name it in <specs>"));
+            }
         }
+        progress.finish();
+    }
+
+    private void audit() throws MojoExecutionException, MojoFailureException {
         List<AlgorithmProvider<?, ?>> algorithms = Algorithms.all();
         if (algorithms.isEmpty()) {
             throw new MojoExecutionException("There is no algorithm to examine: none of the plugin's dependencies provides "

@@ -5,7 +5,6 @@ import dev.synod.explore.explorer.ExplorationStory;
 import dev.synod.explore.explorer.Explorer;
 import dev.synod.explore.explorer.PinnedCount;
 import dev.synod.files.OutputFile;
-import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.system.SmallModel;
 import java.io.File;
@@ -58,7 +57,7 @@ public final class ExploreMojo extends AbstractAlgorithmMojo {
     @Override
     void run(AlgorithmProvider<?, ?> provider) throws IOException, InterruptedException, MojoFailureException {
         SmallModel model = model(provider.smallModel());
-        Explorer explorer = Explorer.of(provider, new SpecFolders(List.of(specs()))).model(model).workers(workers).states(states)
+        Explorer explorer = Explorer.of(provider, specFolders()).model(model).workers(workers).states(states)
                 .time(Duration.ofSeconds(time))
                 .pinned(model.equals(provider.smallModel()) ? PinnedCount.of(provider, specs()) : OptionalLong.empty());
         if (depth != null) {

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.Function;
 
 /** A model that the pom lists: {@code <model>} with the elements below. */
 public final class ModelConfiguration {
@@ -78,8 +77,8 @@ public final class ModelConfiguration {
         this.totalStates = count;
     }
 
-    /** Returns the model that this describes. */
-    Model model(Function<String, Path> fromProject) {
+    /** Returns the model that this describes, unless it belongs to another Maven module. */
+    Optional<Model> model(GoalInputs inputs) {
         if (module == null) {
             throw new UnusableInputException("<model> in the pom", "no <module>", "the module's file", "add it");
         }
@@ -92,8 +91,10 @@ public final class ModelConfiguration {
                     + expected.label() + '"', "one only where <result> is \"safety failure\" or \"liveness failure\"",
                     "remove it, or correct the result");
         }
-        return Model.of(fromProject.apply(module), fromProject.apply(beside), new Expectation(expected,
-                Optional.ofNullable(violates), optional(distinctStates), optional(totalStates), OptionalInt.empty()));
+        Expectation expectation = new Expectation(expected, Optional.ofNullable(violates), optional(distinctStates), optional(totalStates),
+                OptionalInt.empty());
+        return inputs.locateIfHere("models", Path.of(module))
+                .map(file -> Model.of(file, inputs.locate("models", Path.of(beside)), expectation));
     }
 
     private static OptionalLong optional(Long count) {

@@ -61,7 +61,7 @@ public final class ProveMojo extends AbstractModulesMojo {
 
     @Override
     ModuleReport apply(ModuleTools tools, Path module) throws IOException, InterruptedException {
-        ProofResults.Attempt attempt = new ProofResults(work()).begin(module, library());
+        ProofResults.Attempt attempt = new ProofResults(work()).begin(module, library(List.of(module)));
         ModuleReport report = module.getFileName().toString().endsWith(Prover.PROOF) ? prove(module, attempt) : tools.prove(module, tlapm);
         if (report.status() != Status.SKIPPED && report.status() != Status.NOTHING_TO_DO) {
             attempt.record(report.status() == Status.DONE ? ProofResults.Result.PROVED
@@ -75,10 +75,10 @@ public final class ProveMojo extends AbstractModulesMojo {
             Z3Download.add(plugin, repositories, session().getRepositorySession(), project().getRemotePluginRepositories());
         }
         Path known = work().resolve("proofs");
-        if (ProofChecker.isFor(module, library())) {
+        if (ProofChecker.isFor(module, library(List.of(module)))) {
             ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).remembering(known);
             ProofSession last = new ProofSession();
-            CheckedProof proof = timeLimit().map(checker::within).orElse(checker).check(module, library(), each -> { }, last);
+            CheckedProof proof = timeLimit().map(checker::within).orElse(checker).check(module, library(List.of(module)), each -> { }, last);
             last.warnings().forEach(getLog()::warn);
             attempt.outline(last.outline());
             List<CheckedLeaf> leaves = proof.theorems().stream().flatMap(t -> t.leaves().stream()).toList();
@@ -86,7 +86,7 @@ public final class ProveMojo extends AbstractModulesMojo {
                     Stream.concat(leaves.stream().flatMap(ProveMojo::lines), proof.theorems().stream().flatMap(ProveMojo::lines)));
         }
         Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).remembering(known);
-        ProofResult result = timeLimit().map(prover::within).orElse(prover).prove(module, library(), each -> { });
+        ProofResult result = timeLimit().map(prover::within).orElse(prover).prove(module, library(List.of(module)), each -> { });
         attempt.outline(Outlines.of(result));
         return report(module, result.verdict(), result.proved() + " obligations" + unconfirmed(result.rests()),
                 Stream.concat(result.obligations().stream().flatMap(o -> o.story().stream()), result.notes().stream()));

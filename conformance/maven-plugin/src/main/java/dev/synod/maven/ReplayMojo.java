@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.apache.maven.plugin.MojoFailureException;
@@ -33,8 +34,8 @@ import org.apache.maven.plugins.annotations.Parameter;
 @Mojo(name = "replay", defaultPhase = LifecyclePhase.VERIFY, requiresProject = false, threadSafe = true)
 public final class ReplayMojo extends AbstractWorkMojo {
 
-    /** A trace, or a folder of traces ({@code *.ndjson}). */
-    @Parameter(property = "synod.trace", required = true)
+    /** A trace, or a folder of traces ({@code *.ndjson}). If not set in any module of the build, the goal fails. */
+    @Parameter(property = "synod.trace")
     private File trace;
 
     /** The module to validate against. If not set: the one in the trace header. */
@@ -167,10 +168,11 @@ public final class ReplayMojo extends AbstractWorkMojo {
         if (!minimise) {
             warnIfSet("a replay keeps nothing but the smaller traces of synod.minimise", AbstractWorkMojo.WORK);
         }
+        Path traces = traces();
         SpecConfiguration configuration = configuration();
         Path reading = existing(mapping, "synod.mapping", "a mapping (.json)");
         TraceFormats formats = TraceFormats.of(reading == null ? null : Mapping.of(reading), configuration.constants());
-        List<Path> files = formats.logs(ReplayRunner.traces(List.of(trace.toPath()), formats, getLog()::warn));
+        List<Path> files = formats.logs(ReplayRunner.traces(List.of(traces), formats, getLog()::warn));
         Path minimised = work().resolve("minimised");
         SmallerTraces smaller = new SmallerTraces(SmallerTraces.Wanted.inBuild(minimised), OptionStyle.MAVEN);
         if (minimise) {
@@ -183,7 +185,7 @@ public final class ReplayMojo extends AbstractWorkMojo {
         List<ReplayResult> results;
         try (runner) {
             results = runner.replay(files, (first, result) -> {
-                Path file = merge ? trace.toPath() : first;
+                Path file = merge ? traces : first;
                 boolean good = runner.passes(result);
                 examination.story(result, again(file), formats).forEach(good ? getLog()::info : getLog()::error);
                 if (!good) {
@@ -205,18 +207,31 @@ public final class ReplayMojo extends AbstractWorkMojo {
         }
     }
 
+    private Path traces() {
+        if (trace == null) {
+            throw inputs().none("trace", new UnusableInputException("synod.trace", "no value", "a trace or a directory of traces",
+                    "set <trace> in the POM, or add -Dsynod.trace=FILE"));
+        }
+        return inputs().claim("trace", List.of(inputs().subject("trace", trace.toPath())), file -> file,
+                file -> Arrays.asList(file, located("spec", spec), located("cfg", cfg), located("mapping", mapping)).toString()).get(0);
+    }
+
+    private Path located(String parameter, File file) {
+        return file == null ? null : inputs().locate(parameter, file.toPath());
+    }
+
     private ReplayRequest request(SpecConfiguration configuration, TraceFormats formats) {
         return new ReplayRequest(existing(spec, "synod.spec", "a module (.tla)"),
-                new SpecFolders(spec == null ? List.of(specs().toAbsolutePath()) : List.of()), library(), Set.copyOf(names(allowJava)),
+                spec == null ? specFolders() : new SpecFolders(List.of()), classPath().library(library()), Set.copyOf(names(allowJava)),
                 configuration, formats, limits(), timeLimit == null ? Replayer.TIME_LIMIT_SECONDS : timeLimit, by, merge,
                 new ReplayExamination.Wanted(model, names(invariant), names(property), coverage, coverageThreshold,
-                        allow == null ? null : allow.toPath(), incomplete, secondOpinion), OptionStyle.MAVEN);
+                        located("allow", allow), incomplete, secondOpinion), OptionStyle.MAVEN);
     }
 
     private SpecConfiguration configuration() {
-        existing(cfg, "synod.cfg", "a TLC configuration (.cfg)");
+        Path file = existing(cfg, "synod.cfg", "a TLC configuration (.cfg)");
         try {
-            return (cfg == null ? SpecConfiguration.NONE : SpecConfiguration.read(cfg.toPath())).withInit(init).withNext(next);
+            return (cfg == null ? SpecConfiguration.NONE : SpecConfiguration.read(file)).withInit(init).withNext(next);
         } catch (SpecException e) {
             throw new UnusableInputException("synod.cfg", e.getMessage(), "a configuration that TLC would take",
                     "correct it, or leave one of the options out");
@@ -236,9 +251,9 @@ public final class ReplayMojo extends AbstractWorkMojo {
     private String again(Path file) {
         StringBuilder command = again("verify");
         property(command, "synod.trace", file);
-        property(command, "synod.spec", spec);
-        property(command, "synod.mapping", mapping);
-        property(command, "synod.cfg", cfg);
+        property(command, "synod.spec", located("spec", spec));
+        property(command, "synod.mapping", located("mapping", mapping));
+        property(command, "synod.cfg", located("cfg", cfg));
         property(command, "synod.init", init);
         property(command, "synod.next", next);
         if (merge) {
@@ -248,7 +263,7 @@ public final class ReplayMojo extends AbstractWorkMojo {
         property(command, "synod.model", model);
         property(command, "synod.invariant", invariant);
         property(command, "synod.property", property);
-        property(command, "synod.allow", allow);
+        property(command, "synod.allow", located("allow", allow));
         property(command, "synod.allowJava", allowJava);
         property(command, "synod.candidates", candidates);
         property(command, "synod.choices", choices);

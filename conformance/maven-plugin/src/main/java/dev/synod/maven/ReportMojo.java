@@ -3,8 +3,10 @@ package dev.synod.maven;
 import dev.synod.report.Report;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.manifest.ModelFinder;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -61,9 +63,22 @@ public final class ReportMojo extends AbstractWorkMojo {
             throw new UnusableInputException("synod.report.first and synod.report.events", first + " and " + events,
                     "numbers, 1 or more", "ask for more");
         }
-        List<Path> given = names(trace).stream().map(this::fromProject).toList();
-        Path recorded = traces != null ? traces.toPath() : specs().toAbsolutePath().normalize().resolveSibling("traces");
-        Path page = Report.of(specs()).recorded(recorded).traces(given).library(library())
+        List<Path> given = names(trace).stream().flatMap(name -> inputs().locateIfHere("trace", Path.of(name)).stream()).toList();
+        Path specs = specs();
+        if (reactor().peers().size() > 1 && names(trace).isEmpty()) {
+            boolean recordedHere = traces != null && traces.exists();
+            if (!recordedHere && Files.isDirectory(sources()) && ModelFinder.modulesBelow(sources(), notSources()::contains).isEmpty()) {
+                throw new NothingToDo("it has no specification");
+            }
+            specs = recordedHere || specs.startsWith(reactor().home()) ? specs : sources();
+        } else if (!names(trace).isEmpty()) {
+            if (given.isEmpty()) {
+                throw new NothingToDo("it has none of the traces");
+            }
+            given = inputs().claim("trace", given, file -> file, Path::toString);
+        }
+        Path recorded = traces != null ? inputs().locate("traces", traces.toPath()) : specs.resolveSibling("traces");
+        Path page = Report.of(specs).recorded(recorded).traces(given).library(classPath().library(library()))
                 .java(Set.copyOf(names(allowJava))).algorithms(names(algorithms))
                 .work(work()).events(first, events).gather(getLog()::info).write(output(out, "report"));
         getLog().info("report: " + Words.path(page));

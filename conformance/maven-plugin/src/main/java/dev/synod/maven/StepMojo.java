@@ -1,7 +1,6 @@
 package dev.synod.maven;
 
 import dev.synod.replay.source.SpecException;
-import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.FailedMachineException;
 import dev.synod.runtime.values.InvalidMachineException;
 import dev.synod.step.Session;
@@ -65,8 +64,8 @@ public final class StepMojo extends AbstractSpecMojo {
 
     @Override
     void run() throws IOException, InterruptedException, MojoFailureException {
-        StepTarget.Options given = new StepTarget.Options(file(spec), file(cfg), file(mapping), new SpecFolders(List.of(specs())),
-                List.of(specs().toAbsolutePath().normalize().resolveSibling("traces")), library(), nodes,
+        StepTarget.Options given = new StepTarget.Options(file("spec", spec), file("cfg", cfg), file("mapping", mapping), specFolders(),
+                List.of(specs().toAbsolutePath().normalize().resolveSibling("traces")), classPath().library(library()), nodes,
                 AbstractAlgorithmMojo.options(options), mutant);
         ProjectClasses classes = new ProjectClasses(project());
         try (classes; StepServer server = new StepServer(new Session(StepTarget.of(name(), given)), port)) {
@@ -79,11 +78,14 @@ public final class StepMojo extends AbstractSpecMojo {
     }
 
     private String name() {
-        return target == null ? AbstractAlgorithmMojo.onlyAlgorithm("synod.target")
-                : Files.isRegularFile(fromProject(target)) ? fromProject(target).toString() : target;
+        if (target == null) {
+            return AbstractAlgorithmMojo.onlyAlgorithm("synod.target");
+        }
+        Path file = inputs().locate("target", Path.of(target));
+        return Files.isRegularFile(file) ? file.toString() : target;
     }
 
-    private @Nullable Path file(@Nullable String name) {
-        return name == null ? null : fromProject(name);
+    private @Nullable Path file(String parameter, @Nullable String name) {
+        return name == null ? null : inputs().locate(parameter, Path.of(name));
     }
 }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,6 +58,10 @@ public final class ModelFinder {
     }
 
     private static List<Path> files(Path folder, String ending) {
+        return files(folder, ending, path -> false);
+    }
+
+    private static List<Path> files(Path folder, String ending, Predicate<Path> skipped) {
         List<Path> found = new ArrayList<>();
         try {
             Path real = folder.toRealPath();
@@ -66,7 +71,7 @@ public final class ModelFinder {
                 public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes) throws IOException {
                     String name = visited.getFileName() == null ? "" : visited.getFileName().toString();
                     boolean skip = !visited.equals(folder) && (NOT_SOURCES.contains(name) || isGenerated(visited) || name.startsWith(".")
-                            || Files.isSymbolicLink(visited) && isSeenElsewhere(visited.toRealPath()));
+                            || skipped.test(visited) || Files.isSymbolicLink(visited) && isSeenElsewhere(visited.toRealPath()));
                     return skip ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
                 }
 
@@ -82,7 +87,7 @@ public final class ModelFinder {
 
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    if (file.getFileName().toString().endsWith(ending)) {
+                    if (file.getFileName().toString().endsWith(ending) && !skipped.test(file)) {
                         found.add(file);
                     }
                     return FileVisitResult.CONTINUE;
@@ -124,8 +129,11 @@ public final class ModelFinder {
      * @throws UnusableInputException if the path stands for no model
      */
     public static List<Model> modelsAndStrays(Path path) {
-        return find(path, (config, reason) -> successful(moduleBeside(config).orElse(config.resolveSibling(nameOf(config) + MODULE)),
-                config).refused(reason.getMessage()));
+        return find(path, ModelFinder::refused);
+    }
+
+    private static Model refused(Path config, UnusableInputException reason) {
+        return successful(moduleBeside(config).orElse(config.resolveSibling(nameOf(config) + MODULE)), config).refused(reason.getMessage());
     }
 
     /**
@@ -179,36 +187,66 @@ public final class ModelFinder {
                 .limit(1).map(ManifestReader::read).toList();
     }
 
+    /**
+     * Finds the models below a folder as {@link #modelsAndStrays(Path)} does.
+     *
+     * @param folder  the folder
+     * @param skipped whether to leave out a file or a folder
+     * @return the models; empty if there are none
+     */
+    public static List<Model> modelsBelow(Path folder, Predicate<Path> skipped) {
+        return below(folder, skipped, ModelFinder::refused);
+    }
+
+    /**
+     * Finds the modules below a folder.
+     *
+     * @param folder  the folder
+     * @param skipped whether to leave out a file or a folder
+     * @return the modules in the order of their paths; empty if there are none
+     */
+    public static List<Path> modulesBelow(Path folder, Predicate<Path> skipped) {
+        return files(folder.toAbsolutePath().normalize(), MODULE, skipped);
+    }
+
+    private static List<Model> below(Path path, Predicate<Path> skipped, BiFunction<Path, UnusableInputException, Model> stray) {
+        List<Manifest> read = new ArrayList<>();
+        Map<Path, UnusableInputException> broken = new LinkedHashMap<>();
+        for (Path manifest : files(path, ManifestReader.FILE_NAME, skipped)) {
+            try {
+                read.add(ManifestReader.read(manifest));
+            } catch (UnusableInputException e) {
+                broken.put(manifest.toAbsolutePath().normalize(), e);
+            }
+        }
+        List<Path> configs = files(read.isEmpty() ? path : path.toAbsolutePath().normalize(), CONFIG, skipped);
+        List<Model> models = new ArrayList<>(read.stream().flatMap(manifest -> manifest.models().stream()).toList());
+        models.addAll(unlisted(configs.stream().filter(config -> !broken.containsKey(manifestBeside(config))).toList(), read, stray));
+        for (Map.Entry<Path, UnusableInputException> manifest : broken.entrySet()) {
+            if (models.isEmpty() && !isAnotherPrograms(manifest.getKey())) {
+                throw manifest.getValue();
+            }
+        }
+        broken.forEach((manifest, reason) -> {
+            List<Path> own = configs.stream().filter(config -> manifestBeside(config).equals(manifest) && isModel(config, true)).toList();
+            if (own.isEmpty() && !isAnotherPrograms(manifest)) {
+                models.add(stray.apply(manifest.resolveSibling("manifest" + CONFIG), reason));
+            }
+            own.forEach(config -> models.add(stray.apply(config, reason)));
+        });
+        if (models.isEmpty() && read.isEmpty()) {
+            files(path, ToolboxModel.EXTENSION, skipped).stream().filter(ToolboxModel::isCurrent)
+                    .forEach(launch -> models.add(launched(launch, stray)));
+        }
+        return models;
+    }
+
     private static List<Model> find(Path path, BiFunction<Path, UnusableInputException, Model> stray) {
         String name = path.getFileName() == null ? "" : path.getFileName().toString();
         if (Files.isDirectory(path)) {
-            List<Manifest> read = new ArrayList<>();
-            Map<Path, UnusableInputException> broken = new LinkedHashMap<>();
-            for (Path manifest : manifests(path)) {
-                try {
-                    read.add(ManifestReader.read(manifest));
-                } catch (UnusableInputException e) {
-                    broken.put(manifest.toAbsolutePath().normalize(), e);
-                }
-            }
-            List<Path> configs = files(read.isEmpty() ? path : path.toAbsolutePath().normalize(), CONFIG);
-            List<Model> models = new ArrayList<>(read.stream().flatMap(manifest -> manifest.models().stream()).toList());
-            models.addAll(unlisted(configs.stream().filter(config -> !broken.containsKey(manifestBeside(config))).toList(), read, stray));
-            if (models.isEmpty() && !broken.isEmpty()) {
-                throw broken.values().iterator().next();
-            }
-            broken.forEach((manifest, reason) -> {
-                List<Path> own = configs.stream().filter(config -> manifestBeside(config).equals(manifest) && isModel(config, true)).toList();
-                if (own.isEmpty() && !isAnotherPrograms(manifest)) {
-                    models.add(stray.apply(manifest.resolveSibling("manifest" + CONFIG), reason));
-                }
-                own.forEach(config -> models.add(stray.apply(config, reason)));
-            });
-            if (models.isEmpty() && read.isEmpty()) {
-                files(path, ToolboxModel.EXTENSION).stream().filter(ToolboxModel::isCurrent)
-                        .forEach(launch -> models.add(launched(launch, stray)));
-            }
+            List<Model> models = below(path, skipped -> false, stray);
             if (models.isEmpty()) {
+                List<Manifest> read = manifests(path).stream().map(ManifestReader::read).toList();
                 throw read.isEmpty() ? new UnusableInputException(path.toString(),
                         "no " + ManifestReader.FILE_NAME + " in or below it, and no configuration (.cfg)",
                         "a manifest, or modules with configurations", "name another folder, or name a module")

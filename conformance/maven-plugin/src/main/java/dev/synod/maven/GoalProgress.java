@@ -1,0 +1,80 @@
+package dev.synod.maven;
+
+import dev.synod.tlc.UnusableInputException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.maven.plugin.MojoExecutionException;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the executions of one goal in a build have done so far. Nothing is checked twice, and what no module has found fails the last
+ * of them. The state is kept in JDK types, because modules may load the plugin with different class loaders.
+ */
+@NullMarked
+final class GoalProgress {
+    /** Stands for any input of the goal. */
+    static final String ANYTHING = "anything";
+
+    private final Reactor reactor;
+    private final Map<String, Object> data;
+    private final String prefix;
+
+    GoalProgress(Reactor reactor) {
+        this.reactor = reactor;
+        data = reactor.session().getRequest().getData();
+        prefix = "dev.synod " + reactor.execution().getGoal() + " "
+                + (reactor.isByHand() ? reactor.execution().getExecutionId() : reactor.execution().getLifecyclePhase()) + " ";
+    }
+
+    /** Takes on a piece of work, or returns the other module that has taken it on with the same settings. */
+    Optional<String> claim(String work) {
+        Map<String, String> properties = new TreeMap<>();
+        reactor.project().getProperties().forEach((name, value) -> properties.put(name.toString(), value.toString()));
+        properties.keySet().removeIf(name -> !name.matches("synod\\..*|tla2tools.*|skipTests"));
+        String module = reactor.project().getGroupId() + ":" + reactor.project().getArtifactId();
+        synchronized (data) {
+            Object first = data.putIfAbsent(prefix + "claimed " + work + properties + reactor.execution().getConfiguration(), module);
+            return Optional.ofNullable(first).map(Object::toString).filter(other -> !other.equals(module));
+        }
+    }
+
+    void found(String what) {
+        synchronized (data) {
+            data.put(prefix + "found " + what, true);
+        }
+    }
+
+    /** Records the error with which the build fails unless another module finds the same thing. */
+    void missing(String what, UnusableInputException error) {
+        synchronized (data) {
+            data.merge(prefix + "missing " + what, String.valueOf(error.getMessage()),
+                    (earlier, later) -> what.equals(ANYTHING) || earlier.equals(later) ? earlier : earlier + "\n" + later);
+        }
+    }
+
+    /** Ends this execution. The last one of the build throws the errors of what no module has found. */
+    void finish() throws MojoExecutionException {
+        Map<String, String> errors = new TreeMap<>();
+        Set<String> peers = reactor.peers();
+        synchronized (data) {
+            data.put(prefix + "finished " + reactor.name(), true);
+            if (!peers.stream().allMatch(name -> data.containsKey(prefix + "finished " + name))) {
+                return;
+            }
+            String missing = prefix + "missing ";
+            data.keySet().stream().filter(key -> key.startsWith(missing))
+                    .forEach(key -> errors.put(key.substring(missing.length()), String.valueOf(data.get(key))));
+            errors.keySet().removeIf(what -> data.containsKey(prefix + "found " + what));
+            data.keySet().removeIf(key -> key.startsWith(prefix));
+        }
+        if (errors.size() > 1) {
+            errors.remove(ANYTHING);
+        }
+        if (!errors.isEmpty()) {
+            throw new MojoExecutionException((peers.size() > 1 ? "No module of the build has what synod:" + reactor.execution().getGoal()
+                    + " needs.\n" : "") + String.join("\n", errors.values()));
+        }
+    }
+}
