@@ -1,5 +1,6 @@
 package dev.synod.tlc.result;
 
+import dev.synod.spec.finding.Remarks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +27,7 @@ public record RunDetails(String toolVersion, int exitCode, Statistics statistics
         Objects.requireNonNull(statistics);
         Objects.requireNonNull(log);
         coverage = List.copyOf(coverage);
-        warnings = List.copyOf(warnings);
+        warnings = Remarks.copyOf(warnings);
         modules = Set.copyOf(modules);
     }
 }

@@ -1,0 +1,39 @@
+package dev.synod.spec.finding;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Something that a user should know about a specification, a configuration or a check. Code tests its kind, and never its text.
+ *
+ * @param message what was found, without a full stop
+ * @param remedy  what to do, as a sentence without a full stop; may be empty
+ */
+@NullMarked
+public record Finding(FindingKind kind, Severity severity, Place place, String message, String remedy) {
+    /** Returns a finding with the usual severity of its kind. */
+    public static Finding of(FindingKind kind, Place place, String message, String remedy) {
+        return new Finding(kind, kind.severity(), place, message, remedy);
+    }
+
+    /** Returns a finding without a place or a remedy. */
+    public static Finding of(FindingKind kind, String message) {
+        return of(kind, Place.NONE, message, "");
+    }
+
+    /** Returns this finding with another severity. */
+    public Finding as(Severity other) {
+        return new Finding(kind, other, place, message, remedy);
+    }
+
+    /** Returns whether no result may be given. */
+    public boolean refuses() {
+        return severity == Severity.ERROR;
+    }
+
+    /** Returns the text. That of a finding with a place has the id, as in {@code M.cfg:2:1: the value ... [ignored-value]. Correct it}. */
+    @Override
+    public String toString() {
+        return (place.equals(Place.NONE) ? message : place + ": " + message + " [" + kind.id() + "]")
+                + (remedy.isEmpty() ? "" : ". " + remedy);
+    }
+}

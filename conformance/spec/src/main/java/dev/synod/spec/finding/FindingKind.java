@@ -1,0 +1,64 @@
+package dev.synod.spec.finding;
+
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+
+/** The kinds of findings. Their ids appear in reports and caches, so none may be renamed. Each has a row in {@code findings.md}. */
+@NullMarked
+public enum FindingKind {
+    // Modules
+    STALE_TRANSLATION(Severity.ERROR),
+    WRONG_TRANSLATION(Severity.ERROR),
+    UNTRANSLATED_ALGORITHM(Severity.WARNING),
+    LOST_FAIRNESS(Severity.WARNING),
+    PARSER_WARNING(Severity.WARNING),
+    IGNORED_FILE(Severity.WARNING),
+    IGNORED_CONJUNCT(Severity.ERROR),
+    INCOMPLETE_SUBSCRIPT(Severity.WARNING),
+
+    // Constants and configurations
+    MISSING_CONSTANT(Severity.ERROR),
+    IGNORED_VALUE(Severity.ERROR),
+    UNUSED_VALUE(Severity.WARNING),
+    INVALID_OVERRIDE(Severity.ERROR),
+    LOST_OVERRIDE(Severity.ERROR),
+    UNDEFINED_NAME(Severity.ERROR),
+    FALSE_ASSUMPTION(Severity.ERROR),
+    CONSTANT_PROPERTY(Severity.WARNING),
+    INITIAL_PROPERTY(Severity.WARNING),
+    TAUTOLOGY(Severity.WARNING),
+    NOT_HONOURED(Severity.WARNING),
+
+    // Results
+    NOT_ANALYZED(Severity.WARNING),
+    RANDOM_CONSTANT(Severity.WARNING),
+    INVALID_REDUCTION(Severity.WARNING),
+    UNTESTED_REDUCTION(Severity.WARNING),
+    UNCONFIRMED_RESULT(Severity.WARNING),
+    LIMITED_CHECK(Severity.NOTE),
+    LEFT_OUT(Severity.NOTE),
+    UNCONFIRMED_SAFETY(Severity.NOTE),
+
+    // Model checkers
+    VACUOUS_LIVENESS(Severity.WARNING),
+    PERHAPS_VACUOUS_LIVENESS(Severity.WARNING),
+    LIVENESS_UNDER_SYMMETRY(Severity.WARNING),
+    CHECKER_NOTE(Severity.NOTE),
+    CHECKER_WARNING(Severity.WARNING);
+
+    private final Severity severity;
+
+    FindingKind(Severity severity) {
+        this.severity = severity;
+    }
+
+    /** Returns the stable id, such as {@code stale-translation}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the usual severity. */
+    public Severity severity() {
+        return severity;
+    }
+}
