@@ -34,4 +34,8 @@
     <module>maven-plugin</module>
     <module>cli</module>
   </modules>
+  <properties>
+    <!-- The specifications here are inputs of tests, so a goal that is called from the root leaves them out. -->
+    <synod.excludes>**</synod.excludes>
+  </properties>
 </project>

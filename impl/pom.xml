@@ -22,4 +22,8 @@
     <module>cluster</module>
     <module>kv</module>
   </modules>
+  <properties>
+    <!-- The specifications here are inputs of tests, so a goal that is called from the root leaves them out. -->
+    <synod.excludes>**</synod.excludes>
+  </properties>
 </project>

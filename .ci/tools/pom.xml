@@ -52,6 +52,10 @@
         <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
         <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.55.0.0</version></dependency>
         <dependency><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId><version>4.14.1</version></dependency>
+        <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version></dependency>
+        <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.7-9</version></dependency>
+        <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>3.6</version></dependency>
+        <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck-jvm-agent</artifactId><version>3.6</version></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -14,6 +14,8 @@
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-explorer</artifactId></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-engine</artifactId></dependency>
+    <!-- Not used by the main code. A release brought its classes, and programs rely on that. -->
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-bench</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
     <!-- Whoever tests brings an engine: Jupiter, jqwik, or both. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>

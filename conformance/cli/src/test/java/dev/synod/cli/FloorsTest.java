@@ -91,7 +91,7 @@ class FloorsTest {
             "spec", List.of("tlc", "engine", "evaluate"),
             "engine", List.of("tlc", "evaluate", "replay"),
             "evaluate", List.of("tlc", "engine", "replay"),
-            "prove", List.of("tlc", "replay"),
+            "prove", List.of("tlc", "replay", "trace"),
             "explore", List.of("audit"),
             "junit", List.of("audit"));
 
@@ -103,6 +103,9 @@ class FloorsTest {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 Path from = sources.get(file(type));
                 Path to = sources.get(file(dependency.getTargetClass().getBaseComponentType()));
+                if (from != null && to != null && from.startsWith("impl")) {
+                    assertThat(to.getName(0)).as(dependency.getDescription()).hasToString("impl");
+                }
                 if (from != null && to != null && from.startsWith("conformance") && to.startsWith("conformance")) {
                     used.computeIfAbsent(from.getName(1).toString(), k -> new TreeSet<>()).add(to.getName(1).toString());
                 }

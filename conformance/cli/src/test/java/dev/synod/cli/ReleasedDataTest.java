@@ -40,7 +40,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH"})
     void labsAreRead(Release release) throws Exception {
         List<Path> labs = Release.files(release.extract(folder, "conformance/course/labs"), "lab.json");
 
@@ -48,7 +48,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FIRST", "THIRD"})
+    @EnumSource(names = {"FIRST", "THIRD", "FOURTH"})
     void aMappedLogKeepsItsVerdict(Release release) throws Exception {
         Path mapped = release.extract(folder, "traces/mapped").resolve("traces/mapped");
 
@@ -66,7 +66,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ledger-1", "ledger-2", "ledger-3", "4ea56ef2"})
+    @ValueSource(strings = {"ledger-1", "ledger-2", "ledger-3", "4ea56ef2", "1235888c"})
     @Tag("sweep")
     void aStorePassesItsAuditBeforeAndAfterItRunsAgain(String sample) throws Exception {
         Path store = store(sample);

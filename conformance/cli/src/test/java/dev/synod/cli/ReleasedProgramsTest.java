@@ -54,7 +54,7 @@ class ReleasedProgramsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH"})
     void aLaterStarterCompilesUnchanged(Release release) throws Exception {
         Map<String, String> starter = starter(release);
 

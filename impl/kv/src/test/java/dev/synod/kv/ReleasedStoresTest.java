@@ -92,9 +92,10 @@ class ReleasedStoresTest {
         }
     }
 
-    @Test
-    void aStoreOfTheThirdReleaseKeepsItsKeysAndAcceptsWrites() throws Exception {
-        install("4ea56ef2", "p1", "p2", "p3");
+    @ParameterizedTest
+    @ValueSource(strings = {"4ea56ef2", "1235888c"})
+    void aStoreOfALaterReleaseKeepsItsKeysAndAcceptsWrites(String release) throws Exception {
+        install(release, "p1", "p2", "p3");
         try (KvServer server = start()) {
             assertThat(server.failures()).isEmpty();
             assertKeys(server);
