@@ -87,7 +87,7 @@ class GoalDocumentationTest {
         }
         TreeSet<String> all = new TreeSet<>();
         plugin.getMojos().forEach(goal -> all.addAll(properties(goal)));
-        for (Path page : List.of(ROOT.resolve("README.md"), MANUAL.resolve("model-checking.md"))) {
+        for (Path page : List.of(ROOT.resolve("README.md"), MANUAL.resolve("model-checking.md"), MANUAL.resolve("maven.md"))) {
             assertThat(all).as(page.toString()).containsAll(found(PROPERTY, Files.readString(page)));
         }
     }
