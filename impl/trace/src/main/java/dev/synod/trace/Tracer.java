@@ -1,12 +1,12 @@
 package dev.synod.trace;
 
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodType;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -42,8 +43,9 @@ import java.util.stream.Collectors;
  * where the step takes effect, under the lock that guards what the step changes, if there is one. A thread of the tracer's own
  * writes the events, so that a step costs one to two microseconds and waits for no disk, unless {@link Durability} asks for it.
  *
- * <p>Values may be anything that {@link ObjectValues#of} takes. A program that was killed leaves a trace without a footer, in which
- * what was written can still be replayed ({@code synod replay --incomplete}).
+ * <p>Values may be anything that {@link ObjectValues#of} takes, or that has a {@linkplain Description#converter converter}. A program
+ * that was killed leaves a trace without a footer, in which what was written can still be replayed
+ * ({@code synod replay --incomplete}).
  */
 public final class Tracer implements Closeable {
 
@@ -59,7 +61,6 @@ public final class Tracer implements Closeable {
 
     /** More events than that are not kept in memory: the program waits for the writing then. */
     private static final int MOST_WAITING = 100_000;
-    private static final int BUFFER = 1 << 16;
     private static final long LINGER_NANOS = 5_000_000;
     /** How many milliseconds to wait at the end for steps that other threads have begun. */
     private static final int GRACE = 1_000;
@@ -71,6 +72,10 @@ public final class Tracer implements Closeable {
     }
 
     private final Durability durability;
+    private final Description description;
+    private final LoggedConstant.Ids ids;
+    private final TracerWatch watch;
+    private final TraceOutput output;
     private final TraceWriter writer;
     private final FileOutputStream file;
     /** Held until the file is closed; Java forgets a lock that nobody refers to. */
@@ -87,15 +92,23 @@ public final class Tracer implements Closeable {
     /** Why the first step was refused that the program wanted to log; null if none was. */
     private volatile String refused;
 
-    private Tracer(TraceHeader header, Durability durability, OutputStream out, FileOutputStream file, FileLock lock) {
+    private Tracer(Description description, Path path, OutputStream out, RandomAccessFile regular, FileLock lock) {
         this.lock = lock;
-        this.durability = durability;
-        this.file = file;
-        writer = new TraceWriter(out, header);
+        this.description = description;
+        durability = description.durability;
+        file = path == null ? null : (FileOutputStream) out;
+        ids = new LoggedConstant.Ids(description.logged, description.conversion);
+        if (!description.logged.isEmpty()) {
+            description.initial.values().forEach(ids::convert);
+        }
+        watch = TracerWatch.open(description.header, path);
+        output = new TraceOutput(out, regular, !description.logged.isEmpty(), watch.copy());
+        writer = new TraceWriter(output, description.header);
         writer.flush();
         thread = new Thread(this::write, "synod-tracer");
         thread.setDaemon(true);
         thread.start();
+        watch.closeWith(this::close);
     }
 
     /**
@@ -105,21 +118,51 @@ public final class Tracer implements Closeable {
      *             {@code commit/TwoPhase}
      */
     public static Description of(String spec) {
-        return new Description(TraceHeader.of(spec), Durability.SOON);
+        return new Description(TraceHeader.of(spec), Durability.SOON, ValueConversion.DEFAULT, List.of(), Map.of(), Map.of());
     }
 
     /** What a trace is about, and how it is written; each method returns another description. */
     public static final class Description {
         private final TraceHeader header;
         private final Durability durability;
+        private final ValueConversion conversion;
+        private final List<LoggedConstant> logged;
+        /** The objects behind the header's values, to which a converter or a spelling that is given later applies too. */
+        private final Map<String, Object> constants;
+        private final Map<String, Object> initial;
 
-        private Description(TraceHeader header, Durability durability) {
+        private Description(TraceHeader header, Durability durability, ValueConversion conversion, List<LoggedConstant> logged,
+                Map<String, Object> constants, Map<String, Object> initial) {
+            for (LoggedConstant constant : logged) {
+                if (!(header.constants().getOrDefault(constant.name(), Value.set(List.of())) instanceof Value.SetOf)) {
+                    throw new IllegalArgumentException(constant.name() + " is the set of logged ids, so it can only be given a set.");
+                }
+            }
             this.header = header;
             this.durability = durability;
+            this.conversion = conversion;
+            this.logged = logged;
+            this.constants = constants;
+            this.initial = initial;
         }
 
         private Description with(TraceHeader other) {
-            return new Description(other, durability);
+            return new Description(other, durability, conversion, logged, constants, initial);
+        }
+
+        private Description with(ValueConversion other) {
+            return new Description(header.withConstants(converted(constants, other)).withInitial(converted(initial, other)), durability,
+                    other, logged, constants, initial);
+        }
+
+        private Description with(LoggedConstant constant) {
+            return new Description(header, durability, conversion, joined(logged, List.of(constant)), constants, initial);
+        }
+
+        private static Map<String, Value> converted(Map<String, Object> objects, ValueConversion rules) {
+            Map<String, Value> values = new LinkedHashMap<>();
+            objects.forEach((name, object) -> values.put(name, rules.of(object)));
+            return values;
         }
 
         private static <T> List<T> joined(List<T> some, List<T> more) {
@@ -128,15 +171,51 @@ public final class Tracer implements Closeable {
             return all;
         }
 
-        private static Map<String, Value> plus(Map<String, Value> some, String name, Object value) {
-            Map<String, Value> all = new LinkedHashMap<>(some);
-            all.put(name, ObjectValues.of(value));
+        private static <T> Map<String, T> plus(Map<String, T> some, String name, T value) {
+            Map<String, T> all = new LinkedHashMap<>(some);
+            all.put(name, value);
             return all;
         }
 
         /** Gives a constant of the specification its value. */
         public Description constant(String name, Object value) {
-            return with(header.withConstants(plus(header.constants(), name, value)));
+            return new Description(header.withConstants(plus(header.constants(), name, conversion.of(value))), durability, conversion,
+                    logged, plus(constants, name, value), initial);
+        }
+
+        /**
+         * Makes a constant the set of all objects of a class, such as {@code UUID}, that the run logs: as nodes, or anywhere in
+         * arguments and variables. {@link #constant} may give further elements.
+         *
+         * <p>The set is written when the tracer is closed. A trace that goes to a stream stays in memory until then.
+         */
+        public Description constantOfLogged(String name, Class<?> type) {
+            return with(new LoggedConstant(name, MethodType.methodType(type).wrap().returnType(), List.of()));
+        }
+
+        /**
+         * Makes a constant the set of the values, except null, that the run logs for some arguments; otherwise like
+         * {@link #constantOfLogged(String, Class)}.
+         *
+         * @param argument {@code j} for that argument of every action, or {@code Submit.j} for that of one
+         */
+        public Description constantOfLogged(String name, String argument, String... more) {
+            return with(new LoggedConstant(name, null, joined(List.of(argument), List.of(more))));
+        }
+
+        /**
+         * Logs the objects of a class and its subclasses as what a function returns for them, also inside collections and records. The
+         * converter of the most specific class applies, before any built-in rule.
+         */
+        public <T> Description converter(Class<T> type, Function<? super T, ?> function) {
+            @SuppressWarnings("unchecked") // It is applied only to instances of the class.
+            Function<Object, ?> ofObject = (Function<Object, ?>) Objects.requireNonNull(function, "function");
+            return with(conversion.withConverter(type, ofObject));
+        }
+
+        /** Sets how enum constants are written; by default {@link EnumSpelling#LOWER_CAMEL}. */
+        public Description enums(EnumSpelling spelling) {
+            return with(conversion.withEnums(spelling));
         }
 
         /** Names the constant of the specification that Java's null stands for, such as {@code NoValue}. */
@@ -164,7 +243,8 @@ public final class Tracer implements Closeable {
 
         /** Sets the whole value that a variable has before the first step; by default it is any that the specification allows. */
         public Description initially(String variable, Object value) {
-            return with(header.withInitial(plus(header.initial(), variable, value)));
+            return new Description(header.withInitial(plus(header.initial(), variable, conversion.of(value))), durability, conversion,
+                    logged, constants, plus(initial, variable, value));
         }
 
         /** Says that the trace starts in the middle of a run, in the state that {@link #initially} gives for every variable. */
@@ -184,12 +264,12 @@ public final class Tracer implements Closeable {
 
         /** Notes where the trace comes from, for people and tools, such as a seed or a version. */
         public Description source(String name, Object value) {
-            return with(header.withSource(plus(header.source(), name, value)));
+            return with(header.withSource(plus(header.source(), name, conversion.of(value))));
         }
 
         /** Sets what an event has survived when {@link Step#log} returns; by default {@link Durability#SOON}. */
         public Description durable(Durability wanted) {
-            return new Description(header, wanted);
+            return new Description(header, wanted, conversion, logged, constants, initial);
         }
 
         /**
@@ -206,13 +286,13 @@ public final class Tracer implements Closeable {
                 }
                 if (Files.exists(file) && !Files.isRegularFile(file)) {
                     FileOutputStream out = new FileOutputStream(file.toFile());
-                    return new Tracer(header, durability, new BufferedOutputStream(out, BUFFER), out, null);
+                    return new Tracer(this, file, out, null, null);
                 }
                 RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw");
                 FileLock lock = alone(opened, file);
                 opened.setLength(0);
                 FileOutputStream out = new FileOutputStream(opened.getFD());
-                return new Tracer(header, durability, new BufferedOutputStream(out, BUFFER), out, lock);
+                return new Tracer(this, file, out, opened, lock);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -247,8 +327,10 @@ public final class Tracer implements Closeable {
         public Tracer to(OutputStream out) {
             if (durability == Durability.DISK) {
                 throw new IllegalArgumentException("Only a file survives a power cut: give the trace a path.");
+            } else if (durability == Durability.PROCESS && !logged.isEmpty()) {
+                throw new IllegalArgumentException("With constantOfLogged, only a file is written before the end: give the trace a path.");
             }
-            return new Tracer(header, durability, out, null, null);
+            return new Tracer(this, null, out, null, null);
         }
     }
 
@@ -284,7 +366,7 @@ public final class Tracer implements Closeable {
         /** Returns the value of an object. Whoever catches the exception and goes on has lost the step all the same. */
         private Value value(String name, Object object) {
             try {
-                return ObjectValues.of(object);
+                return ids.convert(object);
             } catch (RuntimeException e) {
                 throw refusing(name + ": " + e.getMessage(), e);
             }
@@ -297,7 +379,8 @@ public final class Tracer implements Closeable {
 
         /** Names the node that takes the step: a process, a thread, a machine. */
         public Step at(Object self) {
-            node = self.toString();
+            node = description.conversion.name(self);
+            ids.object(self);
             return this;
         }
 
@@ -309,7 +392,9 @@ public final class Tracer implements Closeable {
             if (details.stutter()) {
                 throw refusing("it has an argument", new IllegalStateException("A stuttering step has no arguments. Use let()."));
             }
-            args.put(name, value(name, value));
+            Value converted = value(name, value);
+            args.put(name, converted);
+            ids.argument(action, name, converted);
             return this;
         }
 
@@ -388,6 +473,7 @@ public final class Tracer implements Closeable {
                 throw refusing("it has no node",
                         new IllegalStateException("The step " + action + " has no node. Say which one takes it: .at(\"p1\")."));
             }
+            watch.step(action);
             // Until it is among the others, the step is under way: whoever closes the tracer meanwhile must not take the trace for whole.
             Stamp stamp = append(node, action, ValueJson.text(args), ValueJson.text(state), before, details);
             if (isOpen) {
@@ -401,7 +487,8 @@ public final class Tracer implements Closeable {
     private synchronized Stamp append(String node, String action, String args, String state, List<Stamp> before, EventDetails details) {
         await(() -> waiting.size() >= MOST_WAITING);
         if (closed) {
-            throw new IllegalStateException("The trace is closed. Log the step " + action + " before, or keep the tracer open.");
+            throw watch.late(new IllegalStateException("The trace is closed. Log the step " + action + " before, or keep the tracer open."
+                    + " It was taken at " + node + ", with the arguments " + args + " and the state " + state + "."));
         }
         TreeMap<String, Long> clock = clocks.computeIfAbsent(node, n -> new TreeMap<>());
         before.forEach(stamp -> stamp.clock().forEach((other, count) -> clock.merge(other, count, Math::max)));
@@ -527,6 +614,9 @@ public final class Tracer implements Closeable {
         try (writer) {
             if (failure != null) {
                 throw failure;
+            }
+            if (!description.logged.isEmpty()) {
+                output.replace(description.header, ids.addedTo(description.header));
             }
             String missing = missing();
             if (missing != null) {

@@ -1,6 +1,7 @@
 package dev.synod.junit.model;
 
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.trace.ValueConversion;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -45,10 +46,13 @@ final class Converters {
         return fromSpec.stream().filter(converter -> converter.method.getReturnType() == type).findFirst();
     }
 
-    /** Returns the converter for the most specific type of an object. */
-    Optional<Converter> reading(@Nullable Object object) {
-        return toSpec.stream().filter(converter -> converter.method.getParameterTypes()[0].isInstance(object))
-                .reduce((a, b) -> a.method.getParameterTypes()[0].isAssignableFrom(b.method.getParameterTypes()[0]) ? b : a);
+    /** Returns the rules for the driver's objects. */
+    ValueConversion conversion() {
+        ValueConversion rules = ValueConversion.DEFAULT.withRemedy("");
+        for (Converter converter : toSpec) {
+            rules = rules.withConverter(converter.method.getParameterTypes()[0], converter::apply);
+        }
+        return rules;
     }
 
     private static List<Converter> find(Class<?> driver, List<Object> instances, Class<? extends Annotation> kind,

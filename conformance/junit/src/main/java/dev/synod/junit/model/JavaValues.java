@@ -12,7 +12,10 @@ import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.junit.model.Converters.Converter;
-import dev.synod.junit.model.RecordType.Fields;
+import dev.synod.trace.JdkTypes;
+import dev.synod.trace.RecordType;
+import dev.synod.trace.RecordType.Fields;
+import dev.synod.trace.ValueConversion;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,12 +44,14 @@ final class JavaValues {
     final Converters converters;
     private final @Nullable Value nil;
     private final Atoms atoms;
+    private final ValueConversion conversion;
 
     /** Takes the value that null stands for, if there is one. */
     JavaValues(@Nullable Value nil, Converters converters, Atoms atoms) {
         this.nil = nil;
         this.converters = converters;
         this.atoms = atoms;
+        conversion = converters.conversion();
     }
 
     /** Returns a new object of a declared type. */
@@ -70,8 +76,10 @@ final class JavaValues {
         Class<?> target = MethodType.methodType(declared).wrap().returnType();
         if (target == Optional.class) {
             return Optional.ofNullable(convert(value, argument(type, 0)));
+        } else if (target == AtomicReference.class) {
+            return new AtomicReference<>(convert(value, argument(type, 0)));
         } else if (value.equals(nil) && !declared.isPrimitive()) {
-            return null;
+            return JdkTypes.wrap(null, target);
         }
         Object converted = null;
         if (value instanceof IntValue number) {
@@ -85,6 +93,7 @@ final class JavaValues {
         } else if (value instanceof FunctionValue function) {
             converted = function(function.table(), target, type);
         }
+        converted = converted == null ? null : JdkTypes.wrap(converted, target);
         if (!target.isInstance(converted)) {
             throw new IllegalArgumentException(ValueText.brief(value) + " is not a value of type " + type.getTypeName());
         }
@@ -281,20 +290,10 @@ final class JavaValues {
 
     /** Reduces an object's outer layer to null, a boolean, an integer, an enum constant, a string, fields, a map or a collection. */
     private @Nullable Object plain(@Nullable Object given) {
-        Converter converter = converters.reading(given).orElse(null);
-        Object object = converter == null ? given : converter.apply(given);
-        if (object == null || object instanceof Boolean || object instanceof Integer || object instanceof Long || object instanceof Short
-                || object instanceof Byte || object instanceof BigInteger || object instanceof Enum || object instanceof Map
-                || object instanceof Collection) {
-            return object;
-        } else if (object instanceof CharSequence || object instanceof Character) {
-            return object.toString();
-        } else if (object instanceof Optional<?> optional) {
-            return plain(optional.orElse(null));
-        } else if (object.getClass().isArray()) {
-            return IntStream.range(0, Array.getLength(object)).mapToObj(i -> Array.get(object, i)).toList();
+        Object object = conversion.plain(given);
+        if (object instanceof dev.synod.trace.Value) {
+            throw new IllegalArgumentException("a dev.synod.trace.Value is only for traces");
         }
-        return RecordType.of(object.getClass()).map(shape -> shape.read(object))
-                .orElseThrow(() -> new IllegalArgumentException("a " + object.getClass().getName() + " has no value in a specification"));
+        return object;
     }
 }

@@ -1,4 +1,4 @@
-package dev.synod.junit.model;
+package dev.synod.trace;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -11,14 +11,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The components of a Java record or a Kotlin data class. */
 @NullMarked
-record RecordType(Class<?> type, List<Component> components) {
-    record Component(String name, Type type, Method accessor) {
+@API(status = API.Status.INTERNAL)
+public record RecordType(Class<?> type, List<Component> components) {
+    /** A component with its declared type. */
+    public record Component(String name, Type type, Method accessor) {
     }
 
     private static final ClassValue<Optional<RecordType>> TYPES = new ClassValue<>() {
@@ -29,7 +31,8 @@ record RecordType(Class<?> type, List<Component> components) {
         }
     };
 
-    static Optional<RecordType> of(Class<?> type) {
+    /** Returns the components of a class; empty if it is neither a record nor a data class. */
+    public static Optional<RecordType> of(Class<?> type) {
         return TYPES.get(type);
     }
 
@@ -39,21 +42,27 @@ record RecordType(Class<?> type, List<Component> components) {
                 .filter(field -> !field.isSynthetic() && !Modifier.isStatic(field.getModifiers())).toList();
         List<Component> components = new ArrayList<>();
         for (Field field : fields) {
-            Optional<Method> accessor = ReflectionSupport.findMethod(type, "component" + (components.size() + 1));
+            Optional<Method> accessor = method(type, "component" + (components.size() + 1));
             if (accessor.isEmpty() || accessor.get().getReturnType() != field.getType()) {
                 break;
             }
             components.add(new Component(field.getName(), field.getGenericType(), accessor.get()));
         }
         return Optional.of(new RecordType(type, components))
-                .filter(found -> !components.isEmpty() && ReflectionSupport.findMethod(type, "copy", found.erased()).isPresent());
+                .filter(found -> !components.isEmpty() && method(type, "copy", found.erased()).isPresent());
+    }
+
+    private static Optional<Method> method(Class<?> type, String name, Class<?>... parameters) {
+        return Arrays.stream(type.getDeclaredMethods()).filter(method -> !method.isBridge() && method.getName().equals(name)
+                && Arrays.equals(method.getParameterTypes(), parameters)).findFirst();
     }
 
     private Class<?>[] erased() {
         return components.stream().map(component -> component.accessor.getReturnType()).toArray(Class<?>[]::new);
     }
 
-    Object create(@Nullable Object[] arguments) throws ReflectiveOperationException {
+    /** Calls the canonical constructor. */
+    public Object create(@Nullable Object[] arguments) throws ReflectiveOperationException {
         Constructor<?> canonical = type.getDeclaredConstructor(erased());
         canonical.setAccessible(true);
         return canonical.newInstance(arguments);
@@ -73,6 +82,6 @@ record RecordType(Class<?> type, List<Component> components) {
     }
 
     /** The values of an object's components, in their order. */
-    record Fields(Map<String, @Nullable Object> values) {
+    public record Fields(Map<String, @Nullable Object> values) {
     }
 }

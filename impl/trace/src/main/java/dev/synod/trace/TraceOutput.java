@@ -1,0 +1,97 @@
+package dev.synod.trace;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Where a tracer's bytes go. The header can be replaced at the end, and a test can get a copy. */
+@NullMarked
+final class TraceOutput extends OutputStream {
+    private static final int BLOCK = 1 << 16;
+
+    private final OutputStream out;
+    private final @Nullable RandomAccessFile file;
+    /** Whether nothing is passed on before the end, because a stream cannot take back its header. */
+    private final boolean deferred;
+    private final @Nullable ByteArrayOutputStream kept;
+
+    /** Takes the regular file behind the stream, if there is one. */
+    TraceOutput(OutputStream out, @Nullable RandomAccessFile file, boolean headerChanges, @Nullable ByteArrayOutputStream copy) {
+        this.out = out;
+        this.file = file;
+        deferred = headerChanges && file == null;
+        kept = copy == null && deferred ? new ByteArrayOutputStream() : copy;
+    }
+
+    @Override
+    public void write(int b) throws IOException {
+        write(new byte[] {(byte) b}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+        if (kept != null) {
+            kept.write(bytes, from, length);
+        }
+        if (!deferred) {
+            out.write(bytes, from, length);
+        }
+    }
+
+    /** Replaces the header by a longer one. */
+    void replace(TraceHeader written, TraceHeader longer) {
+        int old = line(written).length;
+        byte[] line = line(longer);
+        if (kept != null) {
+            byte[] all = kept.toByteArray();
+            kept.reset();
+            kept.writeBytes(line);
+            kept.write(all, old, all.length - old);
+        }
+        if (file != null) {
+            try {
+                replaceStart(file, old, line);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private static void replaceStart(RandomAccessFile file, int old, byte[] line) throws IOException {
+        byte[] block = new byte[BLOCK];
+        for (long end = file.length(); end > old; end -= BLOCK) {
+            int length = (int) Math.min(BLOCK, end - old);
+            file.seek(end - length);
+            file.readFully(block, 0, length);
+            file.seek(end - length + line.length - old);
+            file.write(block, 0, length);
+        }
+        file.seek(0);
+        file.write(line);
+        file.seek(file.length());
+    }
+
+    private static byte[] line(TraceHeader header) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        new TraceWriter(bytes, header).close();
+        return bytes.toByteArray();
+    }
+
+    @Override
+    public void flush() throws IOException {
+        out.flush();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (out) {
+            if (deferred && kept != null) {
+                kept.writeTo(out);
+            }
+        }
+    }
+}
