@@ -68,11 +68,14 @@ final class ToolboxModel {
     }
 
     private Model model(Path cache) throws IOException {
-        Path folder = Objects.requireNonNull(launch.getParent()).resolve("..").normalize();
+        Path beside = Objects.requireNonNull(launch.getParent());
+        Path above = beside.resolve("..").normalize();
+        // A module in the Toolbox's own folder is a copy, so the original above it comes first.
+        Path folder = (beside.toString().endsWith(".toolbox") ? Stream.of(above, beside) : Stream.of(beside, above))
+                .filter(place -> setting("specName").matches(NAME) && Files.isRegularFile(place.resolve(setting("specName") + ".tla")))
+                .findFirst().orElseThrow(() -> unusable("a model of \"" + setting("specName") + "\"",
+                        "a module of that name in " + above + " or beside the launch file"));
         Path spec = folder.resolve(setting("specName") + ".tla");
-        if (!setting("specName").matches(NAME) || !Files.isRegularFile(spec)) {
-            throw unusable("a model of \"" + setting("specName") + "\"", "a module of that name in " + folder);
-        }
         translate(spec);
         Path work = cache.resolve("toolbox").resolve(new ContentHash().add("launch", launch.toString()).hex().substring(0, 12));
         Path module = work.resolve(MODULE + ".tla");
