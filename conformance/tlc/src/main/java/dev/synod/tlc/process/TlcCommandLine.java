@@ -8,6 +8,7 @@ import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.cache.UserCache;
+import dev.synod.tlc.output.PrintedErrors;
 import dev.synod.tlc.output.ToolFeatures;
 import dev.synod.tlc.result.CheckResult;
 import java.io.File;
@@ -151,7 +152,8 @@ public final class TlcCommandLine {
     private int start(List<String> properties, List<Path> modules, List<String> tlc, Path work, Consumer<String> out)
             throws IOException, InterruptedException {
         Optional<Path> archive = ClassDataArchive.find(tools, UserCache.folder().resolve("classes"));
-        return new ToolProcess(temporary -> {
+        PrintedErrors errors = new PrintedErrors();
+        return errors.status(new ToolProcess(temporary -> {
             List<String> line = new ArrayList<>(List.of(ToolProcess.java()));
             line.addAll(TlcCommand.withOwn(TlcCommand.virtualMachine(false, archive), java));
             line.addAll(ToolProcess.environment(temporary));
@@ -160,7 +162,7 @@ public final class TlcCommandLine {
             line.add(tools.mainClass());
             line.addAll(tlc);
             return line;
-        }, work.resolve("log")).in(Path.of("").toAbsolutePath()).withErrorsAsOutput().run(out).exitCode();
+        }, work.resolve("log")).in(Path.of("").toAbsolutePath()).withErrorsAsOutput().run(errors.andThen(out)).exitCode());
     }
 
     /** Returns the position of the argument that names an existing module, or -1. */
