@@ -1,20 +1,25 @@
 package dev.synod.explore.check;
 
 import dev.synod.files.OutputFile;
-import dev.synod.spec.config.ConfigParser;
 import dev.synod.replay.StepNames;
+import dev.synod.spec.config.ConfigParser;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.State;
 import dev.synod.tlc.result.TlaValue;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceWriter;
+import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceSource;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +48,7 @@ final class CounterexampleFile {
             return report;
         }
         boolean aliased = !ConfigParser.parse(model.config().text()).names("ALIAS").isEmpty();
-        Optional<byte[]> trace = aliased ? Optional.empty() : trace(model, states, library);
+        Optional<byte[]> trace = aliased ? Optional.empty() : trace(report, states, library);
         if (trace.isEmpty()) {
             Files.deleteIfExists(file);
             return report.with("the counterexample was not written: " + (aliased
@@ -56,15 +61,30 @@ final class CounterexampleFile {
                 + library.stream().map(entry -> " --library " + shell(entry)).collect(Collectors.joining()));
     }
 
-    private static Optional<byte[]> trace(Model model, List<Map<String, TlaValue>> states, List<Path> library) {
+    /** The header says what the behaviour violates. A lasso ends with the step that closes its loop, unless that step stutters. */
+    private static Optional<byte[]> trace(ModelReport report, List<Map<String, TlaValue>> states, List<Path> library) {
+        Outcome outcome = report.outcome().orElseThrow();
+        Map<String, Value> origin = new LinkedHashMap<>();
+        origin.put("result", Value.of(outcome.kind().label()));
+        if (!outcome.properties().isEmpty()) {
+            origin.put("violates", Value.of(String.join(" or ", outcome.properties())));
+        }
+        List<Map<String, TlaValue>> all = new ArrayList<>(states);
+        if (report.result().orElseThrow() instanceof CheckResult.LivenessViolation violation) {
+            int loop = violation.lasso().loopStart().orElse(states.size()) - 1;
+            origin.put("loop", Value.of(loop));
+            if (!states.get(loop).equals(states.get(states.size() - 1))) {
+                all.add(states.get(loop));
+            }
+        }
         try (StepNames names = new StepNames(library)) {
-            return names.trace(model, states, names.of(model, states)).map(CounterexampleFile::bytes);
+            return names.trace(report.model(), all, names.of(report.model(), all)).map(source -> bytes(source, origin));
         }
     }
 
-    private static byte[] bytes(TraceSource source) {
+    private static byte[] bytes(TraceSource source, Map<String, Value> origin) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (source; TraceWriter writer = new TraceWriter(bytes, source.header())) {
+        try (source; TraceWriter writer = new TraceWriter(bytes, source.header().withSource(origin))) {
             for (TraceEvent event = source.next(); event != null; event = source.next()) {
                 writer.write(event);
             }
