@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -25,6 +26,16 @@ final class Choices {
     /** The first place that was looked at since {@link #within} began last. */
     private int least = Integer.MAX_VALUE;
     private long made;
+    /** What every CHOOSE takes; null if all ways are tried. */
+    private Function<List<Value>, Value> fixed;
+
+    void fix(Function<List<Value>, Value> choice) {
+        fixed = choice;
+    }
+
+    boolean isFixed() {
+        return fixed != null;
+    }
 
     /** Returns how often something was chosen; what did not change this number does not depend on a choice. */
     long made() {
@@ -33,6 +44,13 @@ final class Choices {
 
     /** Returns what CHOOSE takes of several values. */
     Value choose(List<Value> values) {
+        if (fixed != null) {
+            Value chosen = fixed.apply(values);
+            if (!values.contains(chosen)) {
+                throw new IllegalArgumentException("the choice " + chosen + " is none of the candidates");
+            }
+            return chosen;
+        }
         made++;
         if (way == null) {
             throw open();

@@ -60,6 +60,9 @@ public final class Evaluator extends Semantics {
     /** Units in whose place a configuration puts definitions. */
     private final Map<Unit, String> replaced = new IdentityHashMap<>();
     private final Map<Unit, Value> assigned = new IdentityHashMap<>();
+    private final Map<String, List<String>> variablesByModule = new HashMap<>();
+    private int searchedFrames;
+
     private Moment moment = Moment.NONE;
     /** The behaviour on which temporal formulas are evaluated; null if there is none. */
     private Lasso lasso;
@@ -110,6 +113,16 @@ public final class Evaluator extends Semantics {
     /** Puts a value in the place of a definition that a module knows, as a configuration does with {@code Limit = [Module]2}. */
     public void assign(String module, String name, Value value) {
         specification.find(module, name).ifPresent(m -> assigned.put(m.unit(), value));
+    }
+
+    /**
+     * Fixes what the language leaves open, as a model checker does: CHOOSE takes the candidate that a function selects, and CASE takes its
+     * first arm whose condition is true. Call it before the first evaluation.
+     *
+     * @param choice selects one of several values, whatever their order
+     */
+    public void choose(Function<List<Value>, Value> choice) {
+        choices.fix(choice);
     }
 
     /** Sets the greatest number of steps of an evaluation; an expression that needs more has no value. */
@@ -506,7 +519,9 @@ public final class Evaluator extends Semantics {
     private Truth reaching(Scope s, List<Search.Part> parts) {
         if (s.frame.around != null && !Search.renames(this, declared(s.module), s)) {
             // 17.8: what is substituted for a variable is not substituted for it in the state that is looked for.
-            throw Undetermined.notFound("a state that is looked for in an instance which does not only give variables other names");
+            s.frame.key = s.frame.key == null ? "#" + searchedFrames++ + "!" : s.frame.key;
+            List<String> own = declared(s.module).stream().map(s.frame.key::concat).toList();
+            return whole(() -> new Search(this, own, parts).some(new HashMap<>(Map.of(s.frame.key, Value.of(true)))));
         }
         return whole(() -> new Search(this, variables, parts).some(new HashMap<>()));
     }
@@ -956,6 +971,9 @@ public final class Evaluator extends Semantics {
         for (Formula.Arm arm : f.arms()) {
             Truth condition = arm.condition().isPresent() ? whole(() -> truth(arm.condition().get(), s))
                     : some ? Truth.FALSE : open != null ? Truth.open(open) : Truth.TRUE;
+            if (choices.isFixed() && condition.known()) {
+                return evaluate.apply(arm.value(), s);
+            }
             some |= condition.isTrue();
             open = open == null ? condition.open() : open;
             if (!condition.isFalse()) {
@@ -1219,6 +1237,13 @@ public final class Evaluator extends Semantics {
         } else if (s.frame.around == null) {
             reads++;
             return new Known(moment.variable(name));
+        }
+        if (specification.modules().containsKey(s.module) && variablesByModule.computeIfAbsent(s.module, this::declared).contains(name)) {
+            // Even a variable for which a constant is substituted has other values in a state that is looked for.
+            reads++;
+            if (s.frame.key != null && moment.now() != null && moment.now().containsKey(s.frame.key)) {
+                return new Known(moment.variable(s.frame.key + name));
+            }
         }
         Meaning substituted = s.frame.substituted.get(name);
         return substituted != null ? applied(substituted, arguments)

@@ -59,6 +59,8 @@ final class Scope {
         final Map<String, Meaning> substituted;
         /** Where the instance stands, which gives a meaning to the names without a substitution; null for the specification. */
         final Scope around;
+        /** The key that marks a state of this instance's own variables, and begins their keys; null until one is looked for. */
+        String key;
         final Map<Object, Frame> instances = new IdentityHashMap<>();
         final Map<Object, Expression> definitions = new IdentityHashMap<>();
 
