@@ -39,7 +39,9 @@ final class Confirmation {
         Specification syntax = SpecificationReader.read(module, library);
         Map<String, Value> constants = new LinkedHashMap<>();
         configuration.values().forEach((name, value) -> constants.put(name, reference(values.of(value))));
-        evaluator = new Evaluator(syntax, constants);
+        FixedChoices choices = new FixedChoices(engine.atoms());
+        evaluator = new Evaluator(syntax, constants, choices.operators());
+        evaluator.choose(choices::first);
         evaluator.limit(STEPS);
         configuration.substitutions().forEach((name, definition) -> evaluator.replace(syntax.root(), name, definition));
         for (Configuration.Within within : configuration.within()) {
@@ -61,7 +63,7 @@ final class Confirmation {
         return all;
     }
 
-    /** Declines unless the behaviour is one of the specification, and is wrong in the way that the engine says. */
+    /** Declines unless the behaviour is one of the specification and, unless it ends in an error, violates what the engine says. */
     void confirm(SearchResult found) throws Declined {
         List<Map<String, Value>> states = found.behaviour().stream().map(this::reference).toList();
         boolean infinite = found.verdict() == Verdict.LIVENESS;
@@ -73,7 +75,9 @@ final class Confirmation {
         } else {
             confirmSteps(states, loop);
         }
-        if (found.verdict() == Verdict.DEADLOCK) {
+        if (found.failure() != null) {
+            return;
+        } else if (found.verdict() == Verdict.DEADLOCK) {
             expect(false, evaluator.enabled(specification != null ? specification : configuration.name(Keyword.NEXT), last),
                     "that a step is possible");
         } else if (found.verdict() == Verdict.INVARIANT && configuration.names(Keyword.INVARIANT).contains(found.reason())) {

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.NullMarked;
@@ -80,21 +81,37 @@ public final class EngineChecker implements EngineRunner {
         SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), progress);
         SearchResult found = run.search() instanceof Search.Simulation random
                 ? RandomSearch.run(model, options, random.behaviours(), random.depth(), random.seed()) : ModelSearch.run(model, options);
-        switch (found.verdict()) {
-            case UNKNOWN, ASSERTION -> throw new Declined(found.reason());
-            case ASSUMPTION -> throw new Declined(found.reason() + " is false");
-            case INVARIANT, INITIAL, STEP, DEADLOCK, LIVENESS ->
-                    new Confirmation(run.module(), run.library(), configuration, model.engine()).confirm(found);
-            case SAFE -> {
-                if (run.search() instanceof Search.Exhaustive) {
-                    Support.requireBehaviours(model, found);
-                }
-            }
-            case OUT_OF_TIME, OUT_OF_MEMORY, OUT_OF_DISK -> { }
+        EvalException failure = found.failure();
+        // TLC cannot enumerate an infinite set either, but its simulation may never get there.
+        boolean mayBeMissed = failure instanceof EvalException.NotEnumerable && run.search() instanceof Search.Simulation;
+        if (found.verdict() == SearchResult.Verdict.UNKNOWN && !mayBeMissed && (failure == null || !failure.isOfSpecification())) {
+            throw new Declined(found.reason());
+        } else if (found.verdict() == SearchResult.Verdict.SAFE && run.search() instanceof Search.Exhaustive) {
+            Support.requireBehaviours(model, found);
         }
-        CheckResult result = new Results(model, configuration, found).of(run, Duration.ofNanos(System.nanoTime() - start), log);
+        Optional<String> doubt = mayBeMissed ? Optional.of(found.reason()) : objection(run, configuration, model, found);
+        Results results = new Results(model, configuration, found);
+        doubt.ifPresent(results::doubt);
+        CheckResult result = results.of(run, Duration.ofNanos(System.nanoTime() - start), log);
+        if (doubt.isPresent()) {
+            throw new Declined(doubt.get(), result);
+        }
         OutputFile.writeString(log, log(run, model, found));
         return result;
+    }
+
+    /** Returns why the reference evaluator does not confirm a counterexample; empty if it does, or if there is none. */
+    private static Optional<String> objection(ModelRun run, Configuration configuration, Model model, SearchResult found) {
+        try {
+            if (!found.behaviour().isEmpty()) {
+                new Confirmation(run.module(), run.library(), configuration, model.engine()).confirm(found);
+            }
+            return Optional.empty();
+        } catch (Declined e) {
+            return Optional.of(Evaluation.message(e));
+        } catch (RuntimeException e) {
+            return Optional.of("the reference evaluator failed on the engine's counterexample: " + Evaluation.message(e));
+        }
     }
 
     private static SearchOptions options(ModelRun run, Path folder, ProgressListener progress) {

@@ -15,6 +15,9 @@ import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
@@ -40,6 +43,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -54,20 +58,25 @@ final class Results {
     private final Configuration configuration;
     private final ModelEvaluator steps;
     private final SearchResult found;
-    private final List<String> warnings;
+    private final List<Finding> warnings;
 
     Results(Model model, Configuration configuration, SearchResult found) {
         this.model = model;
         this.configuration = configuration;
         this.steps = new ModelEvaluator(model);
         this.found = found;
-        this.warnings = new ArrayList<>(Support.warnings(model));
+        this.warnings = new ArrayList<>(Warnings.of(model, found.anomalies()));
+    }
+
+    /** Marks the result as one that does not decide the model. It is shown only if TLC has no failure to report. */
+    void doubt(String why) {
+        warnings.add(Finding.of(FindingKind.UNCONFIRMED_RESULT, "the result is not confirmed: TLC did not find this failure, and " + why));
     }
 
     CheckResult of(ModelRun run, Duration duration, Path log) {
         List<State> behaviour = behaviour();
         boolean exhaustive = run.search() instanceof Search.Exhaustive;
-        RunDetails details = new RunDetails(EngineRunner.TOOL, 0, statistics(exhaustive, duration), coverage(), warnings,
+        RunDetails details = new RunDetails(EngineRunner.TOOL, 0, statistics(exhaustive, duration), coverage(), Remarks.of(warnings),
                 model.engine().spec().sources().keySet().stream().map(name -> Path.of(name + ".tla")).collect(Collectors.toSet()), log);
         return switch (found.verdict()) {
             case SAFE -> exhaustive ? new CheckResult.Success(details) : new CheckResult.NoViolationFound(details);
@@ -81,8 +90,18 @@ final class Results {
             case OUT_OF_MEMORY -> new CheckResult.LimitReached(Limit.MEMORY, found.reason() + "; the engine runs in Synod's own process, "
                     + "so raise Java's -Xmx as well as the memory of the check", details);
             case OUT_OF_DISK -> new CheckResult.LimitReached(Limit.DISK, found.reason(), details);
-            case ASSUMPTION, ASSERTION, UNKNOWN -> throw new IllegalStateException("left to TLC: " + found.reason());
+            case ASSUMPTION, ASSERTION, UNKNOWN -> failed(Objects.requireNonNull(found.failure()), behaviour, details);
         };
+    }
+
+    private CheckResult failed(EvalException failure, List<State> behaviour, RunDetails details) {
+        Optional<Location> at = Optional.ofNullable(failure.position()).map(Results::location);
+        if (found.verdict() == SearchResult.Verdict.ASSUMPTION) {
+            return new CheckResult.AssumptionFailed(at, failure.reason(), details);
+        }
+        return failure instanceof EvalException.FailedAssertion assertion
+                ? new CheckResult.SafetyViolation(PropertyKind.ASSERTION, assertion.text(), behaviour, details)
+                : new CheckResult.SpecError(CheckResult.Stage.EVALUATION, at, failure.reason(), behaviour, details);
     }
 
     private Statistics statistics(boolean exhaustive, Duration duration) {
@@ -107,13 +126,16 @@ final class Results {
     }
 
     private static Location location(Plan plan) {
-        Position at = plan.disjunct().calls().stream().findFirst().map(call -> call.getKey().operator().body())
-                .orElse(plan.disjunct().body()).position();
+        return location(plan.disjunct().calls().stream().findFirst().map(call -> call.getKey().operator().body())
+                .orElse(plan.disjunct().body()).position());
+    }
+
+    private static Location location(Position at) {
         return new Location(at.module(), at.line(), at.column(), at.endLine(), at.endColumn());
     }
 
     private List<State> behaviour() {
-        List<dev.synod.engine.State> states = found.verdict().isUndecided() ? List.of() : found.behaviour();
+        List<dev.synod.engine.State> states = found.behaviour();
         List<State> shown = new ArrayList<>();
         for (int i = 0; i < states.size(); i++) {
             Optional<Plan> action = i == 0 ? Optional.empty() : action(i - 1, i);
@@ -158,7 +180,8 @@ final class Results {
                 return values;
             } catch (EvalException | LimitException e) {
                 values.clear();
-                warnings.add("ALIAS " + alias + " cannot be evaluated in state " + (index + 1) + ": " + Evaluation.message(e));
+                warnings.add(Finding.of(FindingKind.CHECKER_NOTE,
+                        "ALIAS " + alias + " cannot be evaluated in state " + (index + 1) + ": " + Evaluation.message(e)));
             }
         }
         model.engine().variables().forEach(variable -> values.put(variable.name(), printed(state.get(variable))));

@@ -29,6 +29,7 @@ import dev.synod.tlc.engine.EngineRunner.Declined;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.NullMarked;
 /** Decides whether the engine can do all that a run asks for. */
 @NullMarked
 final class Support {
+    private static final Set<String> IMPURE_MODULES = Set.of("IOUtils", "Json", "CSV", "SVG", "Randomization");
+    private static final Set<String> IMPURE_OPERATORS = Set.of("RandomElement", "JavaTime");
+
     private Support() {
     }
 
@@ -45,7 +49,6 @@ final class Support {
         decline(run.checkpoints().isPresent(), "checkpoints");
         decline(run.graph().isPresent(), "a state graph");
         decline(run.search() instanceof Search.Generation, "the mode generate");
-        decline(run.folder().isPresent(), "a model that reads or writes files");
         List<String> options = run.options().stream().filter(option -> !option.startsWith("-Xss")).toList();
         decline(!options.isEmpty(), "the option " + String.join(" ", options));
         Statements statements = ConfigParser.parse(configuration);
@@ -60,6 +63,8 @@ final class Support {
         decline(source.libraries().hasOperators(spec.sources().keySet()), "operators in Java");
         decline(!(run.search() instanceof Search.Exhaustive) && !model.liveness().isEmpty(), "temporal properties in a simulation");
         decline(assumes(model, "TLCSet"), "TLCSet");
+        Optional<String> impure = impureOperator(model, configuration);
+        decline(impure.isPresent(), impure.orElse(""));
         if (assumes(model, "TLCGet")) {
             requireSettings(run, source, model, configuration);
         }
@@ -86,6 +91,17 @@ final class Support {
         if (model.behaviour().initial().isEmpty() && (!model.checks().isEmpty() || !model.liveness().isEmpty())) {
             throw new Declined("the configuration has something to check, but no specification");
         }
+    }
+
+    /** Returns an operator by which a model uses files, the environment or random values. Merely extending its module does not count. */
+    static Optional<String> impureOperator(Model model, Configuration configuration) {
+        Set<Definition> used = assumed(model);
+        configuration.names().values().stream().flatMap(List::stream).flatMap(name -> model.engine().spec().definition(name).stream())
+                .filter(used::add).forEach(definition -> Exprs.reach(definition.body(), used, part -> { }));
+        return used.stream().map(Definition::source)
+                .filter(source -> IMPURE_MODULES.contains(source.module()) || source.module().equals("TLC")
+                        && IMPURE_OPERATORS.contains(source.name()))
+                .map(source -> source.name() + " of module " + source.module()).sorted().findFirst();
     }
 
     /** Declines a search that found no violation because there was no behaviour to check. */
@@ -115,20 +131,24 @@ final class Support {
         }
     }
 
-    /** Returns what a user should know about a run with the engine. */
-    static List<String> warnings(Model model) {
-        boolean prints = Stream.of("Print", "PrintT").anyMatch(name -> assumes(model, name) || model.uses(call -> is(call, name)));
-        return prints ? List.of("Print and PrintT print nothing with Synod's engine") : List.of();
+    /** Returns whether a model uses Print or PrintT. */
+    static boolean prints(Model model) {
+        return Stream.of("Print", "PrintT").anyMatch(name -> assumes(model, name) || model.uses(call -> is(call, name)));
     }
 
     private static boolean assumes(Model model, String operator) {
+        return assumed(model).stream().anyMatch(definition -> definition.is("TLC", operator));
+    }
+
+    /** Returns the definitions that the assumptions use. */
+    private static Set<Definition> assumed(Model model) {
         Set<Definition> used = new HashSet<>();
         for (Step statement : model.engine().spec().statements()) {
             if (statement.claim() instanceof Step.Assume assumed) {
                 Exprs.reach(assumed.statement(), used, part -> { });
             }
         }
-        return used.stream().anyMatch(definition -> definition.is("TLC", operator));
+        return used;
     }
 
     private static boolean is(Expr.Call call, String operator) {

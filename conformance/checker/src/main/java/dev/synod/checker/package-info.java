@@ -1,8 +1,9 @@
 /**
  * Checks a model with the engine, and gives the result in the form of TLC's.
  *
- * <p>A counterexample is reported only after the reference evaluator has confirmed it. A model that the engine cannot check, an evaluation
- * error and an unconfirmed counterexample are left to TLC.
+ * <p>A counterexample is reported only after the reference evaluator has confirmed it. A model that the engine cannot check is left to
+ * TLC. So is an unconfirmed counterexample, but the model is undecided if TLC finds nothing. The package also explains the failures that
+ * either checker finds.
  */
 @API(status = API.Status.INTERNAL)
 package dev.synod.checker;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compiles actions. {@code x' = e}, {@code x' \in S}, {@code x' \subseteq S} and UNCHANGED assign a variable that has no next value yet,
- * and test one that has. In these tests a value of another kind is simply different, because it may come from a trace.
+ * and test one that has. Outside of a model check, a value of another kind is simply different here, because it may come from a trace.
  */
 @NullMarked
 final class Actions {
@@ -246,11 +246,11 @@ final class Actions {
             return f -> {
                 Value known = f.next[variable];
                 Value value = value(right, f, at);
-                return known == null ? f.assign(variable, value, then) : known.equals(value) && then.run(f);
+                return known == null ? f.assign(variable, value, then) : f.watch.matches(known, value) && then.run(f);
             };
         }
         Term set = unit.term(op.is(Builtin.IN) ? op.operand(1) : new Expr.Op(Builtin.SUBSETS, List.of(op.operand(1)), at), scope, mode);
-        Term member = (Term.Guard) f -> SetValue.cast(set.eval(f)).contains(f.next[variable]);
+        Term member = (Term.Guard) f -> f.watch.isIn(f.next[variable], SetValue.cast(set.eval(f)));
         return f -> f.next[variable] != null ? test(member, f, at) && then.run(f) : enumerable(set, f, at).anyMatch(element -> {
             f.watch.tick();
             return f.assign(variable, element.settled(), then);
@@ -294,7 +294,8 @@ final class Actions {
         unit.use(Integer.MAX_VALUE, Unit.READS_NOW | Unit.READS_NEXT);
         Step rest = then;
         for (int from = 0; from < variables.size(); from += Long.SIZE) {
-            rest = kept(variables.subList(from, Math.min(variables.size(), from + Long.SIZE)).stream().mapToInt(i -> i).toArray(), rest);
+            rest = kept(variables.subList(from, Math.min(variables.size(), from + Long.SIZE)).stream().mapToInt(i -> i).toArray(),
+                    expr.position(), rest);
         }
         return rest;
     }
@@ -328,7 +329,7 @@ final class Actions {
     }
 
     @SuppressWarnings({"NullAway", "ReferenceEquality"})
-    private static Step kept(int[] variables, Step then) {
+    private static Step kept(int[] variables, Position at, Step then) {
         return f -> {
             Value[] next = f.next;
             long assigned = 0;
@@ -342,8 +343,9 @@ final class Actions {
                     holds = f.admits(variable, before);
                     next[variable] = before;
                     assigned |= 1L << i;
-                } else {
-                    holds = before == next[variable] || before.equals(next[variable]);
+                } else if (before != next[variable] && !f.watch.matches(before, next[variable])) {
+                    f.watch.noteChanged(at, variable);
+                    holds = false;
                 }
             }
             boolean stop = holds && then.run(f);

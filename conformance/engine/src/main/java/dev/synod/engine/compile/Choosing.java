@@ -33,7 +33,7 @@ final class Choosing {
             Value chosen = Sets.isAscending(set) && (!f.watch.isThorough() || Sets.staysLazy(set)) ? first(set, holds)
                     : least(f, set, holds, at, release);
             if (chosen == null) {
-                throw new EvalException("no element of " + ValueText.brief(set) + " satisfies the condition of CHOOSE");
+                throw new EvalException.Undefined("no element of " + ValueText.brief(set) + " satisfies the condition of CHOOSE");
             }
             return chosen;
         } catch (EvalException e) {

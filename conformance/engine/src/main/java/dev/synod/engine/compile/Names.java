@@ -150,7 +150,8 @@ final class Names {
         return f -> {
             Value value = f.next[index];
             if (value == null) {
-                throw new EvalException(variable.name() + (f.now[0] == null ? "" : "'") + " is used before it is given a value").at(at);
+                throw new EvalException.Undefined(variable.name() + (f.now[0] == null ? "" : "'") + " is used before it is given a value")
+                        .at(at);
             }
             return value;
         };

@@ -10,6 +10,7 @@ import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
+import dev.synod.engine.value.StrictComparisons;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.Builtin;
@@ -37,7 +38,7 @@ final class Operators {
         return switch (op.operator()) {
             case PRIME -> mode.primed ? Term.failing("a primed expression is primed again", at)
                     : unit.term(op.operand(0), scope, mode.prime());
-            case UNCHANGED -> unchanged(op.operand(0), scope, mode);
+            case UNCHANGED -> unchanged(op.operand(0), scope, mode, true);
             case ENABLED -> enabled(op.operand(0), scope, mode);
             case COMPOSITION -> {
                 Frame.Step step = unit.step(op, scope, mode, f -> true);
@@ -97,14 +98,17 @@ final class Operators {
             case NOT -> (Guard) f -> !a.test(f);
             case IMPLIES -> (Guard) f -> !a.test(f) || b.test(f);
             case EQUIVALENT -> (Guard) f -> a.test(f) == b.test(f);
-            case EQUAL -> b instanceof Term.Fixed fixed ? (Guard) f -> Comparisons.equal(a.eval(f), fixed.value())
-                    : (Guard) f -> Comparisons.equal(a.eval(f), b.eval(f));
-            case UNEQUAL -> (Guard) f -> !Comparisons.equal(a.eval(f), b.eval(f));
-            case SUBSET_OF -> (Guard) f -> Comparisons.subset(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
+            case EQUAL -> b instanceof Term.Fixed fixed ? (Guard) f -> f.watch.equal(a.eval(f), fixed.value())
+                    : (Guard) f -> f.watch.equal(a.eval(f), b.eval(f));
+            case UNEQUAL -> (Guard) f -> !f.watch.equal(a.eval(f), b.eval(f));
+            case SUBSET_OF -> (Guard) f -> subset(f, SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
             case CUP -> f -> Sets.union(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
             case CAP, DIFFERENCE -> f -> {
                 SetValue left = SetValue.cast(a.eval(f));
                 SetValue right = Comparisons.alike(SetValue.cast(b.eval(f)), left);
+                if (f.watch.isStrict()) {
+                    StrictComparisons.requireAlike(left, right);
+                }
                 return operator == Builtin.CAP ? Sets.intersection(left, right) : Sets.minus(left, right);
             };
             case SUBSETS -> f -> Sets.subsets(SetValue.cast(a.eval(f)));
@@ -123,12 +127,39 @@ final class Operators {
     }
 
     Term unchanged(Expr expr, Scope scope, Mode mode) {
+        return unchanged(expr, scope, mode, false);
+    }
+
+    /** A subscript is not compared strictly, because it is evaluated before the action, which may decide the formula. */
+    private Term unchanged(Expr expr, Scope scope, Mode mode, boolean written) {
         if (mode.primed) {
             return Term.failing("a primed expression is primed again", expr.position());
         }
         Term before = unit.term(expr, scope, mode);
         Term after = unit.term(expr, scope, mode.prime());
-        return (Guard) f -> before.eval(f).equals(after.eval(f));
+        return written ? (Guard) f -> f.watch.matches(before.eval(f), after.eval(f)) : (Guard) f -> before.eval(f).equals(after.eval(f));
+    }
+
+    private static boolean subset(Frame f, SetValue a, SetValue b) {
+        boolean holds = Comparisons.subset(a, b);
+        if (!holds && f.watch.isStrict()) {
+            StrictComparisons.requireAlike(a, b);
+        }
+        return holds;
+    }
+
+    /** In a model check, an operand of a union that cannot be compared with the element matters only if the other does not have it. */
+    private static boolean inEither(Frame f, Term left, Term right) {
+        boolean inLeft;
+        try {
+            inLeft = left.test(f);
+        } catch (EvalException.Incomparable e) {
+            if (f.watch.isStrict() && right.test(f)) {
+                return true;
+            }
+            throw e;
+        }
+        return inLeft || right.test(f);
     }
 
     private Term enabled(Expr action, Scope scope, Mode mode) {
@@ -168,7 +199,7 @@ final class Operators {
         if (!isComposed(set, scope)) {
             Term whole = unit.term(set, scope, mode);
             return strict ? (Guard) f -> Comparisons.member(f.slots[slot], SetValue.cast(whole.eval(f)))
-                    : (Guard) f -> SetValue.cast(whole.eval(f)).contains(f.slots[slot]);
+                    : (Guard) f -> f.watch.isIn(f.slots[slot], SetValue.cast(whole.eval(f)));
         } else if (set instanceof Expr.Call call) {
             Unit.Entered entered = unit.enter(Objects.requireNonNull(unit.callee(call, scope)), call.arguments(), scope, mode, false);
             return Names.clearing(unit.nested(set.position(), () -> member(slot, entered.body(), entered.scope(), mode, strict)), entered);
@@ -189,6 +220,6 @@ final class Operators {
         Term left = member(slot, set.parts().get(0), scope, mode, strict && !cup);
         Term right = member(slot, set.parts().get(1), scope, mode, strict && !cup);
         boolean wanted = set.is(Builtin.CAP);
-        return cup ? (Guard) f -> left.test(f) || right.test(f) : (Guard) f -> left.test(f) && right.test(f) == wanted;
+        return cup ? (Guard) f -> inEither(f, left, right) : (Guard) f -> left.test(f) && right.test(f) == wanted;
     }
 }

@@ -82,20 +82,21 @@ final class Structures {
         int slot = unit.allocate(1);
         Term value = unit.term(except.value(),
                 scope.with(except.old(), new Scope.InSlot(slot, mode, new Scope.ByName(old, scope, mode, true, -1), false)), mode);
-        return f -> changed(f, function.eval(f), path, 0, slot, value);
+        return f -> changed(f, function.eval(f), path, 0, slot, value, except.position());
     }
 
     /** An argument outside of the domain leaves the function as it is. */
-    private static Value changed(Frame f, Value before, Term[] path, int depth, int slot, Term value) {
+    private static Value changed(Frame f, Value before, Term[] path, int depth, int slot, Term value, Position at) {
         FunctionValue function = FunctionValue.cast(before);
         Value key = path[depth].eval(f);
         Value old = function.get(key);
         if (old == null) {
             Comparisons.member(key, function.domain());
+            f.watch.noteAbsent(at, key);
             return function;
         }
         f.slots[slot] = old;
-        return function.with(key, depth + 1 == path.length ? value.eval(f) : changed(f, old, path, depth + 1, slot, value));
+        return function.with(key, depth + 1 == path.length ? value.eval(f) : changed(f, old, path, depth + 1, slot, value, at));
     }
 
     Term arms(Expr.Case arms, Scope scope, Mode mode) {
@@ -122,7 +123,7 @@ final class Structures {
                 }
             }
             if (arms.other() == null) {
-                throw new EvalException("no condition of the CASE is true").at(arms.position());
+                throw new EvalException.Undefined("no condition of the CASE is true").at(arms.position());
             }
             return guards.length;
         };

@@ -1,6 +1,9 @@
 package dev.synod.engine.compile;
 
+import dev.synod.engine.value.Comparisons;
 import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.StrictComparisons;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.resolved.Position;
 import java.util.Arrays;
@@ -19,6 +22,7 @@ public final class Watch {
     private int ticks;
     private int sampler;
     private int level;
+    private @Nullable Anomalies anomalies;
     private boolean alwaysRemembers;
     private boolean limited;
     private long deadline;
@@ -56,6 +60,11 @@ public final class Watch {
         return late;
     }
 
+    /** Counts a step of a caller's own loop, and throws a {@link LimitException} soon after the time is up. */
+    public void checkTime() {
+        tick();
+    }
+
     void tick() {
         if ((++ticks & CLOCK_EVERY) == 0) {
             LimitException.checkInterrupt();
@@ -63,6 +72,42 @@ public final class Watch {
                 late = true;
                 throw new LimitException("the evaluation takes too long");
             }
+        }
+    }
+
+    /** Makes evaluations those of a model check: they use {@link StrictComparisons}, and record what TLC warns of. */
+    public void checkModel(Anomalies found) {
+        anomalies = found;
+    }
+
+    boolean isStrict() {
+        return anomalies != null;
+    }
+
+    /** Returns {@code a = b}. */
+    boolean equal(Value a, Value b) {
+        return isStrict() ? StrictComparisons.equal(a, b) : Comparisons.equal(a, b);
+    }
+
+    /** Returns {@code a = b} where, outside of a model check, a value of another kind is simply different. */
+    boolean matches(Value a, Value b) {
+        return isStrict() ? StrictComparisons.equal(a, b) : a.equals(b);
+    }
+
+    /** Returns {@code value \in set} in the same way. */
+    boolean isIn(Value value, SetValue set) {
+        return isStrict() ? Comparisons.member(value, set) : set.contains(value);
+    }
+
+    void noteChanged(Position unchanged, int variable) {
+        if (anomalies != null) {
+            anomalies.noteChanged(unchanged, variable);
+        }
+    }
+
+    void noteAbsent(Position except, Value key) {
+        if (anomalies != null) {
+            anomalies.noteAbsent(except, key);
         }
     }
 

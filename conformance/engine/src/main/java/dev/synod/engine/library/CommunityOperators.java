@@ -81,7 +81,7 @@ final class CommunityOperators {
 
     private static Value extreme(Operator.Arguments a, String name, BinaryOperator<IntValue> better) {
         return elements(a.set(0)).map(IntValue::cast).reduce(better)
-                .orElseThrow(() -> new EvalException(name + " of the empty set is undefined"));
+                .orElseThrow(() -> new EvalException.Undefined(name + " of the empty set is undefined"));
     }
 
     private static Operator bitwise(BinaryOperator<BigInteger> operation) {

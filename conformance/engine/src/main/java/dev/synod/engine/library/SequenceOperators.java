@@ -52,7 +52,7 @@ final class SequenceOperators {
 
     private static int requireItems(int length, String operator) {
         if (length == 0) {
-            throw new EvalException(operator + " of the empty sequence is undefined");
+            throw new EvalException.Undefined(operator + " of the empty sequence is undefined");
         }
         return length;
     }
@@ -71,7 +71,7 @@ final class SequenceOperators {
             LimitException.checkSize((double) last - first);
             return TupleValue.of(LongStream.rangeClosed(first, last).mapToObj(i -> function.apply(IntValue.of(i))).toList());
         } else if (first < 1 || last > length(a, sequence)) {
-            throw new EvalException("SubSeq from " + first + " to " + last + " is outside of " + ValueText.brief(sequence));
+            throw new EvalException.Undefined("SubSeq from " + first + " to " + last + " is outside of " + ValueText.brief(sequence));
         }
         return slice(a, sequence, (int) first - 1, (int) last);
     }

@@ -1,8 +1,10 @@
 package dev.synod.engine.liveness;
 
 import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.compile.Context.Item;
+import dev.synod.engine.value.EvalException;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Level;
 import java.util.BitSet;
@@ -48,9 +50,14 @@ final class Truths {
         int at = atom.ofSteps() ? edge : state;
         if (!atom.known().get(at)) {
             atom.known().set(at);
-            if (evaluator.holds(atom.formula().expr(), atom.formula().context(), graph.state(state),
-                    atom.ofSteps() ? graph.state(graph.target(edge)) : evaluator.engine().unknown())) {
-                atom.holds().set(at);
+            State from = graph.state(state);
+            State to = atom.ofSteps() ? graph.state(graph.target(edge)) : evaluator.engine().unknown();
+            try {
+                if (evaluator.holds(atom.formula().expr(), atom.formula().context(), from, to)) {
+                    atom.holds().set(at);
+                }
+            } catch (EvalException e) {
+                throw new FailedAtom(e, atom.ofSteps() && !from.equals(to) ? List.of(from, to) : List.of(from));
             }
         }
         return atom.holds().get(at);

@@ -115,7 +115,8 @@ public record Model(Engine engine, Behaviour behaviour, Actions actions, List<Ch
     /** Fails if a generated state leaves a variable without a value. */
     public void requireComplete(State state) {
         if (!state.isComplete()) {
-            throw new EvalException("no value is given to " + engine.variables().stream().filter(v -> state.find(v) == null).toList());
+            throw new EvalException.Undefined("no value is given to "
+                    + engine.variables().stream().filter(v -> state.find(v) == null).toList());
         }
     }
 

@@ -1,14 +1,19 @@
 package dev.synod.engine.search;
 
 import dev.synod.engine.State;
+import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.StrictComparisons;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import org.jspecify.annotations.NullMarked;
 
-/** Fails on a state with an infinite set. All such sets have the same hash, so that a search would take different states for one. */
+/**
+ * Fails on a state that a search cannot tell from others: one with an infinite set, all of which have the same hash, or with a set of
+ * incomparable values.
+ */
 @NullMarked
 final class FiniteStates {
     private static final int REMEMBERED = 1 << 16;
@@ -19,6 +24,20 @@ final class FiniteStates {
     void require(State state) {
         for (Value value : state.toArray()) {
             require(value);
+        }
+    }
+
+    private void requireElements(ArraySet set) {
+        Value previous = null;
+        for (int i = 0; i < set.size(); i++) {
+            Value element = set.get(i);
+            require(element);
+            if (element.kind() != Value.Kind.MODEL) {
+                if (previous != null) {
+                    StrictComparisons.requireDistinct(previous, element);
+                }
+                previous = element;
+            }
         }
     }
 
@@ -37,7 +56,7 @@ final class FiniteStates {
                 require(image);
             }
         } else if (((SetValue) value).isEnumerable()) {
-            ((SetValue) value).forEach(this::require);
+            requireElements(((SetValue) value).explicit());
         } else {
             throw new EvalException("a state contains an infinite set");
         }

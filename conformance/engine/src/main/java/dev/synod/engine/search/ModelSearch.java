@@ -2,10 +2,10 @@ package dev.synod.engine.search;
 
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
+import dev.synod.engine.liveness.FailedAtom;
 import dev.synod.engine.liveness.Liveness;
 import dev.synod.engine.liveness.StateGraph;
 import dev.synod.engine.model.Model;
-import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.engine.value.EvalException;
@@ -108,27 +108,24 @@ public final class ModelSearch {
         Stop stop;
         try {
             Optional<Liveness.Lasso> lasso = explore();
-            return lasso.isEmpty() ? result(Verdict.SAFE, vacuous ? "no behaviour of the model is fair" : "", List.of(), -1)
-                    : result(Verdict.LIVENESS, lasso.get().property(), lasso.get().states(), lasso.get().loop());
+            return lasso.isEmpty() ? result(Verdict.SAFE, vacuous ? "no behaviour of the model is fair" : "", List.of(), -1, null)
+                    : result(Verdict.LIVENESS, lasso.get().property(), lasso.get().states(), lasso.get().loop(), null);
         } catch (Stop e) {
             stop = e;
+        } catch (FailedAtom e) {
+            stop = Stop.of(e.failure(), e.states());
         } catch (EvalException | LimitException e) {
             stop = Stop.of(e, List.of());
         }
         stop = stop.verdict == Verdict.UNKNOWN && search.isLate() ? outOfTime() : stop;
         search.descend(Math.max(0, stop.last.size() - 1));
-        try {
-            return result(stop.verdict, stop.reason, stop.last.isEmpty() ? List.of() : behaviour(stop.last), -1);
-        } catch (Stop | EvalException | LimitException e) {
-            return result(Verdict.UNKNOWN, "the path to a violation cannot be found again: " + e.getMessage(), List.of(), -1);
-        }
+        return result(stop.verdict, stop.reason, stop.last.isEmpty() || search.depth == 0 ? stop.last : behaviour(stop.last), -1,
+                stop.failure);
     }
 
     private Optional<Liveness.Lasso> explore() {
         Evaluator evaluator = search.evaluator();
-        new ModelEvaluator(model, evaluator).falseAssumption().ifPresent(position -> {
-            throw new Stop(Verdict.ASSUMPTION, "the assumption at " + position, List.of());
-        });
+        search.checkAssumptions(evaluator);
         Liveness liveness = search.options.liveness() && !model.liveness().isEmpty() ? new Liveness(model, evaluator) : null;
         if (liveness != null && (model.view() != null || !model.symmetry().isEmpty() || model.asksForLevel())) {
             throw new EvalException("the engine does not check temporal properties with SYMMETRY, VIEW or TLCGet");
@@ -195,32 +192,20 @@ public final class ModelSearch {
         }
     }
 
-    /** Takes the steps to a state again, by the fingerprints on its path. */
+    /** Returns the whole behaviour that ends with some states, or only these if the path to them cannot be found again. */
     private List<State> behaviour(List<State> last) {
-        ModelEvaluator steps = new ModelEvaluator(model);
-        StateIdentity identity = new StateIdentity(model, steps.evaluator());
         List<State> states = new ArrayList<>();
-        steps.evaluator().watch().level(search.depth - last.size() + 1);
-        for (long fingerprint : search.paths.before(identity.of(last.get(0)) | 1)) {
-            int level = states.size();
-            Evaluator.Sink matching = state -> {
-                steps.evaluator().watch().level(level + 1);
-                boolean found = (identity.of(state) | 1) == fingerprint
-                        && steps.allHold(model.constraints(), state, model.engine().unknown());
-                steps.evaluator().watch().level(level);
-                return found && (level == 0 || steps.allHold(model.actionConstraints(), states.get(level - 1), state)) && states.add(state);
-            };
-            steps.evaluator().watch().level(level);
-            if (!(level == 0 ? steps.initialStates(model.engine().unknown(), matching)
-                    : steps.successors(states.get(level - 1), matching))) {
-                throw new EvalException("a step gives another state when it is taken again");
-            }
+        try {
+            states.addAll(new PathReplay(model).before(last.get(0), search.depth - last.size() + 1, search.paths));
+        } catch (Stop | EvalException | LimitException e) {
+            // The finding stands, but cannot be confirmed.
+            return last;
         }
         states.addAll(last);
         return states;
     }
 
-    private SearchResult result(Verdict verdict, String reason, List<State> behaviour, int loop) {
+    private SearchResult result(Verdict verdict, String reason, List<State> behaviour, int loop, @Nullable EvalException failure) {
         Map<Plan, SearchResult.Counts> coverage = new LinkedHashMap<>();
         for (int i = 0; !workers.isEmpty() && i < workers.get(0).coverage.length; i++) {
             int at = i;
@@ -228,6 +213,6 @@ public final class ModelSearch {
                     workers.stream().mapToLong(worker -> worker.coverage[at][0]).sum(),
                     workers.stream().mapToLong(worker -> worker.coverage[at][1]).sum(), 0, 0));
         }
-        return new SearchResult(verdict, reason, behaviour, loop, search.counts(), coverage);
+        return new SearchResult(verdict, reason, behaviour, loop, search.counts(), coverage, failure, search.anomalies);
     }
 }

@@ -44,7 +44,7 @@ public final class RandomSearch {
     private SearchResult run(long behaviours, int depth) {
         Stop stop = new Stop(Verdict.SAFE, "", List.of());
         try {
-            steps.falseAssumption().ifPresent(position -> fail(Verdict.ASSUMPTION, "the assumption at " + position));
+            search.checkAssumptions(steps.evaluator());
             List<State> initial = initialStates();
             for (long count = 0; count < behaviours; count++) {
                 behaviour.clear();
@@ -59,18 +59,19 @@ public final class RandomSearch {
         } catch (EvalException | LimitException e) {
             stop = search.isLate() ? ModelSearch.outOfTime() : Stop.of(e, behaviour);
         }
-        return new SearchResult(stop.verdict, stop.reason, List.copyOf(stop.last), -1, search.counts(), Map.of());
+        return new SearchResult(stop.verdict, stop.reason, List.copyOf(stop.last), -1, search.counts(), Map.of(), stop.failure,
+                search.anomalies);
     }
 
     private List<State> initialStates() {
         List<State> initial = new ArrayList<>();
         boolean tooMany = steps.initialStates(model.engine().unknown(), state -> {
             model.requireComplete(state);
-            behaviour.clear();
             add(state);
             fail(Verdict.INITIAL, checks.ofInitial(state));
             boolean inModel = steps.allHold(model.constraints(), state, model.engine().unknown());
             steps.evaluator().watch().level(0);
+            behaviour.clear();
             return inModel && initial.add(state) && initial.size() > MOST_INITIAL;
         });
         if (tooMany || initial.isEmpty()) {

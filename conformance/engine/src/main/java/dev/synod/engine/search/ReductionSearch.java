@@ -220,8 +220,7 @@ public final class ReductionSearch {
             return;
         }
         if (first.violation().isEmpty() != now.violation().isEmpty()) {
-            disagreement = first.violation().isEmpty() ? identified(first.node(), now.node()) + now.violation()
-                    : identified(now.node(), first.node()) + first.violation();
+            disagreement = first.violation().isEmpty() ? onlyViolatedBy(first.node(), now) : onlyViolatedBy(now.node(), first);
         } else if (now.violation().isEmpty() && first.successors() != now.successors()) {
             disagreement = onlyAfter(first.node(), now.node()).or(() -> onlyAfter(now.node(), first.node()))
                     .orElseThrow(() -> new EvalException("the successors of a state are not the same each time"));
@@ -231,11 +230,16 @@ public final class ReductionSearch {
     private Optional<String> onlyAfter(Node one, Node other) {
         Set<Long> shared = classesAfter(one, expand(one));
         return expand(other).successors().stream().filter(next -> next.identity() != other.identity() && !shared.contains(next.identity()))
-                .findFirst().map(next -> identified(one, other) + "has a successor like " + shown(next));
+                .findFirst().map(next -> identified(one, other).ofSuccessor(next.state()));
     }
 
-    private String identified(Node one, Node other) {
-        return "it identifies the states " + shown(one) + " and " + shown(other) + ", but only the second ";
+    private String onlyViolatedBy(Node one, Representative other) {
+        return identified(one, other.node()).ofViolation(other.violation(), () -> expand(other.node()));
+    }
+
+    private Asymmetry identified(Node one, Node other) {
+        evaluator.watch().level(other.level());
+        return new Asymmetry(model, states, one.state(), other.state());
     }
 
     private String shown(Node node) {

@@ -1,7 +1,9 @@
 package dev.synod.engine.search;
 
 import dev.synod.engine.State;
+import dev.synod.engine.compile.Anomalies;
 import dev.synod.engine.model.Plan;
+import dev.synod.engine.value.EvalException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -14,9 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param behaviour the states up to the violation or the error; a shortest such behaviour, unless the search was random
  * @param loop      for a lasso, the index of the state that follows the last one; else -1
  * @param coverage  the counts of each disjunct, if they were asked for
+ * @param failure   the evaluation error, assertion or assumption that ended the search; else null
+ * @param anomalies what the search met that deserves a warning
  */
 @NullMarked
-public record SearchResult(Verdict verdict, String reason, List<State> behaviour, int loop, Counts counts, Map<Plan, Counts> coverage) {
+public record SearchResult(Verdict verdict, String reason, List<State> behaviour, int loop, Counts counts, Map<Plan, Counts> coverage,
+        @Nullable EvalException failure, Anomalies anomalies) {
+    /** Creates a result without a failed evaluation or anomalies. */
+    public SearchResult(Verdict verdict, String reason, List<State> behaviour, int loop, Counts counts, Map<Plan, Counts> coverage) {
+        this(verdict, reason, behaviour, loop, counts, coverage, null, new Anomalies());
+    }
+
     /** How a search ended. */
     public enum Verdict {
         /** All states were enumerated, and nothing is violated. */

@@ -1,7 +1,11 @@
 package dev.synod.engine.search;
 
 import dev.synod.engine.Evaluator;
+import dev.synod.engine.compile.Anomalies;
 import dev.synod.engine.model.Model;
+import dev.synod.engine.value.EvalException;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,6 +24,7 @@ final class SearchState implements AutoCloseable {
     final SearchOptions options;
     final Fingerprints seen = new Fingerprints();
     final PathLog paths;
+    final Anomalies anomalies = new Anomalies();
     final AtomicLong generated = new AtomicLong();
     final AtomicLong distinct = new AtomicLong();
     final AtomicLong expanded = new AtomicLong();
@@ -47,10 +52,28 @@ final class SearchState implements AutoCloseable {
     /** Returns an evaluator that keeps the time limit. */
     Evaluator evaluator() {
         Evaluator evaluator = new Evaluator(model.engine());
+        evaluator.watch().checkModel(anomalies);
         if (options.limit() != null) {
             evaluator.watch().limit(options.limit().toNanos());
         }
         return evaluator;
+    }
+
+    /** Throws a {@link Stop} at the first assumption that is false or undefined. */
+    void checkAssumptions(Evaluator evaluator) {
+        for (Step statement : model.engine().spec().statements()) {
+            if (statement.claim() instanceof Step.Assume assumed) {
+                Position at = assumed.statement().position();
+                try {
+                    if (!evaluator.grants(assumed.statement())) {
+                        throw Stop.ofAssumption(statement.position(), new EvalException("the assumption is false").at(at));
+                    }
+                } catch (EvalException e) {
+                    throw !e.isOfSpecification() ? e : Stop.ofAssumption(statement.position(),
+                            new EvalException("the assumption cannot be evaluated: " + e.getMessage()).at(at));
+                }
+            }
+        }
     }
 
     Duration elapsed() {

@@ -139,6 +139,16 @@ final class SearchWorker {
     private boolean reach(State to) {
         generated++;
         model.requireComplete(to);
+        try {
+            take(to);
+        } catch (EvalException | LimitException e) {
+            settle();
+            throw Stop.of(e, last(from, to));
+        }
+        return false;
+    }
+
+    private void take(State to) {
         evaluator.watch().level(depth + 1);
         boolean inModel = checks.isWithinConstraints(to);
         evaluator.watch().level(depth);
@@ -155,7 +165,6 @@ final class SearchWorker {
             settle();
             fail(Verdict.STEP, property, from, to);
         }
-        return false;
     }
 
     private boolean wasReached(long hash) {

@@ -70,7 +70,7 @@ public final class Comparisons {
         Value.Kind kind = a.kind();
         if (kind != b.kind() || kind == Value.Kind.MODEL) {
             if (!isDistinct(known(a), known(b)) && !isDistinct(b, a)) {
-                throw new EvalException(ValueText.brief(a) + " cannot be compared with " + ValueText.brief(b));
+                throw new EvalException.Incomparable(ValueText.brief(a) + " cannot be compared with " + ValueText.brief(b));
             }
         } else if (a instanceof MapValue left && b instanceof MapValue right) {
             if (left.domain().equals(right.domain())) {
@@ -126,7 +126,8 @@ public final class Comparisons {
     /** Fails unless a value is of the kind of a set's elements, or an untyped model value. */
     static void requireKind(Value value, Value.Kind kind, SetValue set) {
         if (value.kind() != kind && !isDistinct(known(value), set)) {
-            throw new EvalException(ValueText.brief(value) + " cannot be compared with the elements of " + ValueText.brief(set));
+            throw new EvalException.Incomparable(ValueText.brief(value) + " cannot be compared with the elements of "
+                    + ValueText.brief(set));
         }
     }
 }

@@ -24,9 +24,43 @@ public class EvalException extends RuntimeException {
         return this;
     }
 
+    /** Returns where the evaluation failed; null if that is not known. */
+    public @Nullable Position position() {
+        return position;
+    }
+
+    /** Returns the message without the position. */
+    public String reason() {
+        return String.valueOf(super.getMessage());
+    }
+
+    /** Returns whether the specification is at fault, and not a limit of the engine. */
+    public boolean isOfSpecification() {
+        return this instanceof Undefined || this instanceof FailedAssertion;
+    }
+
     @Override
     public String getMessage() {
         return super.getMessage() + (position == null ? "" : " (" + position + ")");
+    }
+
+    /** Thrown where the specification leaves a value undefined, so that no model checker could compute it. */
+    public static class Undefined extends EvalException {
+        private static final long serialVersionUID = 1L;
+
+        /** Creates the exception. */
+        public Undefined(String message) {
+            super(message);
+        }
+    }
+
+    /** Thrown where a result depends on whether values of different kinds are equal. */
+    public static final class Incomparable extends Undefined {
+        private static final long serialVersionUID = 1L;
+
+        Incomparable(String message) {
+            super(message);
+        }
     }
 
     /** Thrown where a CHOOSE has candidates whose order in TLC depends on the run. */
@@ -53,9 +87,17 @@ public class EvalException extends RuntimeException {
     public static final class FailedAssertion extends EvalException {
         private static final long serialVersionUID = 1L;
 
+        private final String text;
+
         /** Creates the exception with the text of the assertion's second argument. */
         public FailedAssertion(String text) {
             super("an assertion is false: " + text);
+            this.text = text;
+        }
+
+        /** Returns the text of the assertion's second argument. */
+        public String text() {
+            return text;
         }
     }
 }

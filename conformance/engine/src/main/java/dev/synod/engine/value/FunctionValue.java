@@ -66,7 +66,7 @@ public abstract class FunctionValue extends Value {
     public final Value apply(Value argument) {
         Value value = get(argument);
         if (value == null) {
-            throw new EvalException(Atom.isString(argument) && domain() instanceof ArraySet names
+            throw new EvalException.Undefined(Atom.isString(argument) && domain() instanceof ArraySet names
                     && !names.isEmpty() && names.allMatch(Atom::isString)
                     ? "the record has no field " + ((Atom) argument).text() + "; its fields are " + ValueText.brief(names)
                     : ValueText.brief(argument) + " is not in the domain of " + ValueText.brief(this));

@@ -99,7 +99,7 @@ public final class IntValue extends Value {
     /** Returns the quotient, rounded down. TLA+ defines it only for a positive divisor; for a negative one this follows TLC. */
     public IntValue div(IntValue divisor) {
         if (divisor.big == null && divisor.hash == 0) {
-            throw new EvalException("division by zero");
+            throw new EvalException.Undefined("division by zero");
         } else if (big == null && divisor.big == null && divisor.hash != -1) {
             return of(Math.floorDiv(hash, divisor.hash));
         }
@@ -119,7 +119,7 @@ public final class IntValue extends Value {
     public IntValue power(IntValue exponent) {
         long times = exponent.value();
         if (times < 0 || times == 0 && equals(of(0))) {
-            throw new EvalException(this + " ^ " + exponent + " is undefined");
+            throw new EvalException.Undefined(this + " ^ " + exponent + " is undefined");
         } else if (toBig().abs().bitLength() <= 1) {
             return hash == -1 && times % 2 == 0 || times == 0 ? of(1) : this;
         } else if ((double) times * (toBig().abs().bitLength() - 1) > MOST_BITS) {

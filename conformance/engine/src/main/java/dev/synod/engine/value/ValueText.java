@@ -51,7 +51,8 @@ public final class ValueText {
 
     /** Returns the error for a value that is not what an operator needs. */
     public static EvalException expected(String what, Value found) {
-        return found instanceof Hole hole ? hole.failure() : new EvalException("expected " + what + ", but found " + brief(found));
+        return found instanceof Hole hole ? hole.failure()
+                : new EvalException.Undefined("expected " + what + ", but found " + brief(found));
     }
 
     /** Returns whether a domain is that of a record. */

@@ -1,5 +1,6 @@
 package dev.synod.explore.check;
 
+import dev.synod.checker.Explanations;
 import dev.synod.explore.opinion.CheckOpinion;
 import dev.synod.replay.StepNames;
 import dev.synod.tlc.check.CheckListener;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a check for any front end: the search, then the second opinion, then the names of the steps in counterexamples and their files.
+ * Runs a check for any front end: the search, then the second opinion, then the names of the steps in counterexamples, their causes
+ * and their files.
  *
  * @param settings        how to check
  * @param engine          the program that searches the models
@@ -56,7 +58,7 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
             CheckReport report = StepNames.named(secondOpinion ? new CheckOpinion(settings).of(checked) : checked, settings.library());
             List<ModelReport> reports = new ArrayList<>();
             for (int at = 0; at < models.size(); at++) {
-                ModelReport found = report.models().get(at).of(models.get(at));
+                ModelReport found = new Explanations(settings, engine).of(report.models().get(at)).of(models.get(at));
                 reports.add(counterexamples == null ? found : CounterexampleFile.write(found, counterexamples, settings.library()));
             }
             return presenter.present(new CheckReport(reports, report.duration()));

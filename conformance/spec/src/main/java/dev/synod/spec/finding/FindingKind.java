@@ -44,7 +44,12 @@ public enum FindingKind {
     PERHAPS_VACUOUS_LIVENESS(Severity.WARNING),
     LIVENESS_UNDER_SYMMETRY(Severity.WARNING),
     CHECKER_NOTE(Severity.NOTE),
-    CHECKER_WARNING(Severity.WARNING);
+    CHECKER_WARNING(Severity.WARNING),
+    CHANGED_AND_UNCHANGED(Severity.WARNING),
+    EXCEPT_OUTSIDE_DOMAIN(Severity.WARNING),
+    LIVENESS_UNDER_CONSTRAINT(Severity.WARNING),
+    TRIVIAL_SYMMETRY(Severity.WARNING),
+    CAUSE(Severity.NOTE);
 
     private final Severity severity;
 

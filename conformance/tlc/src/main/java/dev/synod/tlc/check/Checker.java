@@ -484,6 +484,10 @@ public final class Checker {
             return engine.isEmpty() ? attempts(run, log, progress) : new Attempts(engine.get().run(run, log, progress), Optional.empty());
         } catch (EngineRunner.Declined e) {
             Attempts byTlc = attempts(run, log, progress);
+            Optional<CheckResult> missed = e.findingMissedBy(byTlc.result());
+            if (missed.isPresent()) {
+                return new Attempts(missed.get(), byTlc.note());
+            }
             return new Attempts(byTlc.result(), Optional.of("checked by TLC, because " + e.getMessage()
                     + byTlc.note().map(note -> "; " + note).orElse("")));
         }

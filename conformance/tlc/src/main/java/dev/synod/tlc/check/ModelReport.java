@@ -1,5 +1,6 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.manifest.Model;
@@ -41,13 +42,12 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
         Objects.requireNonNull(result);
         Objects.requireNonNull(log);
         reasons = List.copyOf(reasons);
-        notes = List.copyOf(notes);
+        notes = Remarks.copyOf(notes);
     }
 
     /** Returns this report with one more note. */
     public ModelReport with(String note) {
-        List<String> more = new ArrayList<>(notes);
-        more.add(note);
+        List<String> more = Remarks.copyOf(notes).plus(List.of(note));
         return new ModelReport(model, verdict, reasons, more, outcome, upToDate, result, log);
     }
 

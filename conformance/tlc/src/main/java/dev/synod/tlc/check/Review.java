@@ -81,6 +81,9 @@ final class Review {
 
     /** Returns why an outcome does not decide the model; empty if it does. */
     Optional<String> doubt(Outcome outcome) {
+        if (outcome.kind() != ResultKind.SUCCESS && Doubts.reduction(outcome).isPresent()) {
+            return Doubts.reduction(outcome);
+        }
         return switch (outcome.kind()) {
             case SUCCESS -> Doubts.vacuity(model, outcome).or(() -> Doubts.reduction(outcome));
             case SAFETY_FAILURE, DEADLOCK_FAILURE -> facts().map(ModelFacts::doubtAboutViolations).orElseGet(() -> Doubts.fromText(model));

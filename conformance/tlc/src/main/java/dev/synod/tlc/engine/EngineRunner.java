@@ -5,8 +5,10 @@ import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a model with Synod's engine. */
 @NullMarked
@@ -33,9 +35,25 @@ public interface EngineRunner {
     final class Declined extends Exception {
         private static final long serialVersionUID = 1L;
 
+        private final transient @Nullable CheckResult finding;
+
         /** Takes the reason. */
         public Declined(String reason) {
+            this(reason, null);
+        }
+
+        /** Takes the reason, and a failure that the engine has found but cannot confirm. */
+        public Declined(String reason, @Nullable CheckResult finding) {
             super(reason, null, false, false);
+            this.finding = finding;
+        }
+
+        /** Returns the engine's finding, unless TLC has found a failure too. The model is undecided then. */
+        public Optional<CheckResult> findingMissedBy(CheckResult byTlc) {
+            boolean fails = byTlc instanceof CheckResult.SpecError || byTlc instanceof CheckResult.ConfigError
+                    || byTlc instanceof CheckResult.AssumptionFailed || byTlc instanceof CheckResult.SafetyViolation
+                    || !byTlc.states().isEmpty();
+            return fails ? Optional.empty() : Optional.ofNullable(finding);
         }
     }
 }

@@ -1,5 +1,8 @@
 package dev.synod.tlc.output;
 
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.result.ActionCoverage;
 import dev.synod.tlc.result.Progress;
 import dev.synod.tlc.result.ProgressListener;
@@ -32,7 +35,7 @@ public final class RunTranscript {
     private final ParserOutput parser = new ParserOutput();
     private final List<ToolMessage> errors = new ArrayList<>();
     private final List<State> states = new ArrayList<>();
-    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<Finding> warnings = new LinkedHashSet<>();
     private final List<ActionCoverage> coverage = new ArrayList<>();
     private final Set<Integer> seen = new HashSet<>();
     private final Deque<String> tail = new ArrayDeque<>();
@@ -74,7 +77,7 @@ public final class RunTranscript {
         if (message.isError()) {
             error(message);
         } else if (message.severity() == ToolMessage.WARNING && message.code() != MessageCode.TLC_GARBAGE_COLLECTOR) {
-            warnings.add(MessageBodies.gist(message.body()));
+            warnings.add(TlcWarnings.of(message));
         }
         switch (message.code()) {
             case MessageCode.TLC_VERSION -> version = MessageBodies.version(message.body());
@@ -84,7 +87,7 @@ public final class RunTranscript {
             }
             case MessageCode.TLC_SANY_END -> {
                 parsing = false;
-                parser.warnings().forEach(this::warn);
+                parser.warnings().forEach(warning -> warn(Finding.of(FindingKind.PARSER_WARNING, warning)));
             }
             case MessageCode.TLC_COMPUTING_INIT -> listener.phase(ProgressListener.Phase.INITIAL_STATES);
             case MessageCode.TLC_INIT_GENERATED1, MessageCode.TLC_INIT_GENERATED2 ->
@@ -156,7 +159,11 @@ public final class RunTranscript {
     }
 
     /** Adds a warning of our own. */
-    public synchronized void warn(String warning) {
+    public void warn(String warning) {
+        warn(Finding.of(FindingKind.CHECKER_WARNING, warning));
+    }
+
+    private synchronized void warn(Finding warning) {
         warnings.add(warning);
     }
 
@@ -213,12 +220,17 @@ public final class RunTranscript {
     }
 
     public synchronized List<String> warnings() {
-        List<String> all = new ArrayList<>(warnings);
+        List<Finding> all = new ArrayList<>(warnings);
         if (violations > 1) {
-            all.add(CONTINUED + violations + " violations, of which the first is shown and all are in the log: "
-                    + violated.entrySet().stream().map(kind -> kind.getKey() + " (" + kind.getValue() + ")").collect(Collectors.joining("; ")));
+            all.add(continued(violations + " violations, of which the first is shown and all are in the log: "
+                    + violated.entrySet().stream().map(kind -> kind.getKey() + " (" + kind.getValue() + ")")
+                            .collect(Collectors.joining("; "))));
         }
-        laterError.ifPresent(error -> all.add(CONTINUED + "an error, which ended the search: " + error));
-        return List.copyOf(all);
+        laterError.ifPresent(error -> all.add(continued("an error, which ended the search: " + error)));
+        return Remarks.of(all);
+    }
+
+    private static Finding continued(String what) {
+        return Finding.of(FindingKind.CHECKER_NOTE, CONTINUED + what);
     }
 }

@@ -1,5 +1,7 @@
 package dev.synod.tlc.report;
 
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
@@ -10,7 +12,6 @@ import dev.synod.tlc.result.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tlc2.tool.extension.Launch;
 
 /**
  * The short story of a model that did not come out as expected: which, what, where, the end of the counterexample, and
@@ -45,13 +46,15 @@ public final class ModelStory {
         lines.add(report.model().name() + ": " + headline());
         report.outcome().ifPresent(this::error);
         report.result().ifPresent(this::counterexample);
-        report.outcome().stream().flatMap(outcome -> outcome.warnings().stream())
-                .filter(warning -> warning.startsWith(Launch.LOG_LINE))
-                .forEach(warning -> line("note", warning));
+        report.result().flatMap(result -> Remarks.copyOf(result.details().warnings()).first(FindingKind.CAUSE))
+                .ifPresent(logLine -> line("note", logLine.toString()));
         if (report.verdict() == ModelVerdict.UNEXPECTED && report.reasons().size() > 1) {
             report.reasons().stream().skip(1).forEach(reason -> line("also", reason));
         }
-        report.notes().forEach(note -> line("note", note));
+        Remarks.copyOf(report.notes()).findings(FindingKind.CHECKER_NOTE).forEach(note -> {
+            boolean cause = note.kind() == FindingKind.CAUSE;
+            line(cause ? "cause" : "note", cause ? note.place() + "  " + note.message() : note.toString());
+        });
         line("module", Words.path(report.model().module()));
         report.model().sibling().ifPresent(sibling -> line("sibling", "of " + sibling.of() + ": " + sibling.story()));
         line("config", report.model().config().place());

@@ -1,5 +1,7 @@
 package dev.synod.tlc.report;
 
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckReport;
@@ -59,7 +61,9 @@ public final class TextReport {
         List<String> lines = new ArrayList<>(table(rows, width));
         Map<String, List<String>> remarks = new LinkedHashMap<>();
         for (ModelReport model : report.models()) {
-            model.notes().forEach(note -> remark(remarks, "note: " + note, model));
+            // The diagnostic of a failure has its cause.
+            Remarks.copyOf(model.notes()).findings(FindingKind.CHECKER_NOTE).stream().filter(note -> note.kind() != FindingKind.CAUSE)
+                    .forEach(note -> remark(remarks, "note: " + note, model));
             model.outcome().ifPresent(outcome -> outcome.warnings().stream().filter(warning -> !model.notes().contains(warning)).forEach(
                     warning -> remark(remarks, "warning: " + warning.replaceAll("\\s+", " "), model)));
         }
