@@ -21,7 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
+import org.apache.maven.lifecycle.LifecycleExecutor;
 import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
@@ -64,10 +66,21 @@ abstract class AbstractSpecMojo extends AbstractMojo {
     @Inject
     private ProjectDependenciesResolver dependencies;
 
+    @Inject
+    private LifecycleExecutor lifecycle;
+
+    @Inject
+    private BuildPluginManager plugins;
+
     private ClassPathSpecs classPath;
 
     @Override
     public final void execute() throws MojoExecutionException, MojoFailureException {
+        EachModule each = new EachModule(reactor(), lifecycle, plugins, getLog());
+        if (each.isNeeded()) {
+            each.run();
+            return;
+        }
         GoalProgress progress = new GoalProgress(reactor());
         try {
             if (isSkipped()) {
