@@ -2,7 +2,10 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.course.grade.Grader;
 import dev.synod.course.lab.Lab;
+import dev.synod.course.submission.Limits;
+import dev.synod.course.submission.Submission;
 import dev.synod.kv.KvClient;
 import dev.synod.kv.KvServer;
 import dev.synod.replay.result.KnownDivergences;
@@ -54,6 +57,32 @@ class ReleasedDataTest {
 
         assertThat(CommandRun.of(List.of("replay", mapped.resolve("updates.log"), "--mapping", mapped.resolve("updates.mapping.json"),
                 "--cfg", mapped.resolve("TwoPhase.cfg"), "--spec", TWO_PHASE, "--incomplete")).ending(0)).contains(": ok");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raymond-implement", "chang-roberts-specify"})
+    @Tag("sweep")
+    void theReferenceOfAGeneratedLabGetsAllPoints(String name) throws Exception {
+        Lab lab = Lab.read(Release.RESOURCES.resolve("labs").resolve(name));
+
+        try (Grader grader = Grader.of(lab, Release.PROJECT.resolve("specs"), Limits.USUAL)) {
+            assertThat(grader.grade(new Submission("reference", lab.reference())).points()).isEqualTo(100);
+        }
+    }
+
+    @Test
+    void aTimelineIsShown() {
+        CommandRun.of(List.of("report", Release.RESOURCES.resolve("stale-read.timeline.json"), "--out", folder)).ending(1);
+
+        assertThat(folder.resolve("index.html")).content().contains("Put(1)", "Get(0)", "1 = 0 is false");
+    }
+
+    @Test
+    void aWrittenRunKeepsItsVerdict() throws IOException {
+        Path module = Files.copy(Release.RESOURCES.resolve("inputs/Count.tla.in"), folder.resolve("Count.tla"));
+        Path run = Files.writeString(folder.resolve("run.txt"), "# Once too often\nUp()\nn = 1\nUp\nUp\n");
+
+        assertThat(CommandRun.of(List.of("replay", run, "--spec", module)).ending(1)).contains("run.txt:5", "n < 2");
     }
 
     @Test
