@@ -1,22 +1,15 @@
 package dev.synod.maven;
 
+import static dev.synod.maven.RealMaven.build;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
+import dev.synod.maven.RealMaven.Build;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,11 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The goals in a project outside of this one, which has specifications and no Java, run by a real Maven with the plugin
  * installed into a repository of its own. What is not the kit's comes from the user's own repository where it is there.
  */
-@Tag("deep")
+@Tag("sweep")
 class OutsideGoalsTest {
-
-    private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
-    private static final Set<String> NOT_SOURCES = Set.of("target", ".git", "states", ".idea", ".vscode");
 
     private static final String POM = """
             <project xmlns="http://maven.apache.org/POM/4.0.0">
@@ -61,39 +51,10 @@ class OutsideGoalsTest {
     @TempDir
     static Path temp;
 
-    private static Path settings;
     private static Path project;
 
-    private record Build(int status, String output) {
-    }
-
     @BeforeAll
-    static void installThePlugin() throws IOException, InterruptedException {
-        assumeTrue(maven() != null, "There is no mvn on the PATH (nor in MAVEN_HOME): the goals are not run.");
-        settings = temp.resolve("settings.xml");
-        Path users = Path.of(System.getProperty("localRepository",
-                Path.of(System.getProperty("user.home"), ".m2", "repository").toString()));
-        Files.writeString(settings, """
-                <settings>
-                  <localRepository>%1$s</localRepository>
-                  <pluginGroups><pluginGroup>dev.synod</pluginGroup></pluginGroups>
-                  <profiles><profile>
-                    <id>users-own</id>
-                    <repositories><repository>
-                      <id>users-own</id><url>%2$s</url><snapshots><enabled>false</enabled></snapshots>
-                    </repository></repositories>
-                    <pluginRepositories><pluginRepository>
-                      <id>users-own</id><url>%2$s</url><snapshots><enabled>false</enabled></snapshots>
-                    </pluginRepository></pluginRepositories>
-                  </profile></profiles>
-                  <activeProfiles><activeProfile>users-own</activeProfile></activeProfiles>
-                </settings>
-                """.formatted(temp.resolve("repository"), users.toUri()));
-        Path kit = temp.resolve("kit");
-        copySources(ROOT, kit);
-        Build build = build(kit, "install", "-DskipTests", "-pl", "conformance/maven-plugin", "-am");
-        assertThat(build.status()).as(build.output()).isZero();
-
+    static void writeTheProject() throws IOException {
         project = Files.createDirectories(temp.resolve("lights"));
         Files.writeString(project.resolve("pom.xml"), POM);
         Path specs = Files.createDirectories(project.resolve("specs"));
@@ -187,8 +148,7 @@ class OutsideGoalsTest {
 
     @Test
     void stepServesAModule() throws Exception {
-        Process process = new ProcessBuilder(maven().toString(), "-B", "-s", settings.toString(), "synod:step", "-Dsynod.open=false",
-                "-Dsynod.target=specs/Light.tla").directory(project.toFile()).redirectErrorStream(true).start();
+        Process process = RealMaven.command(project, "synod:step", "-Dsynod.open=false", "-Dsynod.target=specs/Light.tla").start();
         try {
             List<String> output = new ArrayList<>();
             String line = process.inputReader().lines().peek(output::add).filter(each -> each.contains("step: http")).findFirst()
@@ -198,48 +158,5 @@ class OutsideGoalsTest {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
         }
-    }
-
-    private static Build build(Path folder, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(maven().toString(), "-B", "-s", settings.toString()));
-        command.addAll(List.of(arguments));
-        Path log = Files.createTempFile(temp, "build", ".log");
-        Process process = new ProcessBuilder(command).directory(folder.toFile())
-                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        if (!process.waitFor(10, TimeUnit.MINUTES)) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly().waitFor();
-        }
-        return new Build(process.exitValue(), Files.readString(log));
-    }
-
-    /** The mvn of MAVEN_HOME or of the PATH, or null. */
-    private static Path maven() {
-        String name = System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("windows") ? "mvn.cmd" : "mvn";
-        Stream<String> homes = Stream.of(System.getenv("MAVEN_HOME"), System.getProperty("maven.home"))
-                .filter(home -> home != null && !home.isBlank()).map(home -> home + File.separator + "bin");
-        Stream<String> path = Arrays.stream(String.valueOf(System.getenv("PATH")).split(File.pathSeparator))
-                .filter(entry -> !entry.isBlank());
-        return Stream.concat(homes, path).map(entry -> Path.of(entry).resolve(name)).filter(Files::isExecutable)
-                .findFirst().orElse(null);
-    }
-
-    private static void copySources(Path from, Path to) throws IOException {
-        Files.walkFileTree(from, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-                if (!folder.equals(from) && NOT_SOURCES.contains(folder.getFileName().toString())) {
-                    return FileVisitResult.SKIP_SUBTREE;
-                }
-                Files.createDirectories(to.resolve(from.relativize(folder).toString()));
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.copy(file, to.resolve(from.relativize(file).toString()));
-                return FileVisitResult.CONTINUE;
-            }
-        });
     }
 }

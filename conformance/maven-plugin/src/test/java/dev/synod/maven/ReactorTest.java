@@ -1,0 +1,147 @@
+package dev.synod.maven;
+
+import static dev.synod.maven.RealMaven.build;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.files.OutputFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The goals in a project with the modules orders, billing and web, under a real Maven. */
+@Tag("sweep")
+class ReactorTest {
+    private static final String CHECK = "<executions><execution><goals><goal>check</goal></goals></execution></executions>";
+    private static final String BAD_IS_EXPECTED = """
+            <configuration>
+              <models><model><module>specs/Bad.tla</module><result>safety failure</result></model></models>
+              <excludes><exclude>**/Draft.cfg</exclude><exclude>specs/gone</exclude></excludes>
+            </configuration>""";
+    private static final String VIOLATION = "specs/Bad: expected success, found safety failure";
+
+    @TempDir
+    Path root;
+
+    @BeforeEach
+    void writeTheProject() throws IOException {
+        parent(CHECK);
+        for (String name : List.of("orders", "billing", "web")) {
+            module(name, "");
+        }
+        model("orders/specs/Good", "");
+        model("billing/specs/Bad", "INVARIANT Dark");
+        write("web/static/manifest.json", "{\"name\": \"web\"}");
+    }
+
+    private void write(String file, String text) throws IOException {
+        OutputFile.writeString(root.resolve(file), text);
+    }
+
+    private static String plugin(String body) {
+        return "<build><plugins><plugin><groupId>dev.synod</groupId><artifactId>synod-maven-plugin</artifactId><version>"
+                + RealMaven.VERSION + "</version>" + body + "</plugin></plugins></build>";
+    }
+
+    private static String coordinates(String name) {
+        return "<groupId>dev.example</groupId><artifactId>" + name + "</artifactId><version>1</version>";
+    }
+
+    private void parent(String plugin) throws IOException {
+        write("pom.xml", "<project><modelVersion>4.0.0</modelVersion>" + coordinates("root") + "<packaging>pom</packaging><modules>"
+                + "<module>orders</module><module>billing</module><module>web</module></modules>"
+                + "<properties><synod.engine>synod</synod.engine></properties>" + plugin(plugin) + "</project>");
+    }
+
+    private void module(String name, String body) throws IOException {
+        write(name + "/pom.xml", "<project><modelVersion>4.0.0</modelVersion><parent>" + coordinates("root") + "</parent><artifactId>"
+                + name + "</artifactId><packaging>pom</packaging>" + body + "</project>");
+    }
+
+    private void model(String path, String checks) throws IOException {
+        write(path + ".tla", "---- MODULE " + Path.of(path).getFileName()
+                + " ----\nVARIABLE on\nInit == on = FALSE\nToggle == on' = ~on\nNext == Toggle\nDark == ~on\n====\n");
+        write(path + ".cfg", "INIT Init NEXT Next " + checks);
+    }
+
+    @Test
+    void aDirectCallChecksEachSelectedModule() throws Exception {
+        assertThat(build(root, "synod:check").failed()).contains("1 model: 1 ok", VIOLATION, "mvn synod:check -pl :billing");
+        assertThat(build(root, "synod:check", "-pl", "billing").failed()).contains(VIOLATION).doesNotContain("Good");
+        assertThat(build(root, "synod:check", "-pl", ".,web").passed()).contains("it has no model");
+        module("billing", plugin(BAD_IS_EXPECTED));
+        assertThat(build(root, "synod:check").passed()).contains("specs/Good", "specs/Bad").doesNotContain("SKIPPED");
+    }
+
+    @Test
+    void eachModuleChecksItsOwnModelsOnceWithItsOwnConfiguration() throws Exception {
+        module("billing", plugin(BAD_IS_EXPECTED));
+        model("billing/specs/Forgotten", "");
+        model("billing/specs/Draft", "");
+
+        String output = build(root, "verify", "-T2").passed();
+
+        assertThat(output.lines().filter(line -> line.matches(".* \\d+ models?: .*"))).hasSize(2)
+                .allMatch(line -> line.contains("1 model: 1 ok"));
+        assertThat(output).contains("Forgotten.cfg is not checked", "specs/gone</exclude> matches nothing")
+                .doesNotContain("Draft.cfg is not");
+    }
+
+    @Test
+    void aPartOfTheReactorMayHaveNoModelButNotTheWhole() throws Exception {
+        assertThat(build(root.resolve("web"), "verify").passed()).contains("it has no model");
+        assertThat(build(root, "-N", "verify").passed()).contains("it has no model");
+        assertThat(build(root, "verify", "-Dsynod.excludes=specs").failed()).contains("No module of the build has", "at least one model");
+    }
+
+    @Test
+    void theParentChecksModulesThatDoNotRunTheGoal() throws Exception {
+        parent("<inherited>false</inherited>" + CHECK);
+        assertThat(build(root, "verify").failed()).contains(VIOLATION);
+    }
+
+    @Test
+    void theParentsListIsCheckedOnceAndHidesNoModelOfASubmodule() throws Exception {
+        parent(CHECK + "<configuration><models><model><module>specs/Top.tla</module></model></models></configuration>");
+        model("specs/Top", "");
+        assertThat(build(root, "verify").failed()).contains("1 input left to dev.example:root", VIOLATION);
+    }
+
+    @Test
+    void whatIsNamedMustExistSomewhere() throws Exception {
+        assertThat(build(root, "verify", "-Dsynod.model=Good,Bda").failed()).contains("1 model: 1 ok", "model Bda")
+                .doesNotContain("model Good\n", VIOLATION);
+        assertThat(build(root, "synod:check", "-Dsynod.specs=orders/specs").passed()).containsOnlyOnce("1 model: 1 ok");
+        assertThat(build(root, "synod:check", "-Dsynod.specs=sepcs").failed()).contains("sepcs", "no such file");
+        module("web", plugin("<configuration><specs>specs</specs></configuration>"));
+        assertThat(build(root, "verify", "-pl", "orders,web").failed()).contains("no such file");
+    }
+
+    @Test
+    void goalsFindSpecificationsInDependenciesBuiltOrNot() throws Exception {
+        Path pom = root.resolve("orders/pom.xml");
+        Files.writeString(pom, Files.readString(pom).replace("<packaging>pom</packaging>", ""));
+        model("orders/src/main/resources/specs/Light", "");
+        String dependency = "<dependencies><dependency>" + coordinates("orders") + "</dependency></dependencies>";
+        module("web", dependency);
+        write("web/specs/Bad.tla", "---- MODULE Bad ----\nEXTENDS Light\n====\n");
+        write("web/specs/Bad.cfg", "INIT Init NEXT Next INVARIANT Dark");
+        write("web/run.ndjson", """
+                {"format":"synod-trace/1","spec":"Light","constants":{},"observed":[],"shared":["on"]}
+                {"n":1,"node":"a","action":"Toggle","state":{"on":true}}
+                {"end":true,"events":1}
+                """);
+        String[] goals = {"synod:replay", "synod:check", "-Dsynod.trace=run.ndjson", "-Dsynod.engine=tlc"};
+        assertThat(build(root, "synod:replay", "synod:check", "-Dsynod.trace=web/run.ndjson", "-pl", "!billing").failed())
+                .containsOnlyOnce("1 trace: 1 ok").contains(VIOLATION);
+
+        build(root, "install", "-Dsynod.skip", "-pl", ".,orders").passed();
+        assertThat(build(root.resolve("web"), goals).failed()).contains("1 trace: 1 ok", VIOLATION);
+        module("web", plugin(dependency));
+        assertThat(build(root.resolve("web"), goals).failed()).contains("1 trace: 1 ok", VIOLATION);
+    }
+}
