@@ -4,6 +4,7 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
+import dev.synod.trace.reader.LogFiles;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,16 +15,21 @@ final class LineOrder {
     private static final String REMEDY = "To order the events by their times, use --merge, or \"order\":\"time\" in a mapping";
 
     private final long skew;
+    /** Whether only steps that overlap can have another order. For a file, the replayer tries that by itself. */
+    private final boolean intervals;
     private EventDetails.@Nullable Time latest;
     private long contradicting;
+    private boolean overlaps;
 
     LineOrder(TraceHeader header) {
         skew = header.options().skew();
+        intervals = LogFiles.hasIntervals(header);
     }
 
     /** Notes the next event. */
     void add(TraceEvent event, long line) {
         EventDetails.Time time = event.details().time();
+        overlaps |= time != null && latest != null && !latest.isBefore(time, skew);
         if (time != null && latest != null && contradicting == 0 && time.isBefore(latest, skew)) {
             contradicting = line;
         }
@@ -34,7 +40,9 @@ final class LineOrder {
 
     /** Returns the warnings for a verdict. */
     List<String> notes(Verdict verdict) {
-        if (contradicting > 0) {
+        if (intervals && (!overlaps || !(verdict instanceof Verdict.Diverged))) {
+            return List.of();
+        } else if (contradicting > 0) {
             return List.of("the events were validated in the order of their lines, but by its time line " + contradicting
                     + " comes before an earlier line. " + REMEDY);
         }

@@ -188,7 +188,7 @@ final class MergedReplay {
                             sources.addAll(LogFiles.lanes(log, maySort));
                         }
                     } else {
-                        sources.add(formats.openPart(file));
+                        sources.add(LogFiles.amongOthers(formats.openPart(file)));
                     }
                 }
                 return new CausalMerge(sources);

@@ -12,6 +12,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
 import java.io.Closeable;
 import java.io.UncheckedIOException;
@@ -210,7 +211,7 @@ public final class Replayer implements Closeable {
         try {
             Optional<Supplier<TraceSource>> readers = merge ? Optional.empty() : formats.readersInOrder(logs.get(0));
             if (readers.isPresent()) {
-                results.add(replayInOrder(logs.get(0), readers.get()));
+                results.add(replayInOrder(logs.get(0), readers.get(), formats));
                 return results;
             }
             formats.eachRun(logs, run -> {
@@ -234,12 +235,20 @@ public final class Replayer implements Closeable {
             return inEitherRelease(release -> orWithLowerLimits(new Validation(release).ofLogs(logs, formats), release,
                     lower -> lower.ofLogs(logs, formats)));
         }
-        return replayInOrder(first, () -> formats.open(first));
+        return replayInOrder(first, () -> formats.open(first), formats);
     }
 
-    private ReplayResult replayInOrder(Path file, Supplier<TraceSource> readers) {
-        return inEitherRelease(release -> orWithLowerLimits(new Validation(release).ofFile(file, readers, true), release,
-                lower -> lower.ofFile(file, readers, false)));
+    private ReplayResult replayInOrder(Path file, Supplier<TraceSource> readers, TraceFormats formats) {
+        ReplayResult result = inEitherRelease(release -> orWithLowerLimits(new Validation(release).ofFile(file, readers, true),
+                release, lower -> lower.ofFile(file, readers, false)));
+        // In the wrong order a step may also be undefined, such as the head of an empty queue.
+        if (result.exitCode() == 0 || result.verdict() instanceof Verdict.Violated || result.header() == null
+                || !LogFiles.hasIntervals(result.header())) {
+            return result;
+        }
+        try (TraceSource trace = readers.get()) {
+            return LogFiles.hasOverlaps(trace) ? replayRun(List.of(file), true, formats) : result;
+        }
     }
 
     private static ReplayResult worst(List<ReplayResult> runs) {

@@ -58,7 +58,7 @@ public final class LoggedSteps {
     public static void log(int number, Object self, Object[] arguments, Object result) {
         guarded(calls -> {
             calls.current = steps.get(number);
-            new TracedCall(ORDER, calls.current, self, arguments).log(tracer, arguments, result);
+            new TracedCall(ORDER, calls.clock, calls.current, self, arguments).log(tracer, arguments, result);
         });
     }
 

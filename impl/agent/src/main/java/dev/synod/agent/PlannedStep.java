@@ -1,9 +1,9 @@
 package dev.synod.agent;
 
-import dev.synod.trace.ObjectValues;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.Value;
+import dev.synod.trace.ValueConversion;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,11 +29,7 @@ final class PlannedStep {
     }
 
     /** A condition: two values are equal, or are not. */
-    record Condition(ValuePath left, ValuePath right, boolean equal) {
-        boolean holds(@Nullable Object self, Object[] given, @Nullable Object result) {
-            return same(left.of(self, given, result), right.of(self, given, result)) == equal;
-        }
-    }
+    record Condition(ValuePath left, ValuePath right, boolean equal) {}
 
     final String action;
     final String type;
@@ -44,9 +40,10 @@ final class PlannedStep {
     final List<Condition> conditions = new ArrayList<>();
     ValuePath node = new ValuePath('"' + TraceEvent.NOBODY + '"');
     Inner inner = Inner.AUTO;
+    ValueConversion conversion = ValueConversion.DEFAULT;
     /** Whether the step is logged with the times at which its method was entered and at which it is logged. */
     boolean interval;
-    /** Whether the step is logged with a time, because some step of its plan has an interval. */
+    /** Whether the step is timed in nanoseconds, because some step of its plan has an interval. */
     boolean timed;
     /** Whether a call was seen to change a logged value after its last lock, so that the order of locks says nothing about the step. */
     volatile boolean changesOutsideLocks;
@@ -77,7 +74,7 @@ final class PlannedStep {
 
     /** Returns the values that the step logs of the state, except those that use the result. */
     List<Value> state(@Nullable Object self, Object[] given) {
-        return statePaths().map(path -> ObjectValues.of(path.of(self, given, null))).toList();
+        return statePaths().map(path -> conversion.of(path.of(self, given, null))).toList();
     }
 
     private Stream<ValuePath> statePaths() {
@@ -98,14 +95,14 @@ final class PlannedStep {
         Map<Condition, Boolean> known = new LinkedHashMap<>();
         for (Condition condition : conditions) {
             if (!condition.left().needsResult() && !condition.right().needsResult()) {
-                known.put(condition, condition.holds(self, given, null));
+                known.put(condition, holds(condition, self, given, null));
                 if (known.containsValue(false)) {
                     return new Snapshot(List.of(), Map.of(), known);
                 }
             }
         }
         Map<ValuePath, Value> values = new LinkedHashMap<>();
-        Consumer<ValuePath> read = path -> values.put(path, ObjectValues.of(path.of(self, given, null)));
+        Consumer<ValuePath> read = path -> values.put(path, conversion.of(path.of(self, given, null)));
         statePaths().forEach(read);
         List<Value> state = List.copyOf(values.values());
         arguments.values().stream().filter(path -> path.readsThis() && !path.needsResult()).forEach(read);
@@ -115,13 +112,11 @@ final class PlannedStep {
     /**
      * Returns the step to log, or null if a condition is false.
      *
-     * @param entered the value of {@link System#nanoTime} when its method was entered
-     * @param known   the values that are not read again
+     * @param known the values that are not read again
      */
-    Tracer.@Nullable Step describe(Tracer tracer, @Nullable Object self, Object[] given, @Nullable Object result, long entered,
-            Snapshot known) {
+    Tracer.@Nullable Step describe(Tracer tracer, @Nullable Object self, Object[] given, @Nullable Object result, Snapshot known) {
         for (Condition condition : conditions) {
-            if (!Objects.requireNonNullElseGet(known.conditions().get(condition), () -> condition.holds(self, given, result))) {
+            if (!Objects.requireNonNullElseGet(known.conditions().get(condition), () -> holds(condition, self, given, result))) {
                 return null;
             }
         }
@@ -129,27 +124,34 @@ final class PlannedStep {
         if (who == null) {
             throw new IllegalStateException("its node is null");
         }
-        Function<ValuePath, @Nullable Object> read = path -> {
+        Function<ValuePath, Value> read = path -> {
             Value value = known.values().get(path);
-            return value != null ? value : path.of(self, given, result);
+            return value != null ? value : conversion.of(path.of(self, given, result));
         };
-        Tracer.Step step = tracer.step(action).at(who);
+        Tracer.Step step = tracer.step(action).at(conversion.name(who));
         arguments.forEach((name, path) -> step.arg(name, read.apply(path)));
         changes.forEach((name, path) -> step.set(name, read.apply(path)));
         checks.forEach((expression, path) -> step.check(expression, read.apply(path)));
-        if (timed) {
-            long now = System.nanoTime();
-            step.time(interval ? entered : now, now);
-        }
         return step;
     }
 
-    private static boolean same(@Nullable Object left, @Nullable Object right) {
+    private boolean holds(Condition condition, @Nullable Object self, Object[] given, @Nullable Object result) {
+        return same(condition.left().of(self, given, result), condition.right().of(self, given, result)) == condition.equal();
+    }
+
+    private boolean same(@Nullable Object left, @Nullable Object right) {
         if (left == null || right == null || left.equals(right)) {
             return Objects.equals(left, right);
         }
-        boolean comparable = Stream.of(left, right).allMatch(o -> o instanceof Number || o instanceof Enum || o instanceof String);
-        return comparable && (left instanceof Enum<?> constant && constant.name().equals(right)
-                || ObjectValues.of(left).equals(ObjectValues.of(right)));
+        try {
+            return conversion.plain(left) instanceof Enum<?> constant && constant.name().equals(right)
+                    || conversion.of(left).equals(conversion.of(right));
+        } catch (IllegalArgumentException e) {
+            // Objects without a value are compared by equals alone, but for numbers that would be misleading.
+            if (left instanceof Number || right instanceof Number) {
+                throw e;
+            }
+            return false;
+        }
     }
 }

@@ -21,6 +21,7 @@ final class ThreadCalls {
     @Nullable PlannedStep current;
     /** The monitor that this thread is about to acquire. */
     @Nullable Object entering;
+    final StepClock clock = new StepClock();
     private final StepOrder order;
     /** The variables that this thread's steps set. Other threads read it. */
     private final Set<String> variables = ConcurrentHashMap.newKeySet();
@@ -54,7 +55,7 @@ final class ThreadCalls {
         }
         requireUnchanged(parent);
         for (PlannedStep step : steps) {
-            TracedCall call = new TracedCall(order, step, self, arguments);
+            TracedCall call = new TracedCall(order, clock, step, self, arguments);
             variables.addAll(step.changes.keySet());
             probed = call;
             call.probeGetters();

@@ -26,7 +26,10 @@ final class TracedCall {
 
     private final StepOrder order;
     private final @Nullable Object self;
+    private final StepClock clock;
     private final long entered;
+    /** When the call last acquired a lock or woke up. */
+    private long resumed;
     /** Whether the receiver's monitor is held until the step is logged. */
     private final boolean locked;
     private @Nullable List<Value> onAcquire;
@@ -35,14 +38,16 @@ final class TracedCall {
     private @Nullable Section section;
 
     /** The critical section in which the step has taken effect so far, with the values at its end. */
-    private record Section(StepOrder.Reservation reservation, Snapshot snapshot, boolean changed) {}
+    private record Section(StepOrder.Reservation reservation, Snapshot snapshot, boolean changed, long start, long end) {}
 
-    TracedCall(StepOrder order, PlannedStep step, @Nullable Object self, Object[] arguments) {
+    TracedCall(StepOrder order, StepClock clock, PlannedStep step, @Nullable Object self, Object[] arguments) {
         this.order = order;
         this.step = step;
         this.self = self;
         this.arguments = arguments;
-        entered = step.interval ? System.nanoTime() : 0;
+        this.clock = clock;
+        entered = StepClock.now(step);
+        resumed = entered;
         locked = self != null && Thread.holdsLock(self);
     }
 
@@ -76,6 +81,7 @@ final class TracedCall {
         if (lock != null && (!canReadUnder(lock) || depth++ > 0)) {
             return;
         }
+        resumed = StepClock.now(step);
         if (section != null && !section.changed()) {
             cancelReservation();
         }
@@ -95,10 +101,11 @@ final class TracedCall {
         boolean changed = !snapshot.state().isEmpty() && !snapshot.state().equals(onAcquire);
         Section last = section;
         if (last != null && order.reserve(last.reservation(), lock)) {
-            section = new Section(last.reservation(), snapshot, changed || last.changed());
+            section = new Section(last.reservation(), snapshot, changed || last.changed(), last.changed() ? last.start() : resumed,
+                    StepClock.now(step));
         } else if (last == null || changed || !last.changed()) {
             cancelReservation();
-            section = new Section(new StepOrder.Reservation(), snapshot, changed);
+            section = new Section(new StepOrder.Reservation(), snapshot, changed, resumed, StepClock.now(step));
             order.reserve(section.reservation(), lock);
         }
         onAcquire = snapshot.state();
@@ -108,8 +115,9 @@ final class TracedCall {
     void log(Tracer tracer, Object[] given, @Nullable Object result) {
         Section last = section;
         if (last == null) {
-            Tracer.Step described = step.describe(tracer, self, given, result, entered, Snapshot.NONE);
+            Tracer.Step described = step.describe(tracer, self, given, result, Snapshot.NONE);
             if (described != null) {
+                clock.stamp(step, described, locked && !step.changes.isEmpty() ? resumed : entered, StepClock.now(step));
                 order.log(described);
             }
             return;
@@ -126,7 +134,13 @@ final class TracedCall {
         } else if (!last.snapshot().equals(values)) {
             step.changesOutsideLocks = true;
         }
-        order.complete(last.reservation(), step.describe(tracer, self, given, result, entered, values != null ? values : Snapshot.NONE));
+        Tracer.Step described = step.describe(tracer, self, given, result, values != null ? values : Snapshot.NONE);
+        if (described != null) {
+            // Only a change of a logged value shows that the step took effect under the lock, and not elsewhere in its method.
+            boolean known = last.changed() && !step.changesOutsideLocks;
+            clock.stamp(step, described, known ? last.start() : entered, known ? last.end() : StepClock.now(step));
+        }
+        order.complete(last.reservation(), described);
         section = null;
     }
 

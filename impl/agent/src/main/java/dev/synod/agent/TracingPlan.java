@@ -1,6 +1,9 @@
 package dev.synod.agent;
 
+import dev.synod.trace.EnumSpelling;
 import dev.synod.trace.Tracer;
+import dev.synod.trace.Value;
+import dev.synod.trace.ValueConversion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -70,7 +73,8 @@ record TracingPlan(Tracer.Description description, Path trace, List<PlannedStep>
         if (error == null) {
             boolean intervals = reader.steps.stream().anyMatch(step -> step.interval);
             reader.steps.forEach(step -> step.timed = intervals);
-            return new TracingPlan(intervals ? reader.description.source("intervals", true) : reader.description, reader.trace,
+            reader.steps.forEach(step -> step.conversion = reader.conversion);
+            return new TracingPlan(reader.description.source(intervals ? "intervals" : "mayOverlap", true), reader.trace,
                     List.copyOf(reader.steps));
         } else if (reader.trace != null) {
             Tracer.of("(not traced)").source("error", error).to(reader.trace).close();
@@ -84,6 +88,10 @@ record TracingPlan(Tracer.Description description, Path trace, List<PlannedStep>
 
         private Tracer.Description description;
         private Path trace;
+        private ValueConversion conversion = ValueConversion.DEFAULT
+                .withRemedy(". Log a part of it, or add a line such as: convert com.example.Money this.cents");
+        /** Whether a constant or an initial value has been converted. */
+        private boolean hasValues;
         private final Map<String, Object> constants = new LinkedHashMap<>();
         private final List<PlannedStep> steps = new ArrayList<>();
 
@@ -104,9 +112,24 @@ record TracingPlan(Tracer.Description description, Path trace, List<PlannedStep>
                         throw new IllegalArgumentException("a constant has a name and a value: constant Manager {disk mail bank}");
                     }
                     constants.put(words[0], constant(rest.substring(words[0].length()).strip()));
-                    description = description.constant(words[0], constants.get(words[0]));
+                    description = description.constant(words[0], value(constants.get(words[0])));
                 }
-                case "initial" -> description = description.initially(words[0], initial(rest.substring(words[0].length()).strip()));
+                case "initial" -> description = description.initially(words[0],
+                        value(initial(rest.substring(words[0].length()).strip())));
+                case "logged" -> {
+                    if (words.length < 2) {
+                        throw new IllegalArgumentException("logged is followed by a constant and arguments: logged Job j");
+                    }
+                    description = description.constantOfLogged(words[0], words[1], Arrays.copyOfRange(words, 2, words.length));
+                }
+                case "enums" -> conversion = rules().withEnums(spelling(rest));
+                case "convert" -> {
+                    if (words.length < 2) {
+                        throw new IllegalArgumentException("convert is followed by a class and a value: convert com.example.Money this.cents");
+                    }
+                    ValuePath path = new ValuePath(rest.substring(words[0].length()).strip());
+                    conversion = rules().withConverter(words[0], object -> path.of(object, new Object[0], null));
+                }
                 case "null" -> description = description.nullIs(rest);
                 case "observe" -> description = description.observe(words);
                 case "share" -> description = description.share(words);
@@ -131,8 +154,25 @@ record TracingPlan(Tracer.Description description, Path trace, List<PlannedStep>
                 case "arg" -> named(rest, last().arguments);
                 case "set" -> named(rest, last().changes);
                 default -> throw new IllegalArgumentException("\"" + word + "\" is none of spec, trace, constant, null, initial, "
-                        + "observe, share, hide, step, at, arg, set, check, when, inner, interval");
+                        + "logged, enums, convert, observe, share, hide, step, at, arg, set, check, when, inner, interval");
             }
+        }
+
+        private Value value(Object object) {
+            hasValues = true;
+            return conversion.of(object);
+        }
+
+        private ValueConversion rules() {
+            if (hasValues) {
+                throw new IllegalArgumentException("enums and convert must come before constant and initial");
+            }
+            return conversion;
+        }
+
+        private static EnumSpelling spelling(String word) {
+            return Arrays.stream(EnumSpelling.values()).filter(spelling -> spelling.name().equalsIgnoreCase(word)).findFirst().orElseThrow(
+                    () -> new IllegalArgumentException("enums is followed by one of " + Arrays.toString(EnumSpelling.values())));
         }
 
         /** Returns a value as that of a constant, a truth value or null, or {@code Constant -> value}: the same for each element. */

@@ -3,11 +3,13 @@ package dev.synod.trace;
 import java.lang.invoke.MethodType;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,7 +32,12 @@ public final class ValueConversion {
     private final @Nullable EnumSpelling spelling;
     private final String remedy;
 
-    private record Converter(Class<?> type, Function<Object, ? extends @Nullable Object> function) {}
+    private record Converter(Function<Class<?>, @Nullable Class<?>> supertype, Function<Object, ? extends @Nullable Object> function) {
+        /** Returns the converter's class if the object is an instance of it. */
+        @Nullable Class<?> typeOf(Object object) {
+            return supertype.apply(object.getClass());
+        }
+    }
 
     private ValueConversion(List<Converter> converters, @Nullable EnumSpelling spelling, String remedy) {
         this.converters = converters;
@@ -40,7 +47,23 @@ public final class ValueConversion {
 
     /** Adds a converter for a class and its subclasses. The most specific converter applies, before any built-in rule. */
     public ValueConversion withConverter(Class<?> type, Function<Object, ? extends @Nullable Object> function) {
-        Converter added = new Converter(MethodType.methodType(type).wrap().returnType(), function);
+        Class<?> boxed = MethodType.methodType(type).wrap().returnType();
+        return with(new Converter(own -> boxed.isAssignableFrom(own) ? boxed : null, function));
+    }
+
+    /** Adds a converter for a class that is not loaded yet, and may be loaded by any class loader. */
+    public ValueConversion withConverter(String type, Function<Object, ? extends @Nullable Object> function) {
+        ClassValue<Optional<Class<?>>> named = new ClassValue<>() {
+            @Override
+            protected Optional<Class<?>> computeValue(Class<?> own) {
+                return own.getName().equals(type) ? Optional.of(own) : Stream.<Class<?>>concat(Stream.ofNullable(own.getSuperclass()),
+                        Arrays.stream(own.getInterfaces())).flatMap(above -> get(above).stream()).findFirst();
+            }
+        };
+        return with(new Converter(own -> named.get(own).orElse(null), function));
+    }
+
+    private ValueConversion with(Converter added) {
         return new ValueConversion(Stream.concat(converters.stream(), Stream.of(added)).toList(), spelling, remedy);
     }
 
@@ -95,7 +118,7 @@ public final class ValueConversion {
     }
 
     /** Returns the name of a node: its text, unless a converter or a chosen spelling applies to it. */
-    String name(Object node) {
+    public String name(Object node) {
         if (converter(node) == null && (spelling == null || !(node instanceof Enum))) {
             return node.toString();
         }
@@ -127,7 +150,7 @@ public final class ValueConversion {
         Object object = converter == null ? given : converter.function().apply(given);
         if (object == null || isPlain(object)) {
             return object;
-        } else if (converter != null && !converter.type().isInstance(object)) {
+        } else if (converter != null && converter.typeOf(object) == null) {
             return plain(object, visitor, depth + 1);
         }
         Object inner = object instanceof Record ? object : JdkTypes.unwrap(object);
@@ -153,8 +176,11 @@ public final class ValueConversion {
             return null;
         }
         Converter best = null;
+        Class<?> narrowest = Object.class;
         for (Converter converter : converters) {
-            if (converter.type().isInstance(object) && (best == null || best.type().isAssignableFrom(converter.type()))) {
+            Class<?> type = converter.typeOf(object);
+            if (type != null && narrowest.isAssignableFrom(type)) {
+                narrowest = type;
                 best = converter;
             }
         }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,10 +53,12 @@ public class CausalMerge implements Closeable {
      */
     public CausalMerge(List<? extends TraceSource> sources) {
         TraceHeader first = sources.get(0).header();
+        Map<String, Set<Value>> logged = loggedIds(sources);
+        Map<String, Value> constants = withLoggedIds(first, logged);
         Map<String, Value> initial = new LinkedHashMap<>();
         for (TraceSource source : sources) {
             differs(source, "spec", first.spec(), source.header().spec());
-            differs(source, "constants", first.constants(), source.header().constants());
+            differs(source, "constants", constants, withLoggedIds(source.header(), logged));
             differs(source, "null", first.nullConstant(), source.header().nullConstant());
             differs(source, "self", first.self(), source.header().self());
             differs(source, "observed", first.observed(), source.header().observed());
@@ -78,10 +81,31 @@ public class CausalMerge implements Closeable {
                 }
             }
         }
-        header = first.withInitial(initial);
+        header = first.withConstants(constants).withInitial(initial);
         mapped = sources.stream().map(ForwardingTrace::origin).filter(MappedLog.class::isInstance).map(MappedLog.class::cast)
                 .distinct().toList();
         periodic = mapped.stream().anyMatch(log -> log.span().isPeriodic());
+    }
+
+    /** Returns the ids of all logs, for each constant that is the set of logged ids. */
+    private static Map<String, Set<Value>> loggedIds(List<? extends TraceSource> sources) {
+        Map<String, Set<Value>> ids = new LinkedHashMap<>();
+        sources.stream().map(TraceSource::header).forEach(own -> own.constants().forEach((name, value) -> {
+            if (isLogged(own, name) && value instanceof Value.SetOf set) {
+                ids.computeIfAbsent(name, key -> new LinkedHashSet<>()).addAll(set.elements());
+            }
+        }));
+        return ids;
+    }
+
+    private static boolean isLogged(TraceHeader own, String constant) {
+        return own.source().get("loggedConstants") instanceof Value.SetOf names && names.elements().contains(Value.of(constant));
+    }
+
+    private static Map<String, Value> withLoggedIds(TraceHeader own, Map<String, Set<Value>> ids) {
+        Map<String, Value> constants = new LinkedHashMap<>(own.constants());
+        constants.replaceAll((name, value) -> isLogged(own, name) && value instanceof Value.SetOf ? Value.set(ids.get(name)) : value);
+        return constants;
     }
 
     /** Adds what a log says of the initial state to what others say of it. */

@@ -42,7 +42,7 @@ final class Lanes {
         Map<String, List<Entry>> byNode = new LinkedHashMap<>();
         IdentityHashMap<Entry, Long> ranks = new IdentityHashMap<>();
         Entry previous = null;
-        boolean intervals = hasIntervals(log.header());
+        boolean intervals = hasIntervals(log.header()) || mayOverlap(log.header());
         for (TraceEvent event = log.next(); event != null; event = log.next()) {
             event = intervals ? event.withClock(null) : event;
             Entry entry = new Entry(event, log.line());
@@ -79,6 +79,11 @@ final class Lanes {
     /** Returns whether only the times order the events of a trace. Its clocks count the lines as they were written. */
     static boolean hasIntervals(TraceHeader header) {
         return Value.of(true).equals(header.source().get("intervals"));
+    }
+
+    /** Returns whether the lines of a trace are in a likely order, and the steps whose times overlap may have had another. */
+    static boolean mayOverlap(TraceHeader header) {
+        return Value.of(true).equals(header.source().get("mayOverlap"));
     }
 
     /** Returns whether these are the lines of one node with a timestamp each. Their order is better evidence than its clock. */

@@ -1,6 +1,9 @@
 package dev.synod.trace.reader;
 
+import dev.synod.trace.EventDetails;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.DamagedInput;
 import dev.synod.trace.reader.syntax.EdnRecords;
@@ -79,6 +82,35 @@ public final class LogFiles {
         } catch (IOException | UncheckedIOException | TraceFormatException e) {
             return false;
         }
+    }
+
+    /** Returns whether a header says that steps whose times overlap may have happened in either order. */
+    public static boolean hasIntervals(TraceHeader header) {
+        return Lanes.hasIntervals(header) || Lanes.mayOverlap(header);
+    }
+
+    /** Reads a trace, and returns whether its times allow another order than that of its lines. */
+    public static boolean hasOverlaps(TraceSource trace) {
+        long end = Long.MIN_VALUE;
+        for (TraceEvent event = trace.next(); event != null; event = trace.next()) {
+            EventDetails.Time time = event.details().time();
+            if (time == null || time.start() <= end) {
+                return time != null;
+            }
+            end = time.end();
+        }
+        return false;
+    }
+
+    /** Returns one of several logs, without its times if they only count within its own process. */
+    public static TraceSource amongOthers(TraceSource log) {
+        return !Lanes.mayOverlap(log.header()) ? log : new ForwardingTrace(log) {
+            @Override
+            public @Nullable TraceEvent next() {
+                TraceEvent event = super.next();
+                return event == null ? null : event.withDetails(event.details().withTime(null));
+            }
+        };
     }
 
     /**
