@@ -20,14 +20,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>Works with any kind of Jupiter test. A test, its {@code @BeforeEach} or its {@code @AfterEach} asks for a
- * {@link TraceRecorder}, and records one trace or several. A test with this annotation on its method that records no
- * trace fails, and so does every test that asks for a recorder and records none: what was not held to a specification
- * does not conform. Where a trace leaves its specification, the test fails with the replay's story, and the trace is
- * kept in {@code target/synod/traces}.
+ * <p>Works with any kind of Jupiter test and with jqwik's properties. A test or its set-up asks for a {@link TraceRecorder}, and
+ * records one trace or several; a tracer that it makes itself is validated too. If a trace violates its specification, the test fails,
+ * and the trace is kept in {@code target/synod/traces}. These also fail: a method with this annotation or a recorder that records
+ * nothing, an exception that ends another thread, a step that is logged after its test, and this annotation on a method that never runs.
  *
- * <p>Over all invocations of a test every action of the specification must occur, but those named in {@link #unseen}: every
- * step of a program that does nothing is allowed.
+ * <p>Every action of the specification must occur, except those in {@link #unseen}: in the invocations of an annotated method, or in
+ * all tests of an annotated class together. That is not required if only some tests of the class are selected.
+ *
+ * <p>The annotation of a method, a nested class or a subclass adds to that of its class: lists are joined, and attributes that it leaves
+ * at their default are inherited, except {@link #mapping}, {@link #merge}, {@link #by}, {@link #incomplete} and {@link #schedules}. If
+ * the two name different modules, nothing is inherited.
  */
 @Documented
 @Inherited

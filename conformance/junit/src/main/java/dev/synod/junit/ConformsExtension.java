@@ -1,15 +1,20 @@
 package dev.synod.junit;
 
+import dev.synod.junit.ConformsScope.Outcome;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -18,55 +23,112 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
-import org.junit.platform.commons.support.AnnotationSupport;
-import org.opentest4j.AssertionFailedError;
+import org.junit.jupiter.api.extension.TestWatcher;
+import org.opentest4j.TestAbortedException;
 
-/** Gives tests their {@link TraceRecorder}, and replays what it recorded. */
-final class ConformsExtension implements ParameterResolver, AfterEachCallback, InvocationInterceptor {
+/** Runs {@link Conforms} in Jupiter: each of its contexts has a {@link ConformsScope}. */
+final class ConformsExtension implements ParameterResolver, BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback,
+        InvocationInterceptor, TestWatcher {
 
     private static final Namespace OURS = Namespace.create(ConformsExtension.class);
     private static final Pattern INVOCATION = Pattern.compile(":#(\\d+)");
 
+    /** Ends the scopes for which there is no callback: a run, a parameterized test, and a class without the annotation. */
+    @SuppressWarnings("deprecation") // Before 5.13, JUnit closes only a CloseableResource.
+    private record Stored(ConformsScope scope) implements AutoCloseable, Store.CloseableResource {
+        @Override
+        public void close() {
+            scope.end(Outcome.PASSED, false);
+        }
+    }
+
+    private static ConformsScope scope(ExtensionContext context) {
+        ConformsScope parent = context.getParent().map(ConformsExtension::scope).orElse(null);
+        return context.getStore(OURS).getOrComputeIfAbsent(context.getUniqueId(), id -> new Stored(open(parent, context)), Stored.class)
+                .scope();
+    }
+
+    private static ConformsScope open(ConformsScope parent, ExtensionContext context) {
+        if (parent == null) {
+            return ConformsScope.root(TraceReplay.traces(context::getConfigurationParameter),
+                    context.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::parseBoolean).orElse(false));
+        }
+        // Subclasses share the nested classes that they inherit.
+        Stream<String> subclasses = Stream.iterate(context, Objects::nonNull, inner -> inner.getParent().orElse(null))
+                .flatMap(outer -> outer.getTestClass().stream()).map(Class::getName).distinct()
+                .filter(name -> !(context.getRequiredTestClass().getName() + "$").startsWith(name + "$"));
+        Stream<String> invocations = INVOCATION.matcher(context.getUniqueId()).results().map(found -> found.group(1));
+        return parent.open(context.getRequiredTestClass(), context.getTestMethod().orElse(null),
+                Stream.concat(subclasses, invocations).map(part -> "-" + part).collect(Collectors.joining()));
+    }
+
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == TraceRecorder.class
-                && !(parameter.getDeclaringExecutable() instanceof Constructor<?>)
-                && context.getTestMethod().isPresent();
+        return parameter.getParameter().getType() == TraceRecorder.class && scope(context).settings != null;
     }
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        // Kept in the invocation's own store, so that each invocation of a parameterized test has its own.
-        Store store = context.getStore(OURS);
-        TraceRecorder recorder = store.get(context.getUniqueId(), TraceRecorder.class);
-        if (recorder == null) {
-            recorder = new TraceRecorder(TraceReplay.traces(context::getConfigurationParameter), name(context));
-            store.put(context.getUniqueId(), recorder);
+        return scope(context).recorder;
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        scope(context);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        scope(context);
+    }
+
+    @Override
+    public void testDisabled(ExtensionContext context, Optional<String> reason) {
+        scope(context.getParent().orElseThrow()).selected(context.getRequiredTestClass(), context.getRequiredTestMethod());
+    }
+
+    @Override
+    public <T> T interceptTestClassConstructor(Invocation<T> invocation, ReflectiveInvocationContext<Constructor<T>> constructor,
+            ExtensionContext context) throws Throwable {
+        return within(scope(context), invocation);
+    }
+
+    @Override
+    public void interceptDynamicTest(Invocation<Void> invocation, DynamicTestInvocationContext test, ExtensionContext context)
+            throws Throwable {
+        within(scope(Stream.iterate(context, inner -> inner.getParent().orElseThrow()).filter(outer -> outer.getTestMethod().isPresent())
+                .findFirst().orElseThrow()), invocation);
+    }
+
+    /** Runs code that JUnit may give to another thread than the one that began the scope. */
+    private static <T> T within(ConformsScope scope, Invocation<T> invocation) throws Throwable {
+        scope.watch.enter();
+        try {
+            return invocation.proceed();
+        } finally {
+            scope.watch.leave();
         }
-        return recorder;
     }
 
     @Override
     public void interceptTestMethod(Invocation<Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
             throws Throwable {
-        TraceRecorder recorder = context.getStore(OURS).get(context.getUniqueId(), TraceRecorder.class);
-        Conforms conforms = recorder == null ? null : conforms(context);
-        if (conforms == null || conforms.schedules() == 0) {
+        ConformsScope scope = scope(context);
+        TraceRecorder recorder = scope.recorder;
+        int schedules = scope.settings.schedules();
+        if (schedules == 0 || recorder.isEmpty() && !method.getArguments().contains(recorder)) {
             invocation.proceed();
             return;
-        } else if (conforms.schedules() < 0 || !recorder.files().isEmpty() || !method.getArguments().contains(recorder)) {
+        } else if (schedules < 0 || !recorder.isEmpty()) {
             throw new ExtensionConfigurationException("@Conforms runs only the test method again for each schedule. Give it a positive "
                     + "number of schedules, and begin its traces in that method.");
         }
         invocation.skip();
         List<Object> arguments = new ArrayList<>(method.getArguments());
         arguments.add(0, method.getTarget().orElseThrow());
-        TraceReplay replay = replay(conforms, context);
-        String interleaving = new ScheduledTest(method.getExecutable(), arguments, recorder,
-                () -> judge(conforms, replay, recorder, context)
-                .stream().allMatch(judgement -> judgement.story() == null && count(judgement, taken(conforms, replay, context))))
-                .run(context.getDisplayName(), conforms.schedules());
-        context.getStore(OURS).put(List.of(context.getUniqueId(), "schedule"), interleaving == null ? "" : interleaving);
+        scope.watch.scheduled = true;
+        scope.schedule = Objects.toString(new ScheduledTest(method.getExecutable(), arguments, recorder, () -> scope.validate().isEmpty())
+                .run(context.getDisplayName(), schedules), "");
     }
 
     @Override
@@ -77,113 +139,16 @@ final class ConformsExtension implements ParameterResolver, AfterEachCallback, I
 
     @Override
     public void afterEach(ExtensionContext context) {
-        TraceRecorder recorder = context.getStore(OURS).get(context.getUniqueId(), TraceRecorder.class);
-        boolean failed = context.getExecutionException().isPresent();
-        if (recorder == null) {
-            if (!failed && AnnotationSupport.isAnnotated(context.getTestMethod(), Conforms.class)) {
-                throw nothingRecorded(context, "does not ask for a TraceRecorder", "Declare a parameter of type TraceRecorder and record a trace "
-                        + "with it");
-            }
-            return;
-        }
-        recorder.close();
-        // Null without a scheduler, and empty if the traces of all schedules have passed.
-        String schedule = context.getStore(OURS).get(List.of(context.getUniqueId(), "schedule"), String.class);
-        if (recorder.files().isEmpty() && !failed && !"".equals(schedule)) {
-            throw nothingRecorded(context, "records no trace with its TraceRecorder", "A program that writes its own log has to write it to the "
-                    + "file that recorder.file() returns; record() and tracer() record other traces. Use one of them");
-        }
-        Conforms conforms = conforms(context);
-        TraceReplay replay = replay(conforms, context);
-        TakenActions taken = taken(conforms, replay, context);
-        List<String> stories = new ArrayList<>();
-        for (TraceReplay.Judgement judgement : judge(conforms, replay, recorder, context)) {
-            if (!count(judgement, taken)) {
-                stories.add(judgement.story());
-            }
-        }
-        if (schedule != null && !schedule.isEmpty() && stories.isEmpty()) {
-            stories.add("A trace did not conform, but the same schedule then gave one that does. The test is not deterministic.");
-        }
-        if (failed || !stories.isEmpty()) {
-            taken.failed();
-        }
-        if (!isOneOfSeveral(context)) {
-            taken.close();
-        }
-        if (!stories.isEmpty()) {
-            throw Failures.of(String.join(System.lineSeparator() + System.lineSeparator(), stories) + Objects.toString(schedule, ""),
-                    context);
-        }
+        scope(context).end(outcome(context), true);
     }
 
-    private static Conforms conforms(ExtensionContext context) {
-        return AnnotationSupport.findAnnotation(context.getTestMethod(), Conforms.class)
-                .or(() -> AnnotationSupport.findAnnotation(context.getTestClass(), Conforms.class))
-                .or(() -> Stream.iterate(context, Objects::nonNull, inner -> inner.getParent().orElse(null))
-                        .flatMap(outer -> outer.getTestClass().stream()).flatMap(c -> AnnotationSupport.findAnnotation(c, Conforms.class).stream()).findFirst())
-                .orElseThrow();
+    @Override
+    public void afterAll(ExtensionContext context) {
+        scope(context).end(outcome(context), false);
     }
 
-    private static List<TraceReplay.Judgement> judge(Conforms conforms, TraceReplay replay, TraceRecorder recorder,
-            ExtensionContext context) {
-        String again = Failures.again(context);
-        return conforms.merge() && !recorder.files().isEmpty()
-                ? replay.judge(recorder.files(), true, conforms.incomplete(), again)
-                : recorder.files().stream().flatMap(file -> replay.judge(List.of(file), false, conforms.incomplete(), again).stream())
-                        .toList();
-    }
-
-    /** Counts the actions of a trace, and returns whether it conforms. */
-    private static boolean count(TraceReplay.Judgement judgement, TakenActions taken) {
-        List<String> weaknesses = taken.add(judgement.result());
-        if (judgement.story() != null) {
-            return false;
-        }
-        // Not as report entries, which Surefire keeps to itself.
-        String ok = judgement.result().trace() + ": ok, ";
-        weaknesses.forEach(weakness -> System.out.println(ok + "weaker: " + weakness));
-        if (judgement.result().skipped().lines() > 0) {
-            System.out.println(ok + "skipped " + judgement.result().skipped());
-        }
-        return true;
-    }
-
-    private static TraceReplay replay(Conforms conforms, ExtensionContext context) {
-        return context.getRoot().getStore(OURS).getOrComputeIfAbsent(conforms, TraceReplay::new, TraceReplay.class);
-    }
-
-    /**
-     * Returns the collector of the actions that the test's traces take. The invocations of a test with several share it, and it
-     * is examined after the last.
-     */
-    private static TakenActions taken(Conforms conforms, TraceReplay replay, ExtensionContext context) {
-        ExtensionContext test = isOneOfSeveral(context) ? context.getParent().orElseThrow() : context;
-        return test.getStore(OURS).getOrComputeIfAbsent(List.of(test.getUniqueId(), TakenActions.class),
-                key -> new TakenActions(conforms.unseen(), replay, message -> Failures.of(message, context)), TakenActions.class);
-    }
-
-    /** Returns whether this is an invocation of a parameterized or a repeated test. */
-    private static boolean isOneOfSeveral(ExtensionContext context) {
-        return context.getParent().flatMap(ExtensionContext::getTestMethod).isPresent();
-    }
-
-    private static AssertionFailedError nothingRecorded(ExtensionContext context, String what, String remedy) {
-        return Failures.of("The test " + what + ", so there is nothing to validate. " + remedy
-                + ", or remove @Conforms.", context);
-    }
-
-    /**
-     * Returns a name for the invocation's traces that no other one has, since tests may run side by side: the class, the method with its
-     * parameters if there are several of that name, and the invocation if there are several.
-     */
-    private static String name(ExtensionContext context) {
-        Method method = context.getRequiredTestMethod();
-        boolean alone = Arrays.stream(method.getDeclaringClass().getDeclaredMethods()).filter(m -> m.getName().equals(method.getName()))
-                .count() == 1;
-        Stream<String> parameters = Arrays.stream(alone ? new Class<?>[0] : method.getParameterTypes()).map(Class::getSimpleName);
-        Stream<String> invocations = INVOCATION.matcher(context.getUniqueId()).results().map(found -> found.group(1));
-        return context.getRequiredTestClass().getName() + "." + method.getName() + Stream.concat(parameters, invocations)
-                .map(part -> "-" + part.replaceAll("\\W", "-")).collect(Collectors.joining());
+    private static Outcome outcome(ExtensionContext context) {
+        return context.getExecutionException().map(e -> e instanceof TestAbortedException ? Outcome.ABORTED : Outcome.FAILED)
+                .orElse(Outcome.PASSED);
     }
 }

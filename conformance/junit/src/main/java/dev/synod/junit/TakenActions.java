@@ -13,18 +13,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 
 /**
  * Collects the actions of the specification that a test's traces took, over all of its invocations. A program that does nothing
  * leaves traces that conform: every event of which is allowed, since there is none of the wrong kind. So each action must occur.
  */
-@SuppressWarnings("deprecation") // Before 5.13, JUnit closes only a CloseableResource.
-final class TakenActions implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+final class TakenActions {
 
     /** Stands for all actions: none of them need occur. */
     private static final String ANY = "*";
+    /** PlusCal's final stuttering step is not among the actions that must occur, but a test may list it. */
+    private static final String TERMINATING = "Terminating";
 
     private final Set<String> unseen;
     private final TraceReplay replay;
@@ -33,8 +33,10 @@ final class TakenActions implements AutoCloseable, ExtensionContext.Store.Closea
     private final Map<Action, Long> times = new LinkedHashMap<>();
     private final List<ReplayResult> results = new ArrayList<>();
     private final Set<String> told = new HashSet<>();
+    /** The actions that occurred in tests which are counted by themselves. */
+    private final Set<Action> elsewhere = new HashSet<>();
+    private final Set<TestMethods.Test> started = new HashSet<>();
     private boolean failed;
-    private boolean closed;
 
     private record Action(String spec, String name) {}
 
@@ -52,9 +54,36 @@ final class TakenActions implements AutoCloseable, ExtensionContext.Store.Closea
      */
     synchronized List<String> add(ReplayResult result) {
         results.add(result);
-        String spec = result.header() == null ? "" : result.header().spec();
-        result.actions().forEach((action, count) -> times.merge(new Action(spec, action), count, Long::sum));
+        result.actions().forEach((action, count) -> times.merge(new Action(spec(result), action), count, Long::sum));
         return result.weaknesses().stream().filter(told::add).toList();
+    }
+
+    private static String spec(ReplayResult result) {
+        return result.header() == null ? "" : result.header().spec();
+    }
+
+    /** Notes the actions of a trace that another collector counts. */
+    synchronized void credit(ReplayResult result) {
+        result.actions().entrySet().stream().filter(e -> e.getValue() > 0).forEach(e -> elsewhere.add(new Action(spec(result), e.getKey())));
+    }
+
+    /** Notes that a test was selected for this run. */
+    synchronized void started(TestMethods.Test test) {
+        started.add(test);
+    }
+
+    /** Returns how many of these tests were not selected. */
+    synchronized long notStarted(Set<TestMethods.Test> tests) {
+        return tests.stream().filter(test -> !started.contains(test)).count();
+    }
+
+    /** Returns whether no step was validated, although nothing has failed. */
+    synchronized boolean checkedNothing() {
+        return !failed && elsewhere.isEmpty() && results.stream().allMatch(ReplayResult::saysNothing);
+    }
+
+    synchronized boolean hasTraces() {
+        return !results.isEmpty();
     }
 
     /** Notes that an invocation has failed. Then missing actions are not reported. */
@@ -68,25 +97,24 @@ final class TakenActions implements AutoCloseable, ExtensionContext.Store.Closea
      * @throws org.opentest4j.AssertionFailedError if an action never occurred, one that the test names does not
      *         exist, or too few places of the specification were taken
      */
-    @Override
-    public synchronized void close() {
-        if (closed || failed || times.isEmpty()) {
+    synchronized void close() {
+        if (failed || times.isEmpty()) {
             return;
         }
-        closed = true;
         List<String> lacking = replay.lacking(results);
         if (!lacking.isEmpty()) {
             throw failures.apply("Every step is allowed, but the traces together fail a check:" + System.lineSeparator()
                     + String.join(System.lineSeparator(), lacking));
         }
         Set<String> names = times.keySet().stream().map(Action::name).collect(Collectors.toCollection(LinkedHashSet::new));
-        List<String> unknown = unseen.stream().filter(name -> !name.equals(ANY) && !names.contains(name)).toList();
+        List<String> unknown = unseen.stream().filter(name -> !name.equals(ANY) && !name.equals(TERMINATING) && !names.contains(name))
+                .toList();
         if (!unknown.isEmpty()) {
             throw failures.apply("@Conforms lists under unseen an action that the specification does not have: "
                     + String.join(", ", unknown) + ". Its actions are " + String.join(", ", names) + ".");
         }
         Set<Action> never = times.entrySet().stream().filter(e -> e.getValue() == 0).map(Map.Entry::getKey)
-                .filter(action -> !unseen.contains(action.name())).collect(Collectors.toSet());
+                .filter(action -> !unseen.contains(action.name()) && !elsewhere.contains(action)).collect(Collectors.toSet());
         Set<String> missing = never.stream().map(Action::name).collect(Collectors.toCollection(TreeSet::new));
         if (!missing.isEmpty() && !unseen.contains(ANY)) {
             boolean several = times.keySet().stream().map(Action::spec).distinct().count() > 1;

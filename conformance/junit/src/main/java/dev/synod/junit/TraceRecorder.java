@@ -6,17 +6,25 @@ import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.Tracer;
+import dev.synod.trace.TracerWatch;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Records the traces of one test, which {@link Conforms} holds to their specification afterwards.
+ * Records the traces of one test, which {@link Conforms} holds to their specification afterwards. The recorder of a
+ * {@code @BeforeAll} method or a constructor belongs to the class: its traces end and are validated after the last test.
  *
  * <p>Safe for use by several threads at once.
  */
@@ -24,11 +32,18 @@ public final class TraceRecorder {
 
     private final Path folder;
     private final String name;
-    private final List<Path> files = new ArrayList<>();
+    private final List<Path> files = new CopyOnWriteArrayList<>();
     private final List<TraceWriter> writers = new ArrayList<>();
     private final List<Tracer> tracers = new ArrayList<>();
+    /** The tracers that the test made without this recorder, with copies of what they wrote. */
+    private final Map<TracerWatch, ByteArrayOutputStream> adopted = new LinkedHashMap<>();
+    private final Incidents incidents;
+    /** Counts the executions under a scheduler, whose threads may still log after one was broken off. */
+    private final AtomicInteger execution = new AtomicInteger();
+    private boolean ended;
 
-    TraceRecorder(Path folder, String name) {
+    TraceRecorder(Path folder, String name, Incidents incidents) {
+        this.incidents = incidents;
         this.folder = folder;
         this.name = name;
     }
@@ -75,6 +90,12 @@ public final class TraceRecorder {
      * @return a file that is not there, in a folder that is; never null
      */
     public synchronized Path file() {
+        if (ended) {
+            IllegalStateException late = new IllegalStateException("A trace was begun after " + name + " had ended, so it is not "
+                    + "validated. Use the recorder of the running test.");
+            incidents.add(late.getMessage(), late);
+            throw late;
+        }
         Path file = folder.resolve(name + "-" + (files.size() + 1) + ".ndjson");
         try {
             Files.createDirectories(folder);
@@ -91,17 +112,51 @@ public final class TraceRecorder {
         return List.copyOf(files);
     }
 
+    /** Takes no lock, because other recorders ask while they hold theirs. */
+    boolean hasFileOf(TracerWatch tracer) {
+        return tracer.file() != null && files.stream().map(Path::toAbsolutePath).anyMatch(tracer.file().toAbsolutePath()::equals);
+    }
+
+    /** Watches a new tracer for late steps, and copies its trace unless that goes to a file of this recorder. */
+    synchronized void claim(TracerWatch tracer) {
+        if (ended) {
+            return;
+        } else if (!hasFileOf(tracer)) {
+            adopted.put(tracer, new ByteArrayOutputStream());
+        }
+        int own = execution.get();
+        tracer.claim(late -> {
+            if (own == execution.get()) {
+                incidents.add("A step was logged after the trace of " + name + " had ended, so it is not validated. " + late.getMessage()
+                        + " Let the test wait for its background work; a tracer that tests share comes from @BeforeAll.", late);
+            }
+        }, adopted.get(tracer));
+    }
+
+    synchronized boolean isEmpty() {
+        return files.isEmpty() && adopted.isEmpty();
+    }
+
+    private List<Runnable> closers() {
+        List<Runnable> closers = new ArrayList<>();
+        tracers.forEach(tracer -> closers.add(tracer::close));
+        adopted.keySet().forEach(tracer -> closers.add(tracer::close));
+        return closers;
+    }
+
     /** Forgets the traces of an execution that was broken off. Their files remain. */
     synchronized void abandon() {
-        for (Tracer tracer : tracers) {
+        execution.incrementAndGet();
+        for (Runnable closer : closers()) {
             try {
-                tracer.close();
+                closer.run();
             } catch (IllegalStateException e) {
                 // A thread was stopped in the middle of a step.
             }
         }
         writers.forEach(TraceWriter::close);
         tracers.clear();
+        adopted.clear();
         writers.clear();
         files.clear();
     }
@@ -120,7 +175,39 @@ public final class TraceRecorder {
     }
 
     synchronized void close() {
-        tracers.forEach(Tracer::close);
+        closers().forEach(Runnable::run);
         writers.forEach(TraceWriter::close);
+        List<Path> given = files();
+        try {
+            for (ByteArrayOutputStream copy : adopted.values()) {
+                if (!contains(given, copy.toByteArray())) {
+                    try (OutputStream out = OutputFile.log(file())) {
+                        copy.writeTo(out);
+                    }
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        adopted.clear();
+    }
+
+    /** Returns whether the test has copied a trace to one of the files itself. */
+    private static boolean contains(List<Path> files, byte[] trace) throws IOException {
+        for (Path file : files) {
+            if (Files.isRegularFile(file) && Files.size(file) == trace.length && Arrays.equals(Files.readAllBytes(file), trace)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Closes the traces, and refuses new ones. */
+    synchronized void end() {
+        try {
+            close();
+        } finally {
+            ended = true;
+        }
     }
 }

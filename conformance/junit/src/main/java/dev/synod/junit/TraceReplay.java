@@ -188,7 +188,7 @@ public final class TraceReplay implements AutoCloseable {
      * @return why the trace does not conform, as a story of some lines; empty if it does
      */
     public Optional<String> failure(Path trace, boolean incomplete, String test) {
-        return judge(List.of(trace), false, incomplete, test).stream().map(Judgement::story).filter(Objects::nonNull)
+        return judge(List.of(trace), false, incomplete, false, test).stream().map(Judgement::story).filter(Objects::nonNull)
                 .reduce((one, other) -> one + System.lineSeparator().repeat(2) + other);
     }
 
@@ -202,9 +202,11 @@ public final class TraceReplay implements AutoCloseable {
     }
 
     /** Judges each run in one trace, or in the logs of several processes. The files are kept unless all runs conform. */
-    List<Judgement> judge(List<Path> files, boolean merge, boolean incomplete, String test) {
+    List<Judgement> judge(List<Path> files, boolean merge, boolean incomplete, boolean mayBeEmpty, String test) {
         List<Path> traces = files.stream().map(file -> Path.of(Words.path(file))).toList();
-        List<Judgement> runs = runner.runs(traces, merge).stream().map(result -> judged(result, traces, merge, incomplete, test)).toList();
+        List<Judgement> runs = runner.runs(traces, merge).stream()
+                .map(result -> mayBeEmpty && result.saysNothing() && (incomplete || result.complete()) ? new Judgement(null, result)
+                        : judged(result, traces, merge, incomplete, test)).toList();
         if (runs.stream().allMatch(run -> run.story() == null)) {
             files.forEach(TraceReplay::delete);
         }

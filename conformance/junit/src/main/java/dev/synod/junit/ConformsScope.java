@@ -1,0 +1,262 @@
+package dev.synod.junit;
+
+import dev.synod.junit.support.BuildTool;
+import dev.synod.junit.support.FailureFrames;
+import dev.synod.replay.result.ReplayResult;
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.opentest4j.AssertionFailedError;
+
+/** A run, class, test or invocation in Jupiter or jqwik, with the traces that it records and the checks at its end. */
+@NullMarked
+final class ConformsScope {
+    /** The counts of classes with tests for both Jupiter and jqwik, from the end of one engine to the start of the other. */
+    private static final Map<Class<?>, TakenActions> HALF_RUN = new ConcurrentHashMap<>();
+
+    /** How the code of a scope ended. */
+    enum Outcome { PASSED, ABORTED, FAILED }
+
+    /** What all scopes of a run share. */
+    private record Run(Path folder, boolean parallel, Map<Conforms, TraceReplay> replays) {}
+
+    final TraceRecorder recorder;
+    final TestWatch watch;
+    final @Nullable Conforms settings;
+    /** Null without a scheduler, empty if the traces of all schedules have passed, and otherwise the schedule that failed. */
+    volatile @Nullable String schedule;
+
+    private final Run run;
+    private final @Nullable ConformsScope parent;
+    private final Class<?> type;
+    private final @Nullable Method method;
+    private final Incidents incidents;
+    /** Whether every action must occur within this scope. */
+    private final boolean counts;
+    private final AtomicBoolean ended = new AtomicBoolean();
+    private @Nullable TakenActions taken;
+    private volatile boolean anyTestPassed;
+
+    private ConformsScope(Run run, @Nullable ConformsScope parent, Class<?> type, @Nullable Method method, String name) {
+        this.run = run;
+        this.parent = parent;
+        this.type = type;
+        this.method = method;
+        incidents = new Incidents(parent == null ? null : parent.incidents);
+        recorder = new TraceRecorder(run.folder, name, incidents);
+        watch = new TestWatch(parent == null ? null : parent.watch, recorder, incidents, run.parallel);
+        boolean invocation = parent != null && parent.type == type && Objects.equals(parent.method, method);
+        Conforms own = invocation ? null : InheritedSettings.of(method != null ? method : type);
+        Conforms outer = parent == null ? null : parent.settings;
+        // A nested class may inherit the annotation of the class around it.
+        boolean same = own == null || method == null && own.equals(outer);
+        settings = own == null || same ? outer : InheritedSettings.of(outer, own);
+        counts = own != null && !same && (outer == null || InheritedSettings.countsAlone(outer, own));
+    }
+
+    /** Returns the scope of a whole run. */
+    static ConformsScope root(Path folder, boolean parallel) {
+        return new ConformsScope(new Run(folder, parallel, new ConcurrentHashMap<>()), null, Object.class, null, "");
+    }
+
+    /**
+     * Begins a class or a method within this scope.
+     *
+     * @param suffix what tells it from other runs of the same class or method
+     */
+    ConformsScope open(Class<?> testClass, @Nullable Method test, String suffix) {
+        ConformsScope scope = new ConformsScope(run, this, testClass, test, name(testClass, test) + suffix);
+        if (test != null) {
+            selected(testClass, test);
+        }
+        if (scope.settings != null) {
+            scope.watch.start();
+        }
+        return scope;
+    }
+
+    /** Notes that a test within this scope belongs to the run, even if it is skipped. */
+    void selected(Class<?> testClass, Method test) {
+        counting().forEach(scope -> scope.taken().started(new TestMethods.Test(testClass, test)));
+    }
+
+    /** Tests may run side by side, so the traces of overloaded methods are named by their parameters too. */
+    private static String name(Class<?> type, @Nullable Method method) {
+        if (method == null) {
+            return type.getName();
+        }
+        boolean alone = ReflectionSupport.findMethods(type, other -> other.getName().equals(method.getName()),
+                HierarchyTraversalMode.TOP_DOWN).size() == 1;
+        return type.getName() + "." + method.getName() + Arrays.stream(alone ? new Class<?>[0] : method.getParameterTypes())
+                .map(parameter -> "-" + parameter.getSimpleName().replaceAll("\\W", "-")).collect(Collectors.joining());
+    }
+
+    private Stream<ConformsScope> outwards() {
+        return Stream.concat(Stream.of(this), parent == null ? Stream.empty() : parent.outwards());
+    }
+
+    private List<ConformsScope> counting() {
+        return outwards().filter(scope -> scope.counts).toList();
+    }
+
+    private Conforms conforms() {
+        return Objects.requireNonNull(settings);
+    }
+
+    private TraceReplay replay() {
+        return run.replays.computeIfAbsent(conforms(), TraceReplay::new);
+    }
+
+    private synchronized TakenActions taken() {
+        if (taken == null) {
+            TakenActions earlier = method == null ? HALF_RUN.remove(type) : null;
+            taken = earlier != null ? earlier : new TakenActions(conforms().unseen(), replay(), message -> failure(message, null));
+        }
+        return taken;
+    }
+
+    /** Validates the recorder's traces, counts their actions, and returns the diagnostics of those that fail. */
+    List<String> validate() {
+        List<Path> files = recorder.files();
+        List<String> diagnostics = new ArrayList<>();
+        if (files.isEmpty()) {
+            return diagnostics;
+        }
+        String again = BuildTool.current().command(type, method == null ? null : method.getName());
+        List<ConformsScope> counting = counting();
+        boolean mayBeEmpty = !hasOwnAnnotation() || isProperty();
+        for (List<Path> logs : conforms().merge() ? List.of(files) : files.stream().map(List::of).toList()) {
+            for (TraceReplay.Judgement judgement : replay().judge(logs, conforms().merge(), conforms().incomplete(), mayBeEmpty, again)) {
+                ReplayResult result = judgement.result();
+                List<String> weaknesses = counting.get(0).taken().add(result);
+                counting.stream().skip(1).forEach(scope -> scope.taken().credit(result));
+                if (judgement.story() != null) {
+                    diagnostics.add(judgement.story());
+                    continue;
+                }
+                // Not as report entries, which Surefire keeps to itself.
+                weaknesses.forEach(weakness -> System.out.println(result.trace() + ": ok, weaker: " + weakness));
+                if (result.skipped().lines() > 0) {
+                    System.out.println(result.trace() + ": ok, skipped " + result.skipped());
+                }
+            }
+        }
+        return diagnostics;
+    }
+
+    private boolean hasOwnAnnotation() {
+        return method != null && AnnotationSupport.isAnnotated(method, Conforms.class);
+    }
+
+    private boolean isProperty() {
+        return method != null && new TestMethods.Test(type, method).isProperty();
+    }
+
+    /**
+     * Ends the scope, unless it has ended, and throws an AssertionFailedError if a check fails.
+     *
+     * @param isTest whether it is one call of a test method, and not a group of them
+     */
+    void end(Outcome outcome, boolean isTest) {
+        if (ended.getAndSet(true)) {
+            return;
+        }
+        boolean failed = true;
+        try {
+            checkTraces(outcome == Outcome.PASSED, isTest);
+            if (counts && outcome == Outcome.PASSED) {
+                checkActions();
+            }
+            failed = outcome == Outcome.FAILED;
+        } finally {
+            watch.stop();
+            incidents.end();
+            for (ConformsScope scope : counting()) {
+                if (failed || outcome == Outcome.ABORTED && scope.method != null && !isProperty()) {
+                    scope.taken().failed();
+                }
+            }
+            if (parent == null) {
+                run.replays.values().forEach(TraceReplay::close);
+            }
+        }
+    }
+
+    private void checkTraces(boolean passed, boolean isTest) {
+        recorder.end();
+        watch.awaitThreads();
+        List<String> diagnostics = validate();
+        String failedSchedule = Objects.toString(schedule, "");
+        if (passed && isTest) {
+            outwards().forEach(scope -> scope.anyTestPassed = true);
+            missingTrace().ifPresent(diagnostics::add);
+        }
+        if (passed && schedule == null && !recorder.isEmpty() && conforms().schedules() != 0) {
+            diagnostics.add("@Conforms tried no schedules for these traces. It repeats only a Jupiter test method, not a factory, that "
+                    + "begins its traces with its own TraceRecorder parameter. Record there, or remove the attribute schedules.");
+        } else if (!failedSchedule.isEmpty() && diagnostics.isEmpty()) {
+            diagnostics.add("A trace did not conform, but the same schedule then gave one that does. The test is not deterministic.");
+        }
+        Map<String, Throwable> found = incidents.end();
+        diagnostics.addAll(0, found.keySet());
+        if (!diagnostics.isEmpty()) {
+            throw failure(String.join(System.lineSeparator().repeat(2), diagnostics) + failedSchedule,
+                    found.values().stream().findFirst().orElse(null));
+        }
+    }
+
+    private Optional<String> missingTrace() {
+        boolean asks = method != null && List.of(method.getParameterTypes()).contains(TraceRecorder.class);
+        if (!recorder.isEmpty() || "".equals(schedule) || !asks && !hasOwnAnnotation()) {
+            return Optional.empty();
+        } else if (asks) {
+            return Optional.of("The test records no trace with its TraceRecorder, so there is nothing to validate. A program that writes "
+                    + "its own log has to write it to the file that recorder.file() returns; record() and tracer() record other traces. "
+                    + "Use one of them, or remove @Conforms.");
+        }
+        ConformsScope sharing = outwards().filter(scope -> !scope.recorder.isEmpty()).findFirst().orElse(null);
+        if (sharing == null) {
+            return Optional.of("The test does not ask for a TraceRecorder, so there is nothing to validate. Declare a parameter of type "
+                    + "TraceRecorder and record a trace with it, or remove @Conforms.");
+        }
+        return InheritedSettings.areEqual(sharing.conforms(), conforms()) ? Optional.empty() : Optional.of("The test has no trace of its "
+                + "own, and the attributes of its @Conforms do not apply to the trace of its class. Move them to the class.");
+    }
+
+    private void checkActions() {
+        Set<TestMethods.Test> tests = method == null ? TestMethods.of(type) : Set.of();
+        long missing = taken().notStarted(tests);
+        if (missing > 0) {
+            if (tests.stream().map(TestMethods.Test::isProperty).distinct().count() > 1) {
+                HALF_RUN.put(type, taken());
+            }
+            System.out.println(type.getName() + ": not checked that every action occurs, because " + missing + " of its " + tests.size()
+                    + " tests did not run");
+        } else if (anyTestPassed && !taken().checkedNothing()) {
+            taken().close();
+        } else if (anyTestPassed && (taken().hasTraces() || method == null && InheritedSettings.isDeclaredOn(type))) {
+            throw failure("No test of " + name(type, method) + " logs a step, so there is nothing to validate. Log the steps with a "
+                    + "tracer from a TraceRecorder, or remove @Conforms.", null);
+        }
+    }
+
+    private AssertionFailedError failure(String message, @Nullable Throwable cause) {
+        AssertionFailedError failure = FailureFrames.failure(message, cause);
+        return parent == null ? failure : FailureFrames.in(failure, type, method);
+    }
+}
