@@ -6,10 +6,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class AgentIntervalsTest {
@@ -57,8 +61,9 @@ class AgentIntervalsTest {
         return new CommandLine(new SynodCommand()).setOut(new PrintWriter(new StringWriter())).execute(arguments);
     }
 
-    @Test
-    void intervalsExplainStepsThatAreLoggedOutOfOrder() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"interval", ""})
+    void intervalsExplainStepsThatAreLoggedOutOfOrder(String option) throws Exception {
         Path trace = folder.resolve("run.ndjson");
         Path module = Files.writeString(folder.resolve("Counter.tla"), """
                 ---- MODULE Counter ----
@@ -70,7 +75,7 @@ class AgentIntervalsTest {
                 ====
                 """);
         Path steps = Files.writeString(folder.resolve("steps.txt"), "spec Counter\ntrace " + trace + "\nstep Increment "
-                + Overtaken.class.getName() + ".increment\n  arg n result\n  interval\n");
+                + Overtaken.class.getName() + ".increment\n  arg n result\n  " + option + "\n");
         AgentRun.run(steps, Overtaken.class, "");
 
         String logged = Files.readString(trace);
@@ -83,5 +88,31 @@ class AgentIntervalsTest {
             assertThat(synod(command, wrong.toString(), "--spec", module.toString())).as(command).isOne();
             assertThat(synod(command, apart.toString(), "--spec", module.toString())).as(command).isOne();
         }
+    }
+
+    /** Has values that need a converter and a spelling. */
+    public static final class Valued {
+        void sleep(Duration time, TimeUnit unit) {
+        }
+
+        public static void main(String[] args) {
+            new Valued().sleep(Duration.ofSeconds(2), TimeUnit.DAYS);
+        }
+    }
+
+    @Test
+    void thePlanGivesConvertersSpellingAndLoggedIds() throws Exception {
+        Path trace = folder.resolve("run.ndjson");
+        AgentRun.run(Files.writeString(folder.resolve("steps.txt"), """
+                spec Sleeper
+                trace %s
+                enums NAME
+                convert java.time.Duration this.toMillis
+                logged Time t
+                step Sleep %s.sleep
+                  arg t 1
+                  arg u 2
+                """.formatted(trace, Valued.class.getName())), Valued.class, "");
+        assertThat(trace).content().contains("\"Time\":{\"#set\":[2000]}", "{\"t\":2000,\"u\":\"DAYS\"}");
     }
 }

@@ -2,7 +2,9 @@ package dev.synod.junit;
 
 import dev.synod.junit.support.BuildTool;
 import dev.synod.junit.support.FailureFrames;
+import dev.synod.replay.OptionNames;
 import dev.synod.replay.result.ReplayResult;
+import dev.synod.tlc.UnusableInputException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -183,6 +185,8 @@ final class ConformsScope {
                 checkActions();
             }
             failed = outcome == Outcome.FAILED;
+        } catch (UnusableInputException e) {
+            throw OptionNames.CONFORMS.in(e);
         } finally {
             watch.stop();
             incidents.end();

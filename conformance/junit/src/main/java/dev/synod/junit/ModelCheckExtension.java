@@ -2,6 +2,7 @@ package dev.synod.junit;
 
 import dev.synod.explore.check.CheckRunner;
 import dev.synod.junit.support.SpecPaths;
+import dev.synod.replay.OptionNames;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckListener;
@@ -55,7 +56,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
             }
         }
         if (!stories.isEmpty()) {
-            throw Failures.of(String.join(System.lineSeparator(), stories), context);
+            throw Failures.of(text(stories), context);
         } else if (run == 0) {
             throw new TestAbortedException(String.join(System.lineSeparator(), skipped));
         }
@@ -86,7 +87,19 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
                 .toList();
     }
 
+    private static String text(List<String> lines) {
+        return OptionNames.MODEL_CHECK.in(String.join(System.lineSeparator(), lines));
+    }
+
     private static ModelReport check(OneModel one) throws IOException, InterruptedException {
+        try {
+            return run(one);
+        } catch (UnusableInputException e) {
+            throw OptionNames.MODEL_CHECK.in(e);
+        }
+    }
+
+    private static ModelReport run(OneModel one) throws IOException, InterruptedException {
         Model model = one.model();
         CheckSettings defaults = CheckSettings.defaults(WorkFiles.defaultFolder(model.module()));
         String allowed = System.getProperty("synod.allow", "");
@@ -139,7 +152,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
             if (report.verdict() == ModelVerdict.SKIPPED) {
                 throw new TestAbortedException(ModelCheckExtension.skipped(report));
             } else if (report.verdict() != ModelVerdict.AS_EXPECTED) {
-                throw Failures.of(String.join(System.lineSeparator(), ModelStory.lines(report, Failures.again(context))), context);
+                throw Failures.of(text(ModelStory.lines(report, Failures.again(context))), context);
             }
         }
 

@@ -2,6 +2,7 @@ package dev.synod.junit;
 
 import dev.synod.junit.support.BuildTool;
 import dev.synod.junit.support.SpecPaths;
+import dev.synod.replay.OptionNames;
 import dev.synod.replay.OptionStyle;
 import dev.synod.replay.ReplayExamination;
 import dev.synod.replay.ReplayExamination.Wanted;
@@ -54,6 +55,7 @@ public final class TraceReplay implements AutoCloseable {
     private final List<Path> library;
     private final Path module;
     private final boolean minimise;
+    private final OptionNames names;
     private final String options;
 
     /** Creates a replay that looks for specifications in the folders named specs in the working folder and above. */
@@ -129,6 +131,7 @@ public final class TraceReplay implements AutoCloseable {
                 conforms == null ? Replayer.TIME_LIMIT_SECONDS : conforms.timeLimit(), by, conforms != null && conforms.merge(), wanted,
                 OptionStyle.ANNOTATION));
         examination = runner.examination();
+        names = conforms == null ? OptionNames.TRACE_REPLAY : OptionNames.CONFORMS;
         minimise = conforms != null && conforms.minimise();
         options = named + limits.options() + examination.again();
     }
@@ -230,7 +233,7 @@ public final class TraceReplay implements AutoCloseable {
         if (test != null) {
             lines.add("  test      " + test);
         }
-        return new Judgement(String.join(System.lineSeparator(), lines), result);
+        return new Judgement(names.in(String.join(System.lineSeparator(), lines)), result);
     }
 
     /** Shrinks a trace that fails. */
@@ -274,7 +277,7 @@ public final class TraceReplay implements AutoCloseable {
         }
         List<String> lines = new ArrayList<>(ReplayStory.of(result, "synod replay " + Words.shell(Words.path(file)) + options(result)));
         lines.add("  expected  the trace to leave the specification where " + action + " has " + conjunct);
-        throw Failures.of(String.join(System.lineSeparator(), lines));
+        throw Failures.of(names.in(String.join(System.lineSeparator(), lines)));
     }
 
     private static void delete(Path trace) {

@@ -357,4 +357,23 @@ class ConformsScopeTest {
     void mergedTracesUniteTheirLoggedIds() {
         assertThat(failures(Ids.class)).singleElement().asString().contains("Ids.same", "notin queued");
     }
+
+    static class Options {
+        @Test
+        @Conforms(specs = SPECS, coverageThreshold = 100)
+        void plusCal(TraceRecorder recorder) {
+            recorder.tracer(Tracer.of("Once").nullIs("defaultInitValue").share("x")).step("Write").at("p").set("x", 1).log();
+        }
+
+        @Test
+        @Conforms(specs = SPECS)
+        void noModule(TraceRecorder recorder) {
+            add(recorder.tracer(Tracer.of("Missing").share("n")), 1);
+        }
+    }
+
+    @Test
+    void terminatingNeedNotOccurAndMessagesNameAttributes() {
+        assertThat(failures(Options.class)).singleElement().asString().contains("Missing", "the attribute module").doesNotContain("(--");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.synod.maven;
 
+import dev.synod.replay.OptionNames;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.UnusableInputException;
@@ -27,6 +28,7 @@ import org.apache.maven.plugin.BuildPluginManager;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.project.ProjectDependenciesResolver;
@@ -75,6 +77,11 @@ abstract class AbstractSpecMojo extends AbstractMojo {
     private ClassPathSpecs classPath;
 
     @Override
+    public Log getLog() {
+        return new GoalLog(super.getLog());
+    }
+
+    @Override
     public final void execute() throws MojoExecutionException, MojoFailureException {
         EachModule each = new EachModule(reactor(), lifecycle, plugins, getLog());
         if (each.isNeeded()) {
@@ -92,7 +99,7 @@ abstract class AbstractSpecMojo extends AbstractMojo {
         } catch (NothingToDo e) {
             getLog().info(goal() + " has nothing to do in this module: " + e.getMessage() + ".");
         } catch (UnusableInputException | SpecException | TraceFormatException e) {
-            throw new MojoExecutionException(e.getMessage());
+            throw new MojoExecutionException(OptionNames.MAVEN.in(e.getMessage()));
         } catch (UncheckedIOException e) {
             throw failed(e.getCause());
         } catch (IOException e) {

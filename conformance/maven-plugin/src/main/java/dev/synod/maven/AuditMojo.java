@@ -4,6 +4,7 @@ import dev.synod.explore.audit.Audit;
 import dev.synod.explore.audit.Audits;
 import dev.synod.explore.audit.Costs;
 import dev.synod.files.OutputFile;
+import dev.synod.replay.OptionNames;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.tlc.UnusableInputException;
@@ -24,6 +25,7 @@ import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecution;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
@@ -111,6 +113,11 @@ public final class AuditMojo extends AbstractMojo {
     }
 
     @Override
+    public Log getLog() {
+        return new GoalLog(super.getLog());
+    }
+
+    @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
         Reactor reactor = new Reactor(session, project, execution);
         GoalProgress progress = new GoalProgress(reactor);
@@ -173,7 +180,7 @@ public final class AuditMojo extends AbstractMojo {
                 tell(report, bad);
             });
         } catch (UnusableInputException e) {
-            throw new MojoExecutionException(e.getMessage());
+            throw new MojoExecutionException(OptionNames.MAVEN.in(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new MojoExecutionException("interrupted");

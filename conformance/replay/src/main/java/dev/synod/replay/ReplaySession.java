@@ -297,7 +297,8 @@ final class ReplaySession implements SpecChecker.Session {
     public Map<String, Long> coverage() {
         Map<String, Long> explained = search.explained();
         Map<String, Long> coverage = new LinkedHashMap<>();
-        specification.actions().forEach(action -> coverage.put(action, explained.getOrDefault(action, 0L)));
+        specification.actions().stream().filter(action -> !CoveragePoints.isTermination(specification, action))
+                .forEach(action -> coverage.put(action, explained.getOrDefault(action, 0L)));
         // Actions inside of others, where the trace names them.
         explained.forEach(coverage::putIfAbsent);
         return coverage;

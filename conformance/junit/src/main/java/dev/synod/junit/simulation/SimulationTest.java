@@ -5,6 +5,7 @@ import dev.synod.junit.TraceReplay;
 import dev.synod.junit.simulation.Schedule.Event;
 import dev.synod.junit.simulation.Simulator.Run;
 import dev.synod.junit.support.FailureFrames;
+import dev.synod.replay.OptionNames;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Coverage;
@@ -287,7 +288,7 @@ public final class SimulationTest<M> implements AutoCloseable {
         } else {
             return new Judged(result, null);
         }
-        String details = String.join("\n", ReplayStory.of(result, "synod replay " + TRACE));
+        String details = OptionNames.REPLAYER.in(String.join("\n", ReplayStory.of(result, "synod replay " + TRACE)));
         return new Judged(result, new Finding(reason, schedule, details, run.trace(), null));
     }
 

@@ -17,6 +17,7 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.NextRelation;
 import java.util.ArrayList;
@@ -54,6 +55,13 @@ public final class CoveragePoints {
         this.specification = specification;
         this.source = specification.source();
         specification.plans().forEach(this::add);
+    }
+
+    /** Returns whether an action is the stuttering step that PlusCal adds at the end, which no program takes. */
+    public static boolean isTermination(LoadedSpecification specification, String action) {
+        return action.equals("Terminating") && specification.plans().stream().map(Plan::disjunct)
+                .filter(disjunct -> disjunct.name().equals(action)).flatMap(disjunct -> Exprs.conjuncts(disjunct.body()).stream())
+                .allMatch(conjunct -> conjunct.is(Builtin.UNCHANGED) || conjunct.level().atMost(Level.STATE));
     }
 
     private void add(Plan plan) {
@@ -108,7 +116,9 @@ public final class CoveragePoints {
         List<Coverage.Place> counted = new ArrayList<>();
         for (int i = 0; i < taken.length; i++) {
             Coverage.Place p = places.get(i);
-            counted.add(new Coverage.Place(p.action(), p.kind(), p.text(), p.location(), taken[i]));
+            if (!isTermination(specification, p.action())) {
+                counted.add(new Coverage.Place(p.action(), p.kind(), p.text(), p.location(), taken[i]));
+            }
         }
         return new Coverage(specification.module().toString(), counted);
     }
