@@ -20,6 +20,8 @@
     <!-- The goal prove downloads it when it is needed. -->
     <dependency><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-report</artifactId></dependency>
+    <!-- For the example project, which a test builds. -->
+    <dependency><groupId>dev.synod</groupId><artifactId>synod-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.maven</groupId><artifactId>maven-plugin-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.maven</groupId><artifactId>maven-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.maven.plugin-tools</groupId><artifactId>maven-plugin-annotations</artifactId><scope>provided</scope></dependency>
