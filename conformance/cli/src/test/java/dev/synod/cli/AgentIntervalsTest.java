@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,17 +23,14 @@ class AgentIntervalsTest {
     @TempDir
     Path folder;
 
-    /** The first call leaves its lock, and returns only after the second has returned. */
+    /** The first call counts first, and returns only after the second has returned. */
     static final class Overtaken {
         private final CountDownLatch counted = new CountDownLatch(1);
         private final CountDownLatch overtaken = new CountDownLatch(1);
-        private int count;
+        private final AtomicInteger count = new AtomicInteger();
 
         int increment(boolean slow) {
-            int next;
-            synchronized (this) {
-                next = ++count;
-            }
+            int next = count.incrementAndGet();
             counted.countDown();
             await(slow ? overtaken : counted);
             return next;

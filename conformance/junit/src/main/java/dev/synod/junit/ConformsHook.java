@@ -73,7 +73,10 @@ public final class ConformsHook implements AroundContainerHook, AroundPropertyHo
 
     @Override
     public void afterContainer(ContainerLifecycleContext context) {
-        scopes.pop().end(Outcome.PASSED, false);
+        // A container that was skipped, or for which an earlier hook failed, has no scope.
+        if (!scopes.isEmpty() && scopes.getFirst().type == context.optionalContainerClass().orElse(Object.class)) {
+            scopes.pop().end(Outcome.PASSED, false);
+        }
     }
 
     @Override

@@ -37,6 +37,8 @@ final class ConformsScope {
     /** What all scopes of a run share. */
     private record Run(Path folder, boolean parallel, Map<Conforms, TraceReplay> replays) {}
 
+    /** The class of tests; Object for a whole run. */
+    final Class<?> type;
     final TraceRecorder recorder;
     final TestWatch watch;
     final @Nullable Conforms settings;
@@ -45,7 +47,6 @@ final class ConformsScope {
 
     private final Run run;
     private final @Nullable ConformsScope parent;
-    private final Class<?> type;
     private final @Nullable Method method;
     private final Incidents incidents;
     /** Whether every action must occur within this scope. */
@@ -121,7 +122,7 @@ final class ConformsScope {
     }
 
     private TraceReplay replay() {
-        return run.replays.computeIfAbsent(conforms(), TraceReplay::new);
+        return run.replays.computeIfAbsent(conforms(), key -> new TraceReplay(key));
     }
 
     private synchronized TakenActions taken() {

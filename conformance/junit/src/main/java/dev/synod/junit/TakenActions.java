@@ -64,7 +64,8 @@ final class TakenActions {
 
     /** Notes the actions of a trace that another collector counts. */
     synchronized void credit(ReplayResult result) {
-        result.actions().entrySet().stream().filter(e -> e.getValue() > 0).forEach(e -> elsewhere.add(new Action(spec(result), e.getKey())));
+        result.actions().entrySet().stream().filter(e -> e.getValue() > 0)
+                .forEach(e -> elsewhere.add(new Action(spec(result), e.getKey())));
     }
 
     /** Notes that a test was selected for this run. */

@@ -92,7 +92,8 @@ final class TestMethods {
             return "it is static. Remove that modifier";
         } else if (test.isJupiter() && !isSuspending(method)
                 && has(method, JUPITER + "TestFactory") == (method.getReturnType() == void.class)) {
-            return method.getReturnType() == void.class ? "it is a void @TestFactory. Return its tests" : "it returns a value. Make it void";
+            return method.getReturnType() == void.class ? "it is a void @TestFactory. Return its tests"
+                    : "it returns a value. Make it void";
         }
         String nested = test.isProperty() ? "Group" : "Nested";
         for (Class<?> type = test.type; isInner(type); type = type.getEnclosingClass()) {

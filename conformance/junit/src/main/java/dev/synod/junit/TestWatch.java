@@ -1,7 +1,6 @@
 package dev.synod.junit;
 
 import dev.synod.trace.TracerWatch;
-import dev.synod.trace.reader.LogFiles;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -155,12 +154,9 @@ final class TestWatch {
 
         @Override
         public void unclaimedStep(TracerWatch tracer, String action) {
-            // The agent's trace, which has intervals, spans the whole JVM and is validated after it.
-            if (!LogFiles.hasIntervals(tracer.header())) {
-                current().ifPresent(watch -> watch.incidents.add("The step " + action + " of " + tracer.header().spec()
-                        + " was logged with a tracer that was made outside this test, so it is not validated. Get the tracer from a "
-                        + "TraceRecorder; with @Conforms on the class, @BeforeAll can have one.", new IllegalStateException("logged here")));
-            }
+            current().ifPresent(watch -> watch.incidents.add("The step " + action + " of " + tracer.header().spec()
+                    + " was logged with a tracer that was made outside this test, so it is not validated. Get the tracer from a "
+                    + "TraceRecorder; with @Conforms on the class, @BeforeAll can have one.", new IllegalStateException("logged here")));
         }
     }
 }

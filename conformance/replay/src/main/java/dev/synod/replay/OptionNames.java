@@ -30,20 +30,23 @@ public final class OptionNames {
             Map.of("spec", attribute("module")));
     /** The attributes of {@code @ModelCheck}. */
     public static final OptionNames MODEL_CHECK = new OptionNames(CHECK, OptionNames::attribute, Map.of("library", "the test class path",
-            "invariant", attribute("invariants"), "model", attribute("models"), "allow", "-Dsynod.allow", "tla2tools", "-Dsynod.tla2tools"));
+            "invariant", attribute("invariants"), "model", attribute("models"), "allow", "-Dsynod.allow",
+            "tla2tools", "-Dsynod.tla2tools"));
     /** The arguments of {@code TraceReplay}. */
     public static final OptionNames TRACE_REPLAY = new OptionNames("specs cfg incomplete", flag -> "the parameter " + flag,
             Map.of("spec", "the parameter module"));
     /** The methods of {@code Replayer}. */
     public static final OptionNames REPLAYER = new OptionNames("candidates choices hidden-steps hidden-reach merge-steps",
-            flag -> OptionStyle.ANNOTATION.name(flag) + " of Replayer.withLimits", Map.of("spec", "Replayer.ofModule", "specs", "Replayer.of",
+            flag -> OptionStyle.ANNOTATION.name(flag) + " of Replayer.withLimits",
+            Map.of("spec", "Replayer.ofModule", "specs", "Replayer.of",
                     "cfg", "Replayer.withConfiguration", "init", "SpecConfiguration.withInit", "next", "SpecConfiguration.withNext",
                     "library", "Replayer.withLibrary", "allow-java", "Replayer.withJava", "by", "Replayer.separatedBy",
                     "time-limit", "Replayer.withTimeLimit", "model", "Replayer.withProperties"));
 
     private static final Pattern MENTION = Pattern.compile("\"[^\"\\n]*\"|(?<![\\w./-])(?:synod|mvn|\\S*gradlew?) [a-z][^\\n]*"
             + "|the limit --(?<limit>[a-z-]+) (?<most>\\d+); synod\\.\\w+ in Maven, \\w+ in JUnit"
-            + "|(?<![^\\s(])--(?<flag>[a-z][a-z\\d-]*)(?: (?:FILE|DIR|NAME)\\b|(?: (?<value>\\w+))? \\(in Maven, [^)\\n]*\\)|, synod\\.\\w+)?");
+            + "|(?<![^\\s(])--(?<flag>[a-z][a-z\\d-]*)"
+            + "(?: (?:FILE|DIR|NAME)\\b|(?: (?<value>\\w+))? \\(in Maven, [^)\\n]*\\)|, synod\\.\\w+)?");
 
     private final Map<String, String> names = new HashMap<>();
 

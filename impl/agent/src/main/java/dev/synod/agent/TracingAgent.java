@@ -1,6 +1,7 @@
 package dev.synod.agent;
 
 import dev.synod.trace.Tracer;
+import dev.synod.trace.TracerWatch;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ public final class TracingAgent {
      * @return the tracer, which is to be closed when the program ends
      */
     private static Tracer install(TracingPlan plan, Instrumentation instrumentation, Set<String> loaded) {
-        Tracer tracer = plan.description().to(plan.trace());
+        Tracer tracer = TracerWatch.unwatched(() -> plan.description().to(plan.trace()));
         LoggedSteps.begin(tracer, plan.steps());
         List<String> types = plan.steps().stream().map(step -> step.type).distinct().toList();
         // Byte Buddy would probe sun.misc.Unsafe, about which newer JDKs warn. The shaded jar has its own name for this property.

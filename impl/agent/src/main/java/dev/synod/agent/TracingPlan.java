@@ -125,7 +125,7 @@ record TracingPlan(Tracer.Description description, Path trace, List<PlannedStep>
                 case "enums" -> conversion = rules().withEnums(spelling(rest));
                 case "convert" -> {
                     if (words.length < 2) {
-                        throw new IllegalArgumentException("convert is followed by a class and a value: convert com.example.Money this.cents");
+                        throw new IllegalArgumentException("convert takes a class and a value: convert com.example.Money this.cents");
                     }
                     ValuePath path = new ValuePath(rest.substring(words[0].length()).strip());
                     conversion = rules().withConverter(words[0], object -> path.of(object, new Object[0], null));

@@ -3,6 +3,7 @@ package dev.synod.trace;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.INTERNAL)
 @NullMarked
 public final class TracerWatch {
+    private static final ThreadLocal<Boolean> UNWATCHED = ThreadLocal.withInitial(() -> false);
     private static volatile @Nullable Listener listener;
 
     private final TraceHeader header;
@@ -38,10 +40,22 @@ public final class TracerWatch {
         listener = to;
     }
 
+    /** Opens a tracer of which the listener learns nothing, because its trace is validated in another way. */
+    public static <T> T unwatched(Supplier<T> open) {
+        UNWATCHED.set(true);
+        try {
+            return open.get();
+        } finally {
+            UNWATCHED.remove();
+        }
+    }
+
     static TracerWatch open(TraceHeader header, @Nullable Path file) {
         TracerWatch watch = new TracerWatch(header, file);
         Listener current = listener;
-        if (current != null) {
+        if (UNWATCHED.get()) {
+            watch.claim(late -> { }, null);
+        } else if (current != null) {
             current.opened(watch);
         }
         return watch;

@@ -36,7 +36,8 @@ class LoggedValuesTest {
     @Test
     void convertsTheClassesOfTheJdkInBothDirections() {
         assertThat(ObjectValues.of(List.of(new int[] {1}, new BigDecimal("10.00"), new BigDecimal("0.50"), OptionalLong.empty(),
-                new AtomicReference<>(new AtomicInteger(3)), Duration.ofSeconds(5)))).hasToString("<<<<1>>, 10, \"0.5\", null, 3, \"PT5S\">>");
+                new AtomicReference<>(new AtomicInteger(3)), Duration.ofSeconds(5))))
+                .hasToString("<<<<1>>, 10, \"0.5\", null, 3, \"PT5S\">>");
         for (Object object : List.of(new UUID(1, 2), Instant.EPOCH, LocalDate.EPOCH, new BigDecimal("0.5"), BigDecimal.TEN,
                 OptionalInt.of(1), OptionalLong.empty())) {
             assertThat(JdkTypes.wrap(ValueConversion.DEFAULT.plain(object), object.getClass())).isEqualTo(object);
@@ -55,7 +56,8 @@ class LoggedValuesTest {
 
     @Test
     void theMostSpecificConverterApplies() {
-        ValueConversion rules = ValueConversion.DEFAULT.withConverter("java.lang.Double", d -> "double").withConverter(Number.class, n -> 0);
+        ValueConversion rules = ValueConversion.DEFAULT.withConverter("java.lang.Double", d -> "double")
+                .withConverter(Number.class, n -> 0);
         assertThat(rules.of(List.of(0.5, 0.5f))).hasToString("<<\"double\", 0>>");
     }
 
