@@ -11,14 +11,64 @@
   <artifactId>synod-threads</artifactId>
   <name>Synod :: Conformance :: Threads</name>
   <description>Runs tests with threads under the scheduler of Lincheck.</description>
+  <properties>
+    <!-- The versions that Lincheck's own POM names. -->
+    <lincheck.asm.version>9.9.1</lincheck.asm.version>
+    <lincheck.kotlin.version>2.2.0</lincheck.kotlin.version>
+  </properties>
   <dependencies>
     <dependency><groupId>dev.synod</groupId><artifactId>synod-junit</artifactId></dependency>
-    <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId></dependency>
-    <dependency><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck-jvm-agent</artifactId></dependency>
+    <!-- The scheduler runs the copy inside the jar. These remain for projects whose own Lincheck tests get Lincheck from here.
+         Lincheck never calls byte-buddy, whose old version would replace that of Mockito or Hibernate. -->
+    <dependency>
+      <groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId>
+      <exclusions><exclusion><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck-jvm-agent</artifactId>
+      <exclusions><exclusion><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <!-- The jars that LincheckLoader lists. -->
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.8.1</version>
+        <executions>
+          <execution>
+            <id>private-lincheck</id>
+            <phase>generate-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/synod-threads</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck</artifactId><version>${lincheck.version}</version></artifactItem>
+                <artifactItem><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck-common</artifactId><version>${lincheck.version}</version></artifactItem>
+                <artifactItem><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck-jvm-agent</artifactId><version>${lincheck.version}</version></artifactItem>
+                <artifactItem><groupId>org.jetbrains.lincheck</groupId><artifactId>lincheck-trace</artifactId><version>${lincheck.version}</version></artifactItem>
+                <artifactItem><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${lincheck.asm.version}</version></artifactItem>
+                <artifactItem><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId><version>${lincheck.asm.version}</version></artifactItem>
+                <artifactItem><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${lincheck.asm.version}</version></artifactItem>
+                <artifactItem><groupId>org.ow2.asm</groupId><artifactId>asm-tree</artifactId><version>${lincheck.asm.version}</version></artifactItem>
+                <artifactItem><groupId>org.ow2.asm</groupId><artifactId>asm-util</artifactId><version>${lincheck.asm.version}</version></artifactItem>
+                <artifactItem><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>${lincheck.kotlin.version}</version></artifactItem>
+                <artifactItem><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-reflect</artifactId><version>${lincheck.kotlin.version}</version></artifactItem>
+                <artifactItem><groupId>org.jetbrains.kotlinx</groupId><artifactId>kotlinx-coroutines-core-jvm</artifactId><version>1.7.3</version></artifactItem>
+                <artifactItem><groupId>org.jetbrains.kotlinx</groupId><artifactId>atomicfu-jvm</artifactId><version>0.27.0</version></artifactItem>
+                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>1.14.12</version></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -36,6 +36,7 @@ final class ScheduledTest {
     private final Block block;
     private int executions;
     private boolean all;
+    private boolean deferred;
 
     /** Takes the receiver and the arguments of the method, and the validation of what the recorder holds. */
     ScheduledTest(Method method, List<@Nullable Object> arguments, TraceRecorder recorder, BooleanSupplier conforms) {
@@ -56,7 +57,8 @@ final class ScheduledTest {
         String failure = scheduler.session(() -> explore(scheduler, name, limit, false));
         if (failure.isEmpty()) {
             System.out.println(name + ": ok, " + Words.of(executions, "schedule") + (all ? " (none left), " : ", ")
-                    + Words.of(seen.size(), "different trace"));
+                    + Words.of(seen.size(), "different trace")
+                    + (deferred ? "; timeouts of a second or more expired only when no thread could run" : ""));
         }
         return failure.isEmpty() ? null : failure;
     }
@@ -66,13 +68,18 @@ final class ScheduledTest {
         try (Schedules schedules = scheduler.of(block, this::prepare, patient)) {
             for (executions = 0; executions < limit; executions++) {
                 ending = schedules.next();
-                Throwable failure = block.thrown();
+                Throwable uncaught = schedules.uncaught();
+                Throwable failure = uncaught != null ? uncaught : block.thrown();
                 if (ending == Ending.EXHAUSTED || ending == Ending.SPINNING && !patient) {
                     break;
-                } else if (failure instanceof TestAbortedException aborted) {
+                } else if (ending == Ending.UNCONTROLLED) {
+                    recorder.discard();
+                    throw Undecided.failure(name + ": unknown; " + schedules.obstacle());
+                } else if (uncaught == null && failure instanceof TestAbortedException aborted) {
                     throw aborted;
                 } else if (failure != null || ending == Ending.BLOCKED) {
-                    String story = (failure != null ? "The test threw " + failure : "Deadlock: all threads wait for each other")
+                    String thrower = uncaught != null ? "A thread of the test ended with " : "The test threw ";
+                    String story = (failure != null ? thrower + failure : "Deadlock: all threads wait for each other")
                             + interleaving(schedules);
                     recorder.abandon();
                     if (failure != null) {
@@ -83,13 +90,15 @@ final class ScheduledTest {
                 } else if (ending != Ending.COMPLETED) {
                     recorder.discard();
                     throw Undecided.failure(name + ": unknown; in schedule " + (executions + 1) + ", a thread loops without end, "
-                            + "or the test runs for longer than the scheduler follows it");
+                            + "or the test runs for longer than the scheduler follows it. Shorten the loop, or remove the attribute "
+                            + "schedules");
                 }
                 recorder.close();
                 if (recorder.files().isEmpty() || seen.add(contents()) && !conforms.getAsBoolean()) {
                     return interleaving(schedules);
                 }
             }
+            deferred = schedules.hasDeferredTimeouts();
             all = ending == Ending.EXHAUSTED && schedules.isComplete();
         }
         if (ending == Ending.SPINNING) {

@@ -31,12 +31,28 @@ public final class ExtraClasses {
      * that they call have their own switch points. {@link LincheckPatch} inserts the call.
      */
     public static TransformationConfiguration trackedIn(TransformationConfiguration byLincheck, String type, String method) {
+        if (method.equals("<init>") && byLincheck.getTrackObjectCreations() && !type.startsWith("java.") && !type.startsWith("kotlin")) {
+            // Lincheck sees only the fields that a constructor accesses, so it would miss a race on an atomic variable there.
+            byLincheck.setTrackMethodCalls(true);
+            byLincheck.setInterceptMethodCallResults(true);
+            byLincheck.setTrackAllSynchronizationOperations(true);
+            byLincheck.setTrackThreadJoin(true);
+        }
         boolean tooLong = switch (method) {
             case "subFormat", "subParse" -> type.equals("java.text.SimpleDateFormat");
             case "computeFields", "computeTime", "roll", "getActualMaximum" -> type.equals("java.util.GregorianCalendar");
             default -> false;
         };
         return tooLong ? new TransformationConfiguration() : byLincheck;
+    }
+
+    /**
+     * Returns whether an object that Lincheck has not seen being created passes its fields on to other threads. Since JDK 19, a thread
+     * keeps its task in a holder; Lincheck stops there, and takes all that the task uses for private to one thread. {@link LincheckPatch}
+     * inserts the call.
+     */
+    public static boolean sharesItsFields(String type) {
+        return type.contains("$$Lambda") || type.equals("java.lang.Thread") || type.equals("java.lang.Thread$FieldHolder");
     }
 
     /** Returns whether a class has bulk operations on arrays, which cannot be instrumented. Each call of one is a step. */

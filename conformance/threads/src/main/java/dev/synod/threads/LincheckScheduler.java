@@ -35,7 +35,7 @@ public final class LincheckScheduler implements Scheduler {
     /** The classes that record calls and steps. Lincheck runs their methods as they are, without a switch point. */
     private static final List<String> RECORDERS = List.of("dev.synod.junit.threads.", "dev.synod.junit.TraceRecorder", "dev.synod.trace.");
 
-    /** Called by the service loader. */
+    /** Called by {@code IsolatedScheduler}. */
     public LincheckScheduler() {
     }
 
@@ -45,11 +45,9 @@ public final class LincheckScheduler implements Scheduler {
         List<String> uninstrumented = new ArrayList<>();
         LincheckKt.withLincheckTestContext(InstrumentationMode.MODEL_CHECKING, () -> {
             LincheckPatch.apply(LincheckInstrumentation.INSTANCE.getInstrumentation());
-            Turns.sleeping(true);
             try {
                 result.add(work.get());
             } finally {
-                Turns.sleeping(false);
                 Subject.RUNS.remove();
                 uninstrumented.addAll(Uninstrumented.endSession());
             }
@@ -69,7 +67,7 @@ public final class LincheckScheduler implements Scheduler {
         ExecutionScenario scenario = new ExecutionScenario(actors("call", program.before()),
                 program.threads().stream().map(calls -> actors("call", calls)).toList(), after, null);
         return new LincheckSchedules(() -> configuration(patient).createStrategy(Subject.class, scenario, null),
-                () -> Subject.RUNS.set(runs), program);
+                () -> Subject.RUNS.set(runs), program, null);
     }
 
     @Override
@@ -82,7 +80,7 @@ public final class LincheckScheduler implements Scheduler {
             Strategy strategy = modelChecker(runner, configuration);
             runner.initializeStrategy(strategy);
             return strategy;
-        }, prepare, null);
+        }, prepare, null, block.method().owner());
     }
 
     /** The class implements an interface that Lincheck adds to the boot class path only at run time, so no code can name it. */

@@ -4,6 +4,7 @@ import dev.synod.junit.threads.Program;
 import dev.synod.junit.threads.Schedules;
 import dev.synod.replay.history.Timeline;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jetbrains.kotlinx.lincheck.runner.CompletedInvocationResult;
 import org.jetbrains.kotlinx.lincheck.runner.InvocationResult;
@@ -25,6 +26,9 @@ final class LincheckSchedules implements Schedules {
     private final Supplier<Strategy> strategies;
     private final Runnable prepare;
     private final @Nullable Program program;
+    private final @Nullable String test;
+    private @Nullable Execution execution;
+    private boolean deferred;
     private final Exploration first;
     private @Nullable Exploration second;
     private Exploration current;
@@ -45,8 +49,9 @@ final class LincheckSchedules implements Schedules {
         }
     }
 
-    /** Takes what to do before each execution, and the program whose calls are the actors, if there is one. */
-    LincheckSchedules(Supplier<Strategy> strategies, Runnable prepare, @Nullable Program program) {
+    /** Takes what to do before each execution, and the program whose calls are the actors, or else the class of the test. */
+    LincheckSchedules(Supplier<Strategy> strategies, Runnable prepare, @Nullable Program program, @Nullable String test) {
+        this.test = test;
         this.strategies = strategies;
         this.prepare = prepare;
         this.program = program;
@@ -63,10 +68,17 @@ final class LincheckSchedules implements Schedules {
         } else if (!current.advance()) {
             return Ending.EXHAUSTED;
         }
-        prepare.run();
+        Execution begun = begin();
+        execution = begun;
         InvocationResult result = current.strategy.runInvocation();
         current.last = result;
-        if (result instanceof CompletedInvocationResult) {
+        deferred |= begun.timed.hasDeferred();
+        if (begun.obstacle == null && !(result instanceof CompletedInvocationResult)) {
+            begun.obstacle = begun.others.missedNotification();
+        }
+        if (begun.obstacle != null) {
+            return Ending.UNCONTROLLED;
+        } else if (result instanceof CompletedInvocationResult) {
             return Ending.COMPLETED;
         } else if (result instanceof ManagedDeadlockInvocationResult) {
             return Ending.BLOCKED;
@@ -79,6 +91,26 @@ final class LincheckSchedules implements Schedules {
                 result instanceof UnexpectedExceptionInvocationResult unexpected ? unexpected.getException() : null);
     }
 
+    private Execution begin() {
+        prepare.run();
+        return Execution.begin(current.strategy, test, program == null ? 1 : program.threads().size());
+    }
+
+    @Override
+    public String obstacle() {
+        return Objects.requireNonNull(Objects.requireNonNull(execution).obstacle);
+    }
+
+    @Override
+    public @Nullable Throwable uncaught() {
+        return execution == null ? null : execution.uncaught;
+    }
+
+    @Override
+    public boolean hasDeferredTimeouts() {
+        return deferred;
+    }
+
     @Override
     public boolean isComplete() {
         return !first.wakeUps.hadChoice();
@@ -89,7 +121,7 @@ final class LincheckSchedules implements Schedules {
         if (current.last == null) {
             return List.of();
         }
-        prepare.run();
+        begin();
         try {
             Trace trace = current.strategy.tryCollectTrace(current.last).getFirst();
             return trace == null ? List.of() : new TraceSteps(trace, program).steps();

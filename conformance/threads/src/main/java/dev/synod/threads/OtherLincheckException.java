@@ -9,6 +9,6 @@ final class OtherLincheckException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
     OtherLincheckException(@Nullable Throwable cause) {
-        super("synod-threads needs the version of Lincheck that its POM names. Remove any other version from the test class path", cause);
+        super("synod-threads does not contain the version of Lincheck that it needs. Build it again with Maven", cause);
     }
 }

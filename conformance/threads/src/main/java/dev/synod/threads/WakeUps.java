@@ -20,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
  * as a spurious wake-up, but it hides every lost wake-up.
  *
  * <p>In the usual mode, {@code notify} wakes the thread that has waited longest, and {@code park} without a timeout waits. In the unusual
- * mode, {@code notify} wakes the latest thread, and {@code park} returns at once.
+ * mode, {@code notify} wakes the latest thread, and {@code park} returns at once. In both, a timed wait lasts until
+ * its thread is woken or {@link Timeouts} lets it expire.
  */
 @NullMarked
 final class WakeUps {
@@ -49,6 +50,10 @@ final class WakeUps {
         return hadChoice;
     }
 
+    private static Timeouts timeouts() {
+        return Execution.current().timed.timeouts;
+    }
+
     /** Keeps the wait set of each monitor. A thread in it goes on waiting although Lincheck has woken it. */
     private final class Monitors implements MonitorTracker {
         private final MonitorTracker all;
@@ -69,7 +74,10 @@ final class WakeUps {
                 waitSet.add(thread);
                 unnotified.put(thread, waitSet);
             } else if (unnotified.containsKey(thread)) {
-                return true;
+                if (!timeouts().expire(thread)) {
+                    return true;
+                }
+                interruptWait(thread);
             }
             boolean waits = all.waitOnMonitor(thread, monitor);
             if (!waits) {
@@ -81,12 +89,15 @@ final class WakeUps {
         @Override
         public void notify(int thread, Object monitor, boolean everyone) {
             all.notify(thread, monitor, everyone);
+            Execution.current().others.onNotify(monitor);
             List<Integer> waitSet = waitSets.getOrDefault(monitor, List.of());
             if (!everyone && waitSet.size() > 1) {
                 hadChoice = true;
             }
             for (int woken = everyone ? waitSet.size() : Math.min(1, waitSet.size()); woken > 0; woken--) {
-                unnotified.remove(waitSet.remove(unusual ? waitSet.size() - 1 : 0));
+                int next = waitSet.remove(unusual ? waitSet.size() - 1 : 0);
+                unnotified.remove(next);
+                timeouts().cancel(next);
             }
         }
 
@@ -97,6 +108,7 @@ final class WakeUps {
 
         @Override
         public void interruptWait(int thread) {
+            timeouts().cancel(thread);
             List<Integer> waitSet = unnotified.remove(thread);
             if (waitSet != null) {
                 waitSet.remove(Integer.valueOf(thread));
@@ -144,6 +156,15 @@ final class WakeUps {
 
         @Override
         public boolean waitUnpark(int thread, boolean spuriously) {
+            TimedCalls timed = Execution.current().timed;
+            Long nanos = timed.takeParkTimeout();
+            if (!all.isParked(thread)) {
+                timeouts().cancel(thread);
+            } else if (nanos != null) {
+                return all.waitUnpark(thread, !timed.begin(nanos));
+            } else if (timeouts().expire(thread)) {
+                return all.waitUnpark(thread, true);
+            }
             boolean waits = spuriously && !unusual && all.isParked(thread) && hasNoTimeout();
             if (waits) {
                 hadChoice = true;

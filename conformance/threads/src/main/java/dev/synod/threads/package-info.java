@@ -4,7 +4,8 @@
  * <p>Lincheck's public entry points stop at the first deadlock, and instrument the classes anew for each test. A blocked call may be right,
  * so {@code LincheckSchedules} drives the strategy itself. That uses classes which Kotlin marks as internal, so the version of Lincheck is
  * fixed. {@code WakeUps} corrects two simplifications of Lincheck that would hide lost wake-ups, and {@code Turns} keeps its threads from
- * spinning.
+ * spinning. {@code Execution} adds timeouts, and refuses the threads that Lincheck cannot control. All of this runs in a class loader
+ * with a private copy of Lincheck; only {@code IsolatedScheduler} and {@code LincheckLoader} run outside it.
  */
 @API(status = API.Status.INTERNAL)
 package dev.synod.threads;

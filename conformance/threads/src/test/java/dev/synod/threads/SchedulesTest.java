@@ -138,7 +138,7 @@ class SchedulesTest {
 
     private static int schedules(Tracer tracer) throws NoSuchMethodException {
         Invoker method = Invoker.of(SchedulesTest.class.getDeclaredMethod("countTwice", Tracer.class));
-        Scheduler scheduler = new LincheckScheduler();
+        Scheduler scheduler = new IsolatedScheduler();
         int all = scheduler.session(() -> {
             int count = 0;
             try (Schedules schedules = scheduler.of(new Block(method, new Object[] {new SchedulesTest(), tracer}), () -> { }, false)) {

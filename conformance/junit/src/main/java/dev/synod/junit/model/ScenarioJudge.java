@@ -115,6 +115,12 @@ final class ScenarioJudge {
         return new Judged(run, false, true).finding(null, why, List.of(), List.of(), null);
     }
 
+    /** Returns the finding for an exception that has ended a thread of the object. */
+    Finding uncaught(Run run, Throwable thrown) {
+        return new Judged(run, false, true).finding(thrown.getClass().getName(), "a thread of the object ended with " + thrown, List.of(),
+                List.of(), thrown);
+    }
+
     /** Returns whether the driver has refused a call. */
     boolean isRefused(Run run, int call) {
         return call < calls.size() && run.ended(call) != History.PENDING && refusal(call).matches(run.result(call), run.thrown(call));

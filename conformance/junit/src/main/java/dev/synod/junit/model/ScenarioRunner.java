@@ -76,7 +76,13 @@ final class ScenarioRunner {
                     break;
                 }
                 Run run = schedules instanceof FreeThreads free ? free.recorded() : open.get(open.size() - 1);
-                Finding finding = judge(program, judge, run, ending);
+                Throwable uncaught = schedules.uncaught();
+                Finding finding;
+                if (ending == Ending.UNCONTROLLED) {
+                    finding = judge.unfinished(run, schedules.obstacle());
+                } else {
+                    finding = uncaught != null ? judge.uncaught(run, uncaught) : judge(program, judge, run, ending);
+                }
                 executions++;
                 if (judge.skipped()) {
                     skipped++;

@@ -121,8 +121,8 @@ public final class ThreadTest {
     }
 
     /**
-     * Runs the smallest scenarios, and then so many random ones. The smallest get at most as many executions as the random ones may take.
-     * It also fails if some action is never called, or if no calls can be made at once.
+     * Runs the smallest scenarios, and then so many random ones. Those of three calls stop at the number of executions that
+     * the random ones may take. It also fails if some action is never called, or if no calls can be made at once.
      */
     public Summary scenarios(int scenarios, long seed) {
         if (scenarios < 1) {
@@ -132,7 +132,8 @@ public final class ThreadTest {
             Set<Scenario> tried = new HashSet<>();
             int small = (int) Math.min(Integer.MAX_VALUE, (long) SMALL_PER_RANDOM * scenarios);
             for (Scenario scenario : threads == 1 ? List.<Scenario>of() : SmallScenarios.of(model, calls, small)) {
-                if (runner.undecided == null && runner.executions < (long) scenarios * schedules && tried.add(scenario)) {
+                boolean pair = scenario.threads().get(0).size() == 1;
+                if (runner.undecided == null && (pair || runner.executions < (long) scenarios * schedules) && tried.add(scenario)) {
                     check(runner, scenario, "small scenario " + tried.size());
                 }
             }

@@ -27,6 +27,11 @@ public abstract class Invoker {
     /** Takes the receiver and the arguments, and returns the result or null. */
     public abstract @Nullable Object invoke(@Nullable Object[] arguments) throws Throwable;
 
+    /** Returns the name of the class that declares the method. */
+    public String owner() {
+        return getClass().getName().substring(0, getClass().getName().lastIndexOf('$'));
+    }
+
     /** Generates the invoker of a method that is not private. */
     public static Invoker of(Method method) {
         Class<?> owner = method.getDeclaringClass();
