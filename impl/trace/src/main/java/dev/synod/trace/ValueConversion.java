@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class ValueConversion {
     /** The rules without converters. */
     public static final ValueConversion DEFAULT = new ValueConversion(List.of(), null,
-            ". Log a part of it, or add converter(type, function) to the tracer's description before its first use");
+            ". Use integers, booleans, strings, enums, records, collections or maps; with a Tracer, you can also "
+                    + "add converter(type, function) to the description before its first use");
 
     private static final int MOST_DEPTH = 500;
 

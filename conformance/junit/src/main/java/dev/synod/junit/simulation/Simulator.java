@@ -6,6 +6,7 @@ import dev.synod.runtime.simulation.FaultDraws;
 import dev.synod.runtime.system.Chance;
 import dev.synod.runtime.system.NetworkKind;
 import dev.synod.trace.Tracer;
+import dev.synod.trace.TracerWatch;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -82,7 +83,7 @@ final class Simulator<M> {
         this.given = given;
         this.random = random;
         this.deliveries = new Deliveries(setup.network(), setup.nodes().size());
-        this.tracer = setup.trace().to(trace);
+        this.tracer = TracerWatch.unwatched(() -> setup.trace().to(trace));
     }
 
     Run run() {

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.junit.Kit;
 import dev.synod.tlc.UnusableInputException;
+import java.math.BigDecimal;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
 
@@ -214,5 +217,18 @@ class DriversTest {
         });
         assertThat(Kit.failures(Kit.run("junit-jupiter", Injected.class))).hasSize(2).allSatisfy(failure ->
                 assertThat(failure.getStackTrace()[1].toString()).matches(".*Injected\\.(inner|method)\\(DriversTest.java:\\d+\\)"));
+    }
+
+    static class WithJdkTypes extends Box {
+        record Invoice(URI from, BigDecimal n) {}
+
+        void deliver(AtomicReference<Invoice> letter) {
+            letters.add(letter);
+        }
+    }
+
+    @Test
+    void theClassesOfTheJdkNeedNoConverter() {
+        assertThat(ModelTest.of(SPEC, WithJdkTypes.class).walks(10, 10, 1).calls().get("Deliver")).isPositive();
     }
 }
