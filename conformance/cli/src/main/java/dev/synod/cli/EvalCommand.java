@@ -7,6 +7,7 @@ import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.options.TargetOptions;
 import dev.synod.cli.terminal.ExitCode;
+import dev.synod.spec.finding.Finding;
 import dev.synod.step.ExpressionValue;
 import dev.synod.step.StepException;
 import dev.synod.step.StepTarget;
@@ -74,7 +75,7 @@ final class EvalCommand implements Callable<Integer> {
         List<String> texts;
         try {
             value = ExpressionValue.of(expression, target == null ? null : StepTarget.of(target, options.of(target)), event,
-                    Duration.ofSeconds(seconds));
+                    Duration.ofSeconds(seconds), warning -> warn(warning, result));
             texts = value.texts();
         } catch (StepException e) {
             if (!json) {
@@ -99,10 +100,18 @@ final class EvalCommand implements Callable<Integer> {
                 spec.commandLine().getErr().flush();
             }
         } else {
-            out.println("unknown: several states are possible " + value.place().replace("in the initial states", "initially")
-                    + ". Values in some of them:");
+            out.println("unknown: several states are possible " + value.place() + ". Values in some of them:");
             texts.forEach(text -> out.println("  " + text));
         }
         return (value.isDecided() ? ExitCode.AS_EXPECTED : ExitCode.UNDECIDED).status();
+    }
+
+    private void warn(Finding warning, ObjectNode result) {
+        if (json) {
+            result.withArray("findings").addPOJO(warning.fields());
+        } else {
+            spec.commandLine().getErr().println("warning: " + warning);
+            spec.commandLine().getErr().flush();
+        }
     }
 }

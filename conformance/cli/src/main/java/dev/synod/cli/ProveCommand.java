@@ -12,6 +12,7 @@ import dev.synod.prove.instance.Walks;
 import dev.synod.prove.language.Outlines;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.WorkFiles;
 import java.io.IOException;
@@ -158,8 +159,8 @@ final class ProveCommand implements Callable<Integer> {
                         + ": " + String.join(", ", result.obligations().stream().filter(o -> o.step().isEmpty()
                                 && o.name().startsWith("the invariant implies ")).map(ProofResult.Judged::goal).toList()));
             }
-            out.println("  " + result.proved() + " of " + result.obligations().size() + " obligations proved. The proof relies on "
-                    + String.join("; ", result.rests()));
+            out.println("  " + result.proved() + " of " + result.obligations().size() + " obligations proved"
+                    + (result.rests().isEmpty() ? "" : ". The proof relies on " + String.join("; ", result.rests())));
             if (result.obligations().stream().anyMatch(o -> o.verdict() == ProofVerdict.REFUTED)) {
                 out.println("  A counterexample to induction is not a run of the algorithm: its first state only has to satisfy the invariant");
             }
@@ -184,6 +185,7 @@ final class ProveCommand implements Callable<Integer> {
     private ProofVerdict refute(Prover prover, Path module, PrintWriter out) {
         ProofResult result = prover.refute(module, library);
         result.obligations().forEach(each -> tell(each, new HashSet<>(), out));
+        Remarks.copyOf(result.notes()).findings().forEach(warning -> out.println("  " + warning));
         return result.verdict();
     }
 
@@ -218,6 +220,15 @@ final class ProveCommand implements Callable<Integer> {
 
     /** Finds out which conjuncts the proof needs. Returns {@code UNKNOWN} if that is not known of each. */
     private ProofVerdict needed(Prover prover, Path module, PrintWriter out) {
+        Set<String> reasons = new HashSet<>();
+        ProofResult whole = prover.prove(module, library, each -> tell(each, reasons, out));
+        whole.notes().forEach(note -> out.println("  " + note));
+        if (whole.verdict() != ProofVerdict.PROVED) {
+            out.println("  The whole invariant is " + (whole.verdict() == ProofVerdict.REFUTED
+                    ? "not inductive, or does not imply the properties" : "not proved") + ". Complete the proof before using --needed");
+            out.flush();
+            return whole.verdict();
+        }
         out.println("  Each conjunct is left out in turn, and the invariant is what is left:");
         out.flush();
         return prover.needed(module, library, each -> {

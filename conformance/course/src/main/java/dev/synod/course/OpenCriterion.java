@@ -132,7 +132,7 @@ public final class OpenCriterion {
             System.out.println(together.points() + " of " + together.points() + " points. " + Handout.handingIn(together.lab));
         }
         Guidance.Outcome outcome = outcome();
-        if (outcome.story().contains(Finding.UNCONFIRMED)) {
+        if (Finding.isUnconfirmed(outcome.story())) {
             System.out.println(this + "\n" + String.join("\n", outcome.story()));
         }
         if (!outcome.right()) {

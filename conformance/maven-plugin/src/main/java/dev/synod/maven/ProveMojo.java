@@ -10,6 +10,7 @@ import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.language.Outlines;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ModuleReport;
 import dev.synod.tlc.ModuleReport.Status;
 import dev.synod.tlc.process.ModuleTools;
@@ -88,6 +89,9 @@ public final class ProveMojo extends AbstractModulesMojo {
         Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).remembering(known);
         ProofResult result = timeLimit().map(prover::within).orElse(prover).prove(module, library(List.of(module)), each -> { });
         attempt.outline(Outlines.of(result));
+        if (result.verdict() == ProofVerdict.PROVED) {
+            Remarks.copyOf(result.notes()).findings().forEach(warning -> getLog().warn(warning.toString()));
+        }
         return report(module, result.verdict(), result.proved() + " obligations" + unconfirmed(result.rests()),
                 Stream.concat(result.obligations().stream().flatMap(o -> o.story().stream()), result.notes().stream()));
     }

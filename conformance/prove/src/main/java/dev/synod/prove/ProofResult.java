@@ -1,5 +1,6 @@
 package dev.synod.prove;
 
+import dev.synod.spec.finding.Remarks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ public record ProofResult(String module, List<Judged> obligations, List<String> 
     public ProofResult {
         obligations = List.copyOf(obligations);
         rests = List.copyOf(rests);
-        notes = List.copyOf(notes);
+        notes = Remarks.copyOf(notes);
     }
 
     /**

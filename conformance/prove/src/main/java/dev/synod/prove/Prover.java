@@ -9,6 +9,10 @@ import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.reports.induction.Exporting;
+import dev.synod.spec.checks.ModuleChecks;
+import dev.synod.spec.checks.RefusedException;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -144,6 +148,30 @@ public final class Prover {
 
     private ProofResult prove(Path module, List<Path> library, boolean refuting, Consumer<ProofResult.Judged> each) {
         FlatModule specification = FlatModule.read(module, library, replaced);
+        List<Finding> findings = ModuleChecks.of(specification.resolved(), module, library, false);
+        List<ProofResult.Judged> refused = findings.stream().filter(Finding::refuses).map(error -> new ProofResult.Judged(
+                "the module can be used as it is written", "", "", ProofVerdict.UNKNOWN, error.toString(), Optional.empty())).toList();
+        if (!refused.isEmpty()) {
+            refused.forEach(each);
+            return new ProofResult(specification.root(), refused, List.of(), List.of());
+        }
+        ProofResult result = prove(specification, module, library, refuting, each);
+        return new ProofResult(result.module(), result.obligations(), result.rests(), Remarks.of(findings).plus(result.notes()));
+    }
+
+    /** Reads a module for a question that has no verdict "unknown" to give. */
+    private static FlatModule checked(Path module, List<Path> library, Map<String, String> replaced) {
+        FlatModule specification = FlatModule.read(module, library, replaced);
+        try {
+            RefusedException.unlessErrors(ModuleChecks.of(specification.resolved(), module, library, false));
+        } catch (RefusedException e) {
+            throw e.unusable();
+        }
+        return specification;
+    }
+
+    private ProofResult prove(FlatModule specification, Path module, List<Path> library, boolean refuting,
+            Consumer<ProofResult.Judged> each) {
         Induction induction = new Induction(specification, invariant, without, sizes);
         boolean explaining = whole && refuting && sizes.isEmpty() && replaced.isEmpty() && without.isEmpty();
         try (Proving proof = new Proving(specification, module, library, induction, cache, (int) limit.toMillis(), refuting)) {
@@ -192,7 +220,7 @@ public final class Prover {
      */
     public int export(Path module, List<Path> library, Path folder) throws IOException {
         try {
-            return Exporting.write(new Induction(FlatModule.read(module, library, replaced), invariant, without, sizes), folder);
+            return Exporting.write(new Induction(checked(module, library, replaced), invariant, without, sizes), folder);
         } catch (UntranslatableException e) {
             throw untranslatable(module, e);
         }
@@ -208,7 +236,11 @@ public final class Prover {
      * @throws dev.synod.tlc.UnusableInputException as above
      */
     public ProofResult refute(Path module, List<Path> library) {
-        return refuting(module, library, (refuting, induction) -> refuting.refute());
+        return refuting(module, library, (refuting, induction) -> {
+            ProofResult result = refuting.refute();
+            return new ProofResult(result.module(), result.obligations(), result.rests(),
+                    Remarks.of(ModuleChecks.of(induction.specification().resolved(), module, library, false)).plus(result.notes()));
+        });
     }
 
     /**
@@ -232,7 +264,8 @@ public final class Prover {
     }
 
     /**
-     * Returns which conjuncts of the invariant the proof needs. Each is left out in turn.
+     * Returns which conjuncts of the invariant the proof needs. Each is left out in turn. That means something only if {@link #prove}
+     * proves the whole, which this method does not repeat.
      *
      * <p>Most are needed, and a small world shows that in seconds; these come first. Of the others some forbid steps whose messages are too
      * large for the solver; and some are needed only because a step would have no meaning without them, or the invariant itself. Where
@@ -315,7 +348,7 @@ public final class Prover {
     }
 
     private <T> T refuting(Path module, List<Path> library, BiFunction<Refuting, Induction, T> use) {
-        FlatModule specification = FlatModule.read(module, library, replaced);
+        FlatModule specification = checked(module, library, replaced);
         Induction induction = new Induction(specification, invariant, without, sizes);
         try (Refuting refuting = new Refuting(specification, module, library, induction, LONG * (int) limit.toMillis())) {
             return use.apply(refuting, induction);
@@ -349,7 +382,9 @@ public final class Prover {
      */
     public Suggestion suggest(Path module, List<Path> library, Consumer<String> why) {
         try {
-            return new Suggesting(FlatModule.read(module, library, Map.of()), module, library, limit, why).suggest(invariant, without);
+            FlatModule specification = checked(module, library, Map.of());
+            ModuleChecks.of(specification.resolved(), module, library, false).forEach(warning -> why.accept(warning.toString()));
+            return new Suggesting(specification, module, library, limit, why).suggest(invariant, without);
         } catch (UntranslatableException e) {
             throw untranslatable(module, e);
         }

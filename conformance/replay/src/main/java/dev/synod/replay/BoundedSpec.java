@@ -1,5 +1,8 @@
 package dev.synod.replay;
 
+import dev.synod.engine.checks.Tool;
+import dev.synod.replay.engine.specification.LoadRequests;
+import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecBounds;
@@ -42,7 +45,8 @@ public final class BoundedSpec implements Closeable {
     }
 
     private BoundedSpec(SpecSource source) {
-        stepper = new SpecEngine(source, ReplayLimits.DEFAULT, PropertyChoice.NONE, false).stepper(source.header());
+        LoadedSpecification loaded = new LoadedSpecification(source, LoadRequests.of(Tool.EXPLORATION, source, "the instance"), null);
+        stepper = new SpecEngine(loaded, ReplayLimits.DEFAULT, PropertyChoice.NONE, false).stepper(source.header());
     }
 
     /**

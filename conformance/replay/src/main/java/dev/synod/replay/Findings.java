@@ -4,6 +4,7 @@ import dev.synod.replay.result.KnownDivergences;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.trace.reader.TraceSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
         TraceSource reader = trace.events();
         SpecCache.Spec spec = trace.spec();
         Verdict verdict = against != null ? against : accepted();
-        List<String> warnings = new ArrayList<>(spec.engine().notes());
+        List<String> warnings = new ArrayList<>();
         if (spec.earlier() != null) {
             warnings.add("the header fits an earlier version of the specification, which was used: " + spec.earlier());
         }
@@ -49,8 +50,9 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
         }
         warnings.addAll(TypeHints.of(verdict, reader.names(), session));
         warnings.addAll(order.notes(verdict));
-        return spec.judged(new ReplayResult(reader.name(), trace.header(), verdict, reader.complete(), events, session.coverage(), warnings,
-                duration, session.places(), spec.engine().steps()).leaving(session.unlogged().withGap(reader.gap()), reader.skipped()));
+        return spec.judged(new ReplayResult(reader.name(), trace.header(), verdict, reader.complete(), events, session.coverage(),
+                Remarks.copyOf(spec.engine().notes()).plus(warnings), duration, session.places(), spec.engine().steps())
+                .leaving(session.unlogged().withGap(reader.gap()), reader.skipped()));
     }
 
     private Verdict accepted() {

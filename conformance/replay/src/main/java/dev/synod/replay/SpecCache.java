@@ -87,7 +87,8 @@ final class SpecCache {
                 SpecBounds.NONE, settings.configuration), settings.limits, examination.properties(), examination.coverage());
         watchdog.stop();
         SecondOpinion opinion = examination.opinion()
-                ? new SecondOpinion(file, settings.library, header, settings.configuration, examination.properties()) : null;
+                ? new SecondOpinion(file, settings.library, engine.specification().withDefaults(header), settings.configuration,
+                        examination.properties()) : null;
         engine.judgedBesides(opinion != null ? opinion : examination.second());
         return new Spec(engine, opinion, versioned && file.resolve("../..").normalize().endsWith("earlier") ? file : null);
     }

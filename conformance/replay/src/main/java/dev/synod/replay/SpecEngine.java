@@ -1,6 +1,5 @@
 package dev.synod.replay;
 
-import dev.synod.engine.model.SourceText;
 import dev.synod.replay.engine.analysis.CoveragePoints;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.analysis.Independence;
@@ -16,6 +15,7 @@ import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
 import dev.synod.trace.TraceHeader;
@@ -28,8 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** One specification in the engine. */
 final class SpecEngine implements SpecChecker {
@@ -57,10 +55,14 @@ final class SpecEngine implements SpecChecker {
      *                       module does not define
      */
     SpecEngine(SpecSource source, ReplayLimits limits,  PropertyChoice choice, boolean coverage) {
-        this.specification = new LoadedSpecification(source, choice.module());
+        this(new LoadedSpecification(source, choice.module()), limits, choice, coverage);
+    }
+
+    SpecEngine(LoadedSpecification specification, ReplayLimits limits, PropertyChoice choice, boolean coverage) {
+        this.specification = specification;
         this.limits = limits;
         this.properties = properties(choice);
-        this.notes = Stream.concat(specification.notes().stream(), unjudged()).toList();
+        this.notes = Remarks.copyOf(specification.configuration().notes()).plus(specification.notes()).plus(unjudged());
         this.places = coverage ? new CoveragePoints(specification) : null;
     }
 
@@ -100,17 +102,10 @@ final class SpecEngine implements SpecChecker {
         return operator;
     }
 
-    private Stream<String> unjudged() {
-        SourceText source = specification.source();
-        List<String> notes = new ArrayList<>();
-        for (Property property : properties) {
-            if (!property.unjudged().isEmpty()) {
-                notes.add((property.parts().isEmpty() ? "the property " : "a part of the property ") + property.name()
-                        + " is not checked, because a finite trace cannot violate it: " + property.unjudged().stream()
-                                .map(source::text).collect(Collectors.joining("; ")));
-            }
-        }
-        return notes.stream();
+    private Remarks unjudged() {
+        return Remarks.of(properties.stream().filter(property -> !property.unjudged().isEmpty())
+                .map(property -> specification.formulas().unchecked(property.name(), property.parts().isEmpty(), property.unjudged()))
+                .toList());
     }
 
     /** Returns which hidden actions need not be tried in traces of this kind; null if that is not known. */

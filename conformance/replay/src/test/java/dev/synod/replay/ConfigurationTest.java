@@ -108,7 +108,7 @@ class ConfigurationTest {
         assertThat(result("Doors.tla", config + "CONSTANT unused = unused", "{\"v\":3}\n").verdict()).isInstanceOf(Verdict.Ok.class);
         ReplayResult unused = result("Doors.tla", config + "CONSTANT unused = 1", "{\"v\":3}\n");
         assertThat(unused.verdict()).isInstanceOf(Verdict.Ok.class);
-        assertThat(unused.warnings()).anyMatch(note -> note.contains("gives a value for unused, which Doors neither declares nor defines"));
+        assertThat(unused.warnings()).anyMatch(note -> note.contains("the value for unused has no effect"));
     }
 
     @Test
@@ -158,11 +158,11 @@ class ConfigurationTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "CONSTANT N = 3 n = 4 | n, which is not a constant | if N is meant",
+        "CONSTANT N = 3 n = 4 | value for n has no effect | if N is meant",
         "CONSTANT N = 3 Limmit <- Two | Limmit | Limit, Two",
         "CONSTANT N = 3 Limit <- Tow | Tow | Limit, Two",
         "CONSTANT N = 3 Limit <- Twice | which has 1 parameters | Limit, which has 0",
-        "CONSTANT N = 3 Limmit = 2 | Limmit | constants are N",
+        "CONSTANT N = 3 Limmit = 2 | Limmit | if Limit is meant",
         "SPECIFICATION Spec | no value for the constant N | M.cfg",
         "CONSTANT N = 3 SPECIFICATION Spek | Spek | Spec",
         "CONSTANT N = 3 INIT Init NEXT Naxt | Naxt | Next",

@@ -1,9 +1,13 @@
 package dev.synod.step;
 
 import dev.synod.engine.State;
-import dev.synod.engine.model.PlainValues;
+import dev.synod.engine.checks.Assignments;
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.checks.ModelChecks;
+import dev.synod.engine.checks.Tool;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
@@ -12,21 +16,22 @@ import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceWalk;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.checks.RefusedException;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.result.TlaValue;
 import dev.synod.trace.reader.TraceSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -68,13 +73,19 @@ public record ExpressionValue(List<Value> values, boolean certain, String place)
      * @param event  the number of the event, 0 for the initial state; null for the last event that is valid
      */
     public static ExpressionValue of(String text, @Nullable StepTarget target, @Nullable Integer event, Duration limit) {
+        return of(text, target, event, limit, warning -> { });
+    }
+
+    /** Evaluates an expression, after passing on the warnings of loading. */
+    public static ExpressionValue of(String text, @Nullable StepTarget target, @Nullable Integer event, Duration limit,
+            Consumer<Finding> warnings) {
         if (target instanceof StepTarget.Trace trace) {
-            return inTrace(text, trace, event, limit);
+            return inTrace(text, trace, event, limit, warnings);
         } else if (event != null) {
             throw new StepException("Only a trace has events. Name one, or leave the event's number out.");
         } else if (target == null || target instanceof StepTarget.Specification) {
             // A module that only defines operators has no behaviour to load.
-            Expressions.Parsed parsed = Limits.call(Limits.REQUEST, () -> inModule((StepTarget.Specification) target).parse(text));
+            Expressions.Parsed parsed = Limits.call(Limits.REQUEST, () -> inModule((StepTarget.Specification) target, warnings).parse(text));
             if (parsed.level() == Level.CONSTANT) {
                 return in(parsed, List.of(parsed.engine().unknown()), true, "", limit);
             } else if (target == null) {
@@ -82,6 +93,9 @@ public record ExpressionValue(List<Value> values, boolean certain, String place)
             }
         }
         Stepping stepping = Limits.call(Limits.REQUEST, () -> Subjects.open(Objects.requireNonNull(target))).stepping();
+        if (target instanceof StepTarget.Algorithm) {
+            stepping.specification().notes().findings().forEach(warnings);
+        }
         Expressions.Parsed parsed = Limits.call(Limits.REQUEST, () -> Expressions.of(stepping.specification()).parse(text));
         Choices initial = Limits.call(Limits.REQUEST, () -> stepping.initial(Map.of()));
         if (initial.moves().isEmpty()) {
@@ -91,31 +105,29 @@ public record ExpressionValue(List<Value> values, boolean certain, String place)
                 initial.moves().size() == 1 ? "in the initial state" : "in the initial states", limit);
     }
 
-    private static Expressions inModule(StepTarget.@Nullable Specification target) {
+    private static Expressions inModule(StepTarget.@Nullable Specification target, Consumer<Finding> warnings) {
         Path module = target == null ? Path.of("Naturals.tla") : target.module();
         ModuleSource source = ModuleSource.of(module, target == null ? List.of() : target.options().library());
-        Configuration configuration = target == null ? Configuration.parse("", "") : target.configuration();
+        LoadRequest request = LoadRequest.of(Tool.EVALUATION, target == null ? LoadRequest.NO_CONFIGURATION : target.configuration());
         try {
-            Set<String> models = new HashSet<>();
-            configuration.values().values().forEach(value -> models(value, models));
+            ModelChecks checks = ModelLoader.check(source, request);
+            checks.findings().forEach(warnings);
+            Configuration configuration = checks.configuration();
+            Set<String> models = Assignments.modelValues(configuration);
             ModelLoader loader = ModelLoader.of(source, configuration);
-            return new Expressions(loader.engine(), definitions -> loader.extended(
+            return new Expressions(loader.engine(request, warnings), definitions -> loader.extended(
                     source.resolve(List.of(), definitions, ModelLoader.overrides(configuration)), models::contains), models::contains);
+        } catch (RefusedException e) {
+            throw new SpecException(String.valueOf(e.getMessage()));
         } catch (ResolutionException e) {
             throw new SpecException(module + ": the module does not parse, or does not fit its configuration:\n" + e.getMessage());
         }
     }
 
-    private static void models(TlaValue value, Set<String> found) {
-        if (value instanceof TlaValue.Model model) {
-            found.add(model.name());
-        } else if (value instanceof TlaValue.SetOf set) {
-            set.elements().forEach(element -> models(element, found));
-        }
-    }
-
-    private static ExpressionValue inTrace(String text, StepTarget.Trace trace, @Nullable Integer event, Duration limit) {
+    private static ExpressionValue inTrace(String text, StepTarget.Trace trace, @Nullable Integer event, Duration limit,
+            Consumer<Finding> warnings) {
         TraceWalk walk = trace.walk();
+        walk.specification().notes().findings().forEach(warnings);
         Expressions.Parsed parsed = Limits.call(Limits.REQUEST, () -> Expressions.of(walk.specification()).parse(text));
         RunTree.Node last = TraceRun.of(walk).last();
         if (event == null && walk.result().verdict() instanceof Verdict.Unknown unknown) {

@@ -1,5 +1,6 @@
 package dev.synod.step;
 
+import dev.synod.engine.checks.LoadRequest;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.explore.Mutants;
 import dev.synod.explore.RecordedTraces;
@@ -51,7 +52,7 @@ public sealed interface StepTarget {
     /** A module, with its configuration if it has one. */
     record Specification(Path module, @Nullable ModelConfig config, Options options) implements StepTarget {
         Configuration configuration() {
-            return config == null ? Configuration.parse(module.toString(), "") : Configuration.parse(config.place(), config.text());
+            return config == null ? LoadRequest.NO_CONFIGURATION : Configuration.parse(config.place(), config.text());
         }
     }
 

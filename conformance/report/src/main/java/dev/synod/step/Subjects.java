@@ -1,7 +1,10 @@
 package dev.synod.step;
 
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.checks.Tool;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.replay.TraceWalk;
+import dev.synod.replay.engine.specification.LoadRequests;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.Library;
@@ -62,14 +65,17 @@ final class Subjects {
             header = TraceSink.header(ensemble, source);
             Path module = Optional.ofNullable(target.options().module())
                     .orElseGet(() -> target.options().specs().module(ensemble.algorithm().spec()));
-            stepping = new CodeStepping<>(load(module, header, SpecConfiguration.NONE, target), ensemble);
+            LoadRequest request = LoadRequest.of(Tool.STEPPING, LoadRequest.NO_CONFIGURATION)
+                    .supplying(LoadRequests.constants(header), "the algorithm");
+            stepping = new CodeStepping<>(load(module, header, SpecConfiguration.NONE, request, target), ensemble);
             title = ensemble.algorithm().name() + (mutant == null ? "" : ", mutant " + mutant);
         } else {
             StepTarget.Specification model = (StepTarget.Specification) target;
             SpecConfiguration configuration = model.config() == null ? SpecConfiguration.NONE : SpecConfiguration.of(model.configuration());
             title = ModuleSource.name(model.module());
             header = configuration.applied(TraceHeader.of(title));
-            stepping = new SpecStepping(load(model.module(), header, configuration, target));
+            stepping = new SpecStepping(load(model.module(), header, configuration,
+                    LoadRequest.of(Tool.STEPPING, model.configuration()), target));
         }
         Choices initial = stepping.initial(Map.of());
         RunTree.Node start = initial.moves().size() == 1 && initial.open().isEmpty() ? tree.take(tree.root(), initial.moves().get(0))
@@ -77,14 +83,10 @@ final class Subjects {
         return subject(title, target, new TraceRun(stepping, tree, start), header, null, new ArrayList<>());
     }
 
-    private static LoadedSpecification load(Path module, TraceHeader header, SpecConfiguration configuration, StepTarget target) {
-        try {
-            return new LoadedSpecification(new SpecSource(module, new Library(module, target.options().library(), Set.of()), header,
-                    SpecBounds.NONE, configuration), null);
-        } catch (SpecException e) {
-            throw new SpecException(String.valueOf(e.getMessage()).replace("the header's constants", "the constants")
-                    .replaceAll("(?:in|to) the header", "in the configuration").replace("the header", "the configuration"));
-        }
+    private static LoadedSpecification load(Path module, TraceHeader header, SpecConfiguration configuration, LoadRequest request,
+            StepTarget target) {
+        return new LoadedSpecification(new SpecSource(module, new Library(module, target.options().library(), Set.of()), header,
+                SpecBounds.NONE, configuration), request, null);
     }
 
     private static Subject trace(StepTarget.Trace target) {
@@ -122,10 +124,7 @@ final class Subjects {
             }
         }
         if (walk == null) {
-            specification.notes().forEach(note -> notes.add(note.replace("trace validation", "stepping")));
-            if (!configuration.properties().properties().isEmpty()) {
-                notes.add("Not evaluated while stepping: PROPERTY " + String.join(", ", configuration.properties().properties()));
-            }
+            notes.addAll(specification.notes());
         }
         StepTarget.Options options = target.options();
         Path config = target instanceof StepTarget.Specification model && model.config() != null ? model.config().source()

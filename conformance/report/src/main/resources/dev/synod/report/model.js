@@ -165,6 +165,9 @@ function ModelPage({ model, algorithm, state }) {
       model.run ? fact("run", when(model.run.when)) : null,
       fact("module", h(Link, { to: "module/" + model.module }, DATA.modules[model.module].path))),
     report ? report.notes.map((n) => h("p", { class: "note", key: n }, n)) : null,
+    (report && report.findings || []).filter((f) => f.severity !== "note" && f.id !== "parser-warning").map((f, i) =>
+      h("p", { class: "note", key: i }, f.severity + ": " + (f.file ? f.file.replace(/.*[\\/]/, "") + (f.line ? ":" + f.line : "") + ": " : "")
+        + f.message + " [" + f.id + "]" + (f.remedy ? ". " + f.remedy : ""))),
     outcome && outcome.message ? h("pre", { class: "scroll", tabIndex: 0 }, (outcome.place ? outcome.place + ": " : "") + outcome.message) : null,
     invariants.length + properties.length ? h("section", null, h("h2", null, "Properties"),
       h("ul", { class: "properties" }, [...invariants.map((n) => [n, "invariant"]), ...properties.map((n) => [n, "property"])].map(([name, kind]) => {

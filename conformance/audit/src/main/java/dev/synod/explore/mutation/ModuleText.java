@@ -1,5 +1,6 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.spec.checks.PlusCalSource;
 import dev.synod.spec.resolved.Position;
 import dev.synod.tlc.TlaSource;
 import java.nio.file.Path;
@@ -38,7 +39,8 @@ final class ModuleText {
             line.chars().forEach(c -> source.append(c == '\t' ? " ".repeat(TAB - (source.length() - start) % TAB) : (char) c));
             source.append('\n');
         }
-        return new ModuleText(file, source.toString());
+        // A mutant of a PlusCal translation would be refused as stale.
+        return new ModuleText(file, new PlusCalSource(source.toString()).unmarked());
     }
 
     /** Returns the start of the line that ends the module. */

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Grades submissions of one lab, one after another. What it has learnt of the lab's specification it keeps, so that the second
@@ -124,8 +123,8 @@ public final class Grader implements Closeable {
     private List<String> story(Criterion criterion, Finding finding, List<Finding> all) {
         boolean departs = IntStream.range(0, all.size())
                 .anyMatch(i -> List.of("conforms", "explores").contains(lab.criteria().get(i).kind()) && all.get(i).run().isPresent());
-        return departs && criterion.kind().equals("safe") && finding.share() == Finding.ALL && !finding.story().contains(Finding.UNCONFIRMED)
-                ? Stream.concat(Stream.of(Finding.UNCONFIRMED), finding.story().stream()).toList() : finding.story();
+        return departs && criterion.kind().equals("safe") && finding.share() == Finding.ALL
+                ? Finding.unconfirmed(finding.story()) : finding.story();
     }
 
     /** Returns the submission's own classes. */

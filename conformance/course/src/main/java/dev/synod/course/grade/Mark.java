@@ -2,6 +2,7 @@ package dev.synod.course.grade;
 
 import dev.synod.course.judge.Finding;
 import dev.synod.course.lab.Criterion;
+import dev.synod.spec.finding.Remarks;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,12 +21,12 @@ public record Mark(Criterion criterion, int points, boolean decided, List<String
 
     /** Copies the story. */
     public Mark {
-        story = List.copyOf(story);
+        story = Remarks.copyOf(story);
     }
 
     /** Returns whether it has its points although the solution leaves the specification, since no violation was found. */
     public boolean unconfirmed() {
-        return story.contains(Finding.UNCONFIRMED);
+        return Finding.isUnconfirmed(story);
     }
 
     /** Returns whether it got all points. */

@@ -1,5 +1,7 @@
 package dev.synod.course.judge;
 
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +27,18 @@ public record Finding(int share, boolean decided, List<String> story, Optional<b
 
     /** Copies the story. */
     public Finding {
-        story = List.copyOf(story);
+        story = Remarks.copyOf(story);
+    }
+
+    /** Returns a story that begins with {@link #UNCONFIRMED}. */
+    public static List<String> unconfirmed(List<String> story) {
+        return isUnconfirmed(story) ? story
+                : Remarks.NONE.plus(dev.synod.spec.finding.Finding.of(FindingKind.UNCONFIRMED_SAFETY, UNCONFIRMED)).plus(story);
+    }
+
+    /** Returns whether a story was made by {@link #unconfirmed}. */
+    public static boolean isUnconfirmed(List<String> story) {
+        return Remarks.copyOf(story).first(FindingKind.UNCONFIRMED_SAFETY).isPresent();
     }
 
     /** Returns a finding that gives all points. */

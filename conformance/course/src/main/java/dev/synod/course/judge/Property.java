@@ -8,7 +8,7 @@ import dev.synod.tlc.process.Tlc;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
 import dev.synod.trace.Printable;
-import dev.synod.trace.reader.mapping.SimilarNames;
+import dev.synod.trace.names.SimilarNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

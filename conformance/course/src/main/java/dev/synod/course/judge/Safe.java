@@ -85,8 +85,8 @@ final class Safe implements Judge {
         } else if (departure.isEmpty()) {
             return Finding.right(searched);
         }
-        List<String> story = new ArrayList<>(List.of(Finding.UNCONFIRMED, searched));
+        List<String> story = new ArrayList<>(List.of(searched));
         story.addAll(Searches.story(one, departure.get()));
-        return new Finding(Finding.ALL, true, story, Optional.of(departure.get().run().trace()), Optional.empty());
+        return new Finding(Finding.ALL, true, Finding.unconfirmed(story), Optional.of(departure.get().run().trace()), Optional.empty());
     }
 }

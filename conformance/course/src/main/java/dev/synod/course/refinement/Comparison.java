@@ -5,6 +5,7 @@ import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.Value;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.trace.Printable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -73,6 +74,11 @@ public final class Comparison {
 
     /** Checks the example, which needs no reference. */
     public Outcome example() {
+        Outcome outcome = followExample();
+        return new Outcome(outcome.right(), outcome.decided(), Remarks.copyOf(outcome.story()).plus(Remarks.of(submitted.warnings)));
+    }
+
+    private Outcome followExample() {
         Inclusion inclusion = new Inclusion(submitted);
         List<Value> views = instance.states().stream().map(submitted::view).toList();
         Inclusion.Possible possible = inclusion.first(views.get(0));

@@ -4,6 +4,8 @@ import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula;
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.checks.Tool;
 import dev.synod.engine.model.Behaviour;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
@@ -16,9 +18,13 @@ import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.runtime.system.Chance;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.trace.Value.Rec;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +49,7 @@ public final class MappedSpec {
     public static final String OVERRIDE = "Override_";
     private static final int MOST_SUCCESSORS = 20_000;
 
+    final List<Finding> warnings = new ArrayList<>();
     private final Model model;
     private final ModelEvaluator evaluator;
     private final PlainValues plain;
@@ -73,19 +80,20 @@ public final class MappedSpec {
         Map<Overrides.Name, String> replaced = declared.names().keySet().stream()
                 .filter(name -> declared.definition(OVERRIDE + name).isPresent())
                 .collect(Collectors.toMap(Overrides.Name::of, name -> OVERRIDE + name));
+        LoadRequest request = request(declared, instance);
+        warnings.addAll(ModelLoader.check(source, request).findings());
         ResolvedSpec spec = source.resolve(new Overrides(replaced, instance.constants().keySet().stream()
                 .filter(name -> declared.definition(name).isPresent()).map(Overrides.Name::of).collect(Collectors.toSet())));
         plain = new PlainValues(atoms);
         Map<String, Value> constants = new HashMap<>();
-        spec.constants().forEach(constant ->
-                constants.put(constant.name(), plain.of(Optional.ofNullable(instance.constants().get(constant.name()))
-                .orElseThrow(() -> new IllegalArgumentException("the constant " + constant.name() + " has no value; the lab gives "
-                        + String.join(", ", instance.constants().keySet()))))));
-        Engine engine = ModelLoader.of(spec, constants, atoms).engine();
+        spec.constants().forEach(constant -> Optional.ofNullable(instance.constants().get(constant.name()))
+                .ifPresent(value -> constants.put(constant.name(), plain.of(value))));
+        ModelLoader loader = ModelLoader.of(spec, constants, atoms);
+        // An instance that makes Nat finite may falsify a correct assumption.
+        boolean bounded = !replaced.isEmpty()
+                || instance.constants().keySet().stream().anyMatch(name -> declared.definition(name).isPresent());
+        Engine engine = bounded ? loader.engine() : loader.engine(request, warnings::add);
         TemporalFormula formula = TemporalFormula.of(Model.formula(engine, "Spec"), engine, new Evaluator(engine));
-        if (!formula.parts(TemporalFormula.When.ALWAYS).isEmpty()) {
-            throw new IllegalArgumentException("Spec has a conjunct []P; express it by Init and the guards of the actions");
-        }
         model = Model.of(engine, Behaviour.of(engine, formula));
         if (model.behaviour().initial().isEmpty() || model.behaviour().next().size() != 1) {
             throw new IllegalArgumentException("Spec does not have the form Init /\\ [][Next]_vars");
@@ -93,6 +101,16 @@ public final class MappedSpec {
         evaluator = new ModelEvaluator(model);
         mapping = Model.formula(engine, MAPPING);
         largest = instance.constants().containsKey("Nat") ? Example.largest(instance.constants().get("Nat")) : -1;
+    }
+
+    /** A module need not declare all constants of the instance. */
+    private static LoadRequest request(ResolvedSpec module, Example instance) {
+        List<String> declared = module.constants().stream().map(Symbol::name).toList();
+        Map<String, String> defined = declared.stream().filter(name -> module.definition(OVERRIDE + name).isPresent())
+                .collect(Collectors.toMap(name -> name, name -> OVERRIDE + name));
+        return LoadRequest.of(Tool.GRADING, new Configuration(module.name() + ".tla", Map.of(), defined, List.of(),
+                        Map.of(Keyword.SPECIFICATION, List.of("Spec"))))
+                .supplying(declared.stream().filter(instance.constants()::containsKey).toList(), "the lab");
     }
 
     /** Returns the atoms for an instance, ordered so that a CHOOSE among its constants picks the same in every module. */

@@ -1,6 +1,8 @@
 package dev.synod.course.submission;
 
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.spec.checks.ModuleChecks;
+import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -63,6 +65,11 @@ final class AllowedModules {
         if (!refused.isEmpty()) {
             throw new IllegalArgumentException("it uses the module " + String.join(", ", refused) + "; a submission may use only the lab's"
                     + " modules and library modules that read no files, such as Integers, Sequences, FiniteSets and TLC");
+        }
+        try {
+            RefusedException.unlessErrors(ModuleChecks.of(spec, module, List.of(), false));
+        } catch (RefusedException e) {
+            throw new IllegalArgumentException(String.valueOf(e.getMessage()).replace(own + File.separator, ""), e);
         }
         return spec;
     }

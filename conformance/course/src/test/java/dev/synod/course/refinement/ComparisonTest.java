@@ -44,7 +44,7 @@ class ComparisonTest {
         Path file = folder.resolve("To8.tla");
         Files.writeString(file, Files.readString(file).replace("]_x", "]_x /\\ [](x < 3)"));
         Example instance = new Example("example", Map.of(), List.of());
-        assertThatThrownBy(() -> new MappedSpec(source, instance, MappedSpec.atoms(instance))).hasMessageContaining("a conjunct []P");
+        assertThatThrownBy(() -> new MappedSpec(source, instance, MappedSpec.atoms(instance))).hasMessageContaining("[ignored-conjunct]");
     }
 
     @Test

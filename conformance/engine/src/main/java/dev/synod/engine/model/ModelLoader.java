@@ -1,6 +1,10 @@
 package dev.synod.engine.model;
 
 import dev.synod.engine.Engine;
+import dev.synod.engine.checks.Assignments;
+import dev.synod.engine.checks.Constants;
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.checks.ModelChecks;
 import dev.synod.engine.library.Library;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
@@ -8,23 +12,31 @@ import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
+import dev.synod.spec.checks.PlusCalTranslation;
+import dev.synod.spec.checks.RefusedException;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.spec.sany.ModuleCache;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.result.TlaValue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Loads a specification into the engine. Its methods throw a {@link ResolutionException} if the module does not parse or an override does
  * not fit it, and an {@link EvalException} if the specification has no form that the engine can search.
+ *
+ * <p>A user's input comes in by {@link #checked}, or by {@link #check} if the tool makes the values itself. The methods without a
+ * {@link LoadRequest} load again what has been checked, or a mutant of it.
  */
 @NullMarked
 public final class ModelLoader {
@@ -40,6 +52,35 @@ public final class ModelLoader {
         this.operators = operators;
     }
 
+    /**
+     * Checks the modules, and a request against them. The assumptions need values, and are left to {@link #engine(LoadRequest, Consumer)}.
+     *
+     * @throws RefusedException if a finding is an error
+     */
+    public static ModelChecks check(ModuleSource source, LoadRequest request) {
+        ModuleCache.Read read = source.root();
+        // A stale translation would make any other error misleading.
+        List<Finding> found = new ArrayList<>(RefusedException.unlessErrors(source.findings(read)));
+        ModelChecks checks = ModelChecks.of(source::resolve, read.spec(), request);
+        found.addAll(checks.findings());
+        return new ModelChecks(checks.configuration(), checks.formulas(), RefusedException.unlessErrors(found));
+    }
+
+    /**
+     * Checks and loads a module whose constants all come from a configuration, for a tool that follows finite runs.
+     *
+     * @throws RefusedException if a finding is an error
+     */
+    public static Model checked(ModuleSource source, LoadRequest request, Consumer<Finding> warnings) {
+        ModelChecks checks = check(source, request);
+        checks.findings().forEach(warnings);
+        Model model = Model.of(of(source, checks.configuration()).engine(request, warnings), checks.configuration());
+        model.liveness().stream().map(Model.Temporal::name).distinct().forEach(name -> warnings.accept(checks.formulas().unchecked(name,
+                model.checks().stream().noneMatch(check -> check.name().equals(name)),
+                model.liveness().stream().filter(part -> part.name().equals(name)).map(part -> part.formula().expr()).toList())));
+        return model;
+    }
+
     /** Loads a module with a TLC configuration, and with the modules and Java operators of some folders and jars. */
     public static Model load(Path module, Configuration configuration, List<Path> library) {
         return load(ModuleSource.of(module, library), configuration);
@@ -53,7 +94,7 @@ public final class ModelLoader {
     /** Starts from a module with the constants and overrides of a TLC configuration, and with the Java operators of its libraries. */
     public static ModelLoader of(ModuleSource source, Configuration configuration) {
         ResolvedSpec spec = source.resolve(overrides(configuration));
-        Map<Overrides.Name, TlaValue> assigned = assigned(configuration);
+        Map<Overrides.Name, TlaValue> assigned = Assignments.values(configuration);
         List<String> words = new ArrayList<>();
         assigned.values().forEach(value -> PlainValues.words(value, words::add));
         words.addAll(spec.words());
@@ -67,7 +108,10 @@ public final class ModelLoader {
 
     /** Starts from a resolved module and the values of its constants, which were made with the given atoms. */
     public static ModelLoader of(ResolvedSpec spec, Map<String, Value> constants, Atoms atoms) {
-        return new ModelLoader(spec, atoms, constants, definition -> null);
+        Map<String, Value> all = new HashMap<>(constants);
+        spec.constants().stream().map(Symbol::name).filter(PlusCalTranslation.DEFAULT_INIT_VALUE::equals)
+                .forEach(name -> all.computeIfAbsent(name, atoms::model));
+        return new ModelLoader(spec, atoms, all, definition -> null);
     }
 
     /**
@@ -99,6 +143,17 @@ public final class ModelLoader {
     }
 
     /**
+     * Returns the same after checking its assumptions.
+     *
+     * @throws RefusedException if one does not hold
+     */
+    public Engine engine(LoadRequest request, Consumer<Finding> warnings) {
+        Engine engine = engine();
+        RefusedException.unlessErrors(Constants.falseAssumption(engine, request)).forEach(warnings);
+        return engine;
+    }
+
+    /**
      * Returns an engine for a module that extends the loaded one.
      *
      * @param isModelValue tests the name of a further constant, which then stands for the model value of that name
@@ -112,19 +167,7 @@ public final class ModelLoader {
 
     /** Returns what a configuration changes in the meaning of names. */
     public static Overrides overrides(Configuration configuration) {
-        Map<Overrides.Name, String> replaced = new LinkedHashMap<>();
-        configuration.substitutions().forEach((name, definition) -> replaced.put(Overrides.Name.of(name), definition));
-        configuration.within().stream().filter(within -> within.value() == null)
-                .forEach(within -> replaced.put(new Overrides.Name(within.module(), within.name()), within.definition()));
-        return new Overrides(replaced, assigned(configuration).keySet());
-    }
-
-    private static Map<Overrides.Name, TlaValue> assigned(Configuration configuration) {
-        Map<Overrides.Name, TlaValue> assigned = new LinkedHashMap<>();
-        configuration.values().forEach((name, value) -> assigned.put(Overrides.Name.of(name), value));
-        configuration.within().stream().filter(within -> within.value() != null)
-                .forEach(within -> assigned.put(new Overrides.Name(within.module(), within.name()), within.value()));
-        return assigned;
+        return Assignments.overrides(configuration);
     }
 
     /** A configuration's table for {@code F(1) = 2} has the one argument as its key, and the engine's has the tuple of all. */

@@ -1,6 +1,10 @@
 package dev.synod.engine.model;
 
 import dev.synod.bridge.Libraries;
+import dev.synod.spec.checks.ModuleChecks;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -21,6 +25,7 @@ public final class ModuleSource {
     /** The generated module that extends the user's one. A model for TLC with a similar name may lie beside the specification. */
     private static final String EXTENSION = "SynodReplay_Loaded_";
 
+    private final Path file;
     private final String name;
     private final Libraries libraries;
     private final List<Path> places = new ArrayList<>();
@@ -28,6 +33,7 @@ public final class ModuleSource {
 
     /** Takes a module's file, its libraries, and further folders to search after these. */
     public ModuleSource(Path module, Libraries libraries, List<Path> folders) {
+        this.file = module;
         this.name = name(module);
         this.libraries = libraries;
         places.add(Objects.requireNonNull(module.toAbsolutePath().normalize().getParent()));
@@ -75,5 +81,24 @@ public final class ModuleSource {
         String text = "---- MODULE " + EXTENSION + name + " ----\nEXTENDS "
                 + Stream.concat(Stream.of(name), extended.stream()).collect(Collectors.joining(", ")) + "\n" + definitions + "====\n";
         return cache.read(EXTENSION + name, text, overrides).spec();
+    }
+
+    /** Returns the findings about the modules that were read and the files beside them. Fairness conditions are not looked at. */
+    public List<Finding> findings(ModuleCache.Read read) {
+        Set<String> modules = read.spec().sources().keySet();
+        Place place = Place.of(name + ".tla");
+        List<Finding> found = new ArrayList<>(ModuleChecks.of(read.spec(), file, places, false));
+        libraries.passedOver(modules, read.standard(), places)
+                .forEach(note -> found.add(Finding.of(FindingKind.IGNORED_FILE, place, note, "")));
+        if (libraries.hasOperators(modules)) {
+            libraries.refused(modules).ifPresent(refused -> found.add(Finding.of(FindingKind.IGNORED_FILE, place, "the TLA+ definitions of "
+                    + refused.getKey() + " are used, because its operators are Java code that " + refused.getValue(), "")));
+        }
+        return found;
+    }
+
+    /** Reads the module without overrides. */
+    public ModuleCache.Read root() {
+        return read(name);
     }
 }

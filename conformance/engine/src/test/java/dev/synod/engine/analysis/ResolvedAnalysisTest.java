@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.spec.analysis.ModelAnalysis;
 import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.spec.analysis.ReductionTest;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
 import java.io.IOException;
@@ -92,7 +94,9 @@ class ResolvedAnalysisTest {
         return ANALYSIS.of(folder.resolve(module + ".tla"), Configuration.parse("M.cfg", config), List.of());
     }
 
-    private static void assertSays(List<String> findings, String expected) {
+    private static void assertSays(ModelFacts facts, String expected) {
+        List<String> findings = facts.findings().stream().filter(finding -> finding.kind() != FindingKind.MISSING_CONSTANT)
+                .map(Finding::toString).toList();
         assertThat(findings).hasSize(expected == null ? 0 : 1).allSatisfy(finding -> assertThat(finding).contains(expected));
     }
 
@@ -119,7 +123,7 @@ class ResolvedAnalysisTest {
             NEXT Turn CONSTANT Bound = Bound          |
             """)
     void assignmentsThatTlcIgnores(String config, String expected) throws ModelAnalysis.Unavailable {
-        assertSays(facts("M", "INIT Init " + config).ignoredAssignments(), expected);
+        assertSays(facts("M", "INIT Init " + config), expected);
     }
 
     @ParameterizedTest
@@ -134,7 +138,7 @@ class ResolvedAnalysisTest {
             PROPERTY Live Refines             |
             """)
     void checksThatCheckLessThanTheySeemTo(String config, String expected) throws ModelAnalysis.Unavailable {
-        assertSays(facts("M", "SPECIFICATION Plain " + config).warnings(), expected);
+        assertSays(facts("M", "SPECIFICATION Plain " + config), expected);
     }
 
     @ParameterizedTest
@@ -147,7 +151,7 @@ class ResolvedAnalysisTest {
             Plain CONSTANT C <- Drawn     | different random values for C and Drawn
             """)
     void violationsThatMayBeSpurious(String config, String expected) throws ModelAnalysis.Unavailable {
-        assertSays(facts("M", "SPECIFICATION " + config).doubtAboutViolations().stream().toList(), expected);
+        assertSays(facts("M", "SPECIFICATION " + config), expected);
     }
 
     @Test

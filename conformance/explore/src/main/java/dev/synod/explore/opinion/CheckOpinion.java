@@ -9,6 +9,7 @@ import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
@@ -157,7 +158,7 @@ public final class CheckOpinion {
 
     private static ModelReport noted(ModelReport report, String note) {
         return new ModelReport(report.model(), report.verdict(), report.reasons(),
-                Stream.concat(report.notes().stream(), Stream.of(note)).toList(), report.outcome(), report.upToDate(), report.result(),
+                Remarks.copyOf(report.notes()).plus(List.of(note)), report.outcome(), report.upToDate(), report.result(),
                 report.log());
     }
 

@@ -11,6 +11,7 @@ import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
 import dev.synod.junit.model.Transitions.Action;
 import dev.synod.spec.Builtin;
+import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -60,10 +61,6 @@ final class DrivenModel {
         model.behaviour().initial().stream().map(item -> Objects.<Expr>requireNonNullElse(body(item.expr()), item.expr()).position())
                 .filter(position -> position.line() > 0).findFirst().ifPresent(position -> positions.put(Call.INIT, position));
         ModelEvaluator evaluator = new ModelEvaluator(model);
-        evaluator.falseAssumption().ifPresent(position -> {
-            throw new UnusableInputException(position.toString(), "a false assumption", "constants that satisfy it",
-                    "correct the configuration");
-        });
         values = new JavaValues(nullIs.isEmpty() ? null : evaluator.value(function(nullIs, "nullIs"), engine.unknown()),
                 converters, engine.atoms());
         driver = new DriverType(type, source, values);
@@ -101,6 +98,8 @@ final class DrivenModel {
     static <T extends @Nullable Object> T evaluating(String spec, Supplier<T> work) {
         try {
             return work.get();
+        } catch (RefusedException e) {
+            throw e.unusable();
         } catch (ResolutionException e) {
             throw new UnusableInputException(spec, String.valueOf(e.getMessage()), "a module that parses and fits its configuration",
                     "correct the specification or the configuration");

@@ -27,6 +27,8 @@ final class Execution implements AutoCloseable {
     private final DrivenModel model;
     private final List<Call> calls = new ArrayList<>();
     private Set<State> states = Set.of();
+    /** The states that explain the run only by a step that violates a property. */
+    private Map<State, String> violated = Map.of();
     private @Nullable ModelDriver driver;
     private @Nullable Failure failure;
     private boolean compared;
@@ -120,7 +122,7 @@ final class Execution implements AutoCloseable {
         }
         try {
             compared |= refused;
-            List<Outcome> outcomes = refused ? states.stream().map(state -> new Outcome(null, state, true)).toList()
+            List<Outcome> outcomes = refused ? states.stream().map(state -> new Outcome(null, state, true, state)).toList()
                     : model.transitions.outcomes(states, call, () -> model.values.value(result));
             if (!compare(outcomes, result, observed)) {
                 return false;
@@ -153,14 +155,14 @@ final class Execution implements AutoCloseable {
 
     private boolean compare(List<Outcome> outcomes, @Nullable Object result, Map<String, ?> observed) {
         compared |= !observed.isEmpty() || outcomes.get(0).result() != null;
-        List<State> returned = outcomes.stream()
-                .filter(outcome -> outcome.result() == null || model.values.matches(outcome.result(), result)).map(Outcome::state).toList();
+        List<Outcome> returned = outcomes.stream()
+                .filter(outcome -> outcome.result() == null || model.values.matches(outcome.result(), result)).toList();
         if (returned.isEmpty()) {
             return differs("returned  " + model.values.show(result), Stream.concat(
                     outcomes.stream().map(outcome -> ValueText.brief(Objects.requireNonNull(outcome.result()))),
                     states.stream().allMatch(model.transitions::isExact) ? Stream.empty() : Stream.of("any other that the action allows")));
         }
-        Set<State> possible = model.transitions.withHiddenSteps(returned);
+        Set<State> possible = model.transitions.withHiddenSteps(returned.stream().map(Outcome::state).toList());
         Set<String> names = new TreeSet<>(observed.keySet());
         states = possible.stream().filter(state -> names.stream().allMatch(name -> agrees(name, state, observed)))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -169,9 +171,10 @@ final class Execution implements AutoCloseable {
             return differs("observed  " + names.stream().map(name -> name + " = " + model.values.show(observed.get(name)))
                     .collect(Collectors.joining(", ")), possible.stream().map(state -> show(names, state)));
         }
+        violated = model.transitions.violations(violated, returned);
         String violation = null;
         for (State state : states) {
-            violation = model.transitions.violation(state);
+            violation = violated.containsKey(state) ? violated.get(state) : model.transitions.violation(state);
             if (violation == null) {
                 return true;
             }

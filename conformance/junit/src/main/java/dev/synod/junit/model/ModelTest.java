@@ -1,7 +1,11 @@
 package dev.synod.junit.model;
 
 import dev.synod.engine.State;
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.checks.Tool;
+import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.LimitException;
 import dev.synod.junit.support.FailureFrames;
 import dev.synod.junit.support.SpecPaths;
@@ -33,7 +37,8 @@ import org.opentest4j.TestAbortedException;
  * Tests a {@link ModelDriver} against a specification, in any test framework. One thread uses it at a time.
  *
  * <p>A run fails with an {@link AssertionFailedError} if the driver throws, if no outcome of an action matches it, or if it reaches a
- * deadlock or a violation of an invariant that the configuration checks. The message has the shrunk run as a JUnit test. A driver or
+ * deadlock or a violation of an invariant or an action property
+ * that the configuration checks. The message has the shrunk run as a JUnit test. A driver or
  * specification that cannot be used causes an {@link UnusableInputException}.
  */
 @NullMarked
@@ -374,8 +379,9 @@ public final class ModelTest {
             Path module = SpecPaths.file(spec);
             Path cfg = SpecPaths.file(option("cfg").isEmpty() ? module.toString().replaceFirst("(\\.tla)?$", ".cfg")
                     : option("cfg").get(0));
-            model = new DrivenModel(ModelLoader.load(module, Configuration.read(cfg),
-                    SpecPaths.library(module, option("library"))), driver, source(), new Converters(driver, instances),
+            Model loaded = ModelLoader.checked(ModuleSource.of(module, SpecPaths.library(module, option("library"))),
+                    LoadRequest.of(Tool.MODEL_TEST, Configuration.read(cfg)), warning -> System.out.println("warning: " + warning));
+            model = new DrivenModel(loaded, driver, source(), new Converters(driver, instances),
                     option("skip"), option("hidden"), String.join("", option("nullIs")));
         }
         return model;

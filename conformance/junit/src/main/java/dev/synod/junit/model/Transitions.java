@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -56,8 +58,9 @@ final class Transitions {
      * One outcome of a call.
      *
      * @param inModel whether it satisfies the model's constraints, which limit the calls but not the outcomes
+     * @param from    the state before the call; null for the call that creates the driver
      */
-    record Outcome(@Nullable Value result, State state, boolean inModel) {
+    record Outcome(@Nullable Value result, State state, boolean inModel, @Nullable State from) {
     }
 
     /**
@@ -94,7 +97,7 @@ final class Transitions {
         for (State state : initial) {
             Call call = new Call(Call.INIT, initialArguments.stream().map(argument -> value(argument, state)).toList());
             starts.computeIfAbsent(call, key -> new LinkedHashSet<>())
-                    .add(new Outcome(null, state, questions.allHold(model.constraints(), state, engine.unknown())));
+                    .add(new Outcome(null, state, questions.allHold(model.constraints(), state, engine.unknown()), null));
         }
     }
 
@@ -196,6 +199,42 @@ final class Transitions {
                 && !questions.successors(state, next -> true) ? "a deadlock" : null;
     }
 
+    /**
+     * Returns the states that some outcomes and hidden steps after them reach only by violating an action property or the initial predicate
+     * of a property, each with one such violation.
+     *
+     * @param before the same for the states from which the outcomes start
+     */
+    Map<State, String> violations(Map<State, String> before, Collection<Outcome> outcomes) {
+        if (model.checks().stream().allMatch(check -> check.part().when() == TemporalFormula.When.ALWAYS)) {
+            return Map.of();
+        }
+        Map<State, String> violated = new HashMap<>();
+        Set<State> clean = new HashSet<>();
+        Deque<State> left = new ArrayDeque<>();
+        BiConsumer<State, Optional<String>> reach = (to, violation) -> {
+            if (violation.isEmpty() && clean.add(to)) {
+                violated.remove(to);
+                left.add(to);
+            } else if (violation.isPresent() && !clean.contains(to) && violated.putIfAbsent(to, violation.get()) == null) {
+                left.add(to);
+            }
+        };
+        outcomes.forEach(outcome -> reach.accept(outcome.state(), violationBy(before, outcome.from(), outcome.state())));
+        while (!left.isEmpty() && actions.stream().anyMatch(Action::hidden)) {
+            State state = left.remove();
+            from(state).hidden().forEach(next -> reach.accept(next, violationBy(violated, state, next)));
+        }
+        return violated;
+    }
+
+    private Optional<String> violationBy(Map<State, String> before, @Nullable State from, State to) {
+        TemporalFormula.When when = from == null ? TemporalFormula.When.INITIAL : TemporalFormula.When.STEP;
+        return Optional.ofNullable(from).map(before::get).or(() -> model.checks().stream().filter(check -> check.part().when() == when
+                        && !check.part().holds(evaluator, from == null ? to : from, to, engine.unknown()))
+                .findFirst().map(check -> "a violation of " + check.name()));
+    }
+
     Steps from(State state) {
         Steps steps = cache.get(state);
         if (steps == null) {
@@ -273,7 +312,7 @@ final class Transitions {
             steps.calls().computeIfAbsent(call, key -> new LinkedHashSet<>()).add(new Outcome(
                     result == null ? null : evaluator.value(result, context, from, to), to,
                     questions.allHold(model.constraints(), to, engine.unknown())
-                            && questions.allHold(model.actionConstraints(), from, to)));
+                            && questions.allHold(model.actionConstraints(), from, to), from));
             return false;
         }
     }

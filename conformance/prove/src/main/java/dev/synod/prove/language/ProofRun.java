@@ -25,8 +25,13 @@ import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
+import dev.synod.spec.checks.ModuleChecks;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
 import dev.synod.spec.sany.ProofReader;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
@@ -69,6 +74,7 @@ final class ProofRun {
     private final Specification syntax;
     private final ModuleProofs root;
     private final Path rootFile;
+    private final List<Finding> findings;
 
     ProofRun(Path module, List<Path> library, ModuleProofs.Settings settings, ExecutorService pool, Consumer<CheckedLeaf> each,
             @Nullable ProofSession session) {
@@ -78,13 +84,14 @@ final class ProofRun {
         this.each = each;
         rootFile = module;
         folders.add(Objects.requireNonNull(module.toAbsolutePath().normalize().getParent()));
-        SharedModules.library(module, library).stream().filter(Files::isDirectory).forEach(folders::add);
+        folders.addAll(SharedModules.library(module, library));
         ProofReader.Read read = ProofReader.read(module, library);
         syntax = read.syntax();
         root = new ModuleProofs(read.resolved(), syntax, settings, pool, session);
         modules.put(syntax.root(), root);
+        findings = ModuleChecks.of(read.resolved(), module, library, mentionsLiveness(read.resolved()));
         if (session != null) {
-            session.begin(read.warnings());
+            session.begin(Remarks.of(findings.stream().filter(finding -> !finding.refuses()).toList()).plus(read.warnings()));
         }
     }
 
@@ -93,7 +100,20 @@ final class ProofRun {
         return new ModuleProofs(read.resolved(), read.syntax(), settings, pool, session);
     }
 
+    /** Returns whether a theorem may depend on fairness: all do but those of the form {@code Spec => []P} and those about steps. */
+    private static boolean mentionsLiveness(ResolvedSpec spec) {
+        List<Position> safety = SafetyClaim.of(spec).stream().map(SafetyClaim::position).toList();
+        return spec.statements().stream().anyMatch(step -> step.position().module().equals(spec.name())
+                && step.claim() instanceof Step.Assert claim && claim.statement().level() == Level.TEMPORAL
+                && safety.stream().noneMatch(step.position()::contains));
+    }
+
     CheckedProof check() {
+        List<CheckedTheorem> refused = findings.stream().filter(Finding::refuses)
+                .map(error -> unchecked("The module", syntax.module().origin(), error.toString())).toList();
+        if (!refused.isEmpty()) {
+            return new CheckedProof(syntax.root(), refused, List.of());
+        }
         root.theorems().values().forEach(root::start);
         List<CheckedTheorem> all = new ArrayList<>();
         root.theorems().values().forEach(theorem -> all.add(tested(theorem, checked(root, theorem))));

@@ -1,11 +1,14 @@
 package dev.synod.replay.linearize;
 
 import dev.synod.engine.State;
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.checks.Tool;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.ValueText;
+import dev.synod.replay.engine.specification.LoadRequests;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.history.History;
 import dev.synod.replay.history.Linearizability;
@@ -19,6 +22,7 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.replay.source.SpecSource;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.trace.TraceHeader;
@@ -28,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -83,11 +88,15 @@ public final class HistoryCheck {
         Path module = request.module() != null ? request.module() : request.folders().moduleFor(given);
         Path beside = Path.of(module.toString().replaceFirst("(\\.tla)?$", ".cfg"));
         Path cfg = request.cfg() == null && given == null && Files.isRegularFile(beside) ? beside : request.cfg();
-        SpecConfiguration configuration = cfg == null ? SpecConfiguration.NONE : SpecConfiguration.read(cfg);
+        Configuration read = cfg == null ? LoadRequest.NO_CONFIGURATION : Configuration.read(cfg);
+        SpecConfiguration configuration = cfg == null ? SpecConfiguration.NONE : SpecConfiguration.of(read);
+        LoadRequest load = new LoadRequest(Tool.LINEARIZATION, read,
+                request.nullIs() == null || configuration.gives(request.nullIs()) ? Map.of() : Map.of(request.nullIs(), "--null"), "");
         given = given != null ? given : TraceHeader.of(String.valueOf(module.getFileName()).replaceFirst("\\.tla$", ""));
         header = configuration.applied(request.nullIs() == null ? given : given.withNullConstant(request.nullIs()));
         specification = new LoadedSpecification(new SpecSource(module, new Library(module, request.library(), request.java()), header,
-                SpecBounds.NONE, configuration), null);
+                SpecBounds.NONE, configuration),
+                recorded.header() == null ? load : load.supplying(LoadRequests.constants(header), LoadRequests.HEADER), null);
         String self = header.self();
         if (self != null && specification.plans().stream().allMatch(plan -> plan.target(null, self) == null)) {
             throw new UnusableInputException(recorded.name(), "\"self\":\"" + self + "\" in the header",
@@ -100,9 +109,6 @@ public final class HistoryCheck {
         history = History.of(recorded.calls().stream().map(RecordedHistory.Entry::interval).toList(), header.options().skew());
         notes = new ArrayList<>(recorded.notes());
         notes.addAll(specification.notes());
-        if (specification.isConstrained() || !configuration.properties().properties().isEmpty()) {
-            notes.add("the constraints and temporal properties of the configuration do not apply to a history");
-        }
     }
 
     /** Checks a file. Input that cannot be used causes an exception whose message says why. */

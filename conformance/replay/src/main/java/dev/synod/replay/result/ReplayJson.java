@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.SkippedLines;
@@ -55,6 +57,10 @@ public final class ReplayJson {
         node.put("eventsPerSecond", Math.round(result.eventsPerSecond()));
         node.set("actions", JSON.valueToTree(result.actions()));
         node.set("warnings", JSON.valueToTree(result.warnings()));
+        List<Finding> findings = Remarks.copyOf(result.warnings()).findings();
+        if (!findings.isEmpty()) {
+            node.set("findings", JSON.valueToTree(findings.stream().map(Finding::fields).toList()));
+        }
         node.set("weaknesses", JSON.valueToTree(result.weaknesses()));
         node.set("skipped", skipped(result.skipped()));
         node.putArray("judges").add("tlc");

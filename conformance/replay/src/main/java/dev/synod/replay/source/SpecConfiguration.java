@@ -1,12 +1,14 @@
 package dev.synod.replay.source;
 
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.checks.Tool;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.result.TlaValue;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +49,7 @@ public record SpecConfiguration(String file, Map<String, Value> constants, Map<S
         within = List.copyOf(within);
         constraints = List.copyOf(constraints);
         actionConstraints = List.copyOf(actionConstraints);
-        notes = List.copyOf(notes);
+        notes = Remarks.copyOf(notes);
     }
 
     /**
@@ -77,29 +79,8 @@ public record SpecConfiguration(String file, Map<String, Value> constants, Map<S
         return new SpecConfiguration(file, constants, read.substitutions(), read.within(),
                 read.name(Keyword.SPECIFICATION), read.name(Keyword.INIT), read.name(Keyword.NEXT),
                 read.names(Keyword.CONSTRAINT), read.names(Keyword.ACTION_CONSTRAINT),
-                new PropertyChoice(null, read.names(Keyword.INVARIANT), read.names(Keyword.PROPERTY)), notes(read));
-    }
-
-    private static List<String> notes(Configuration read) {
-        List<String> notes = new ArrayList<>();
-        for (String symmetry : read.names(Keyword.SYMMETRY)) {
-            notes.add("SYMMETRY " + symmetry + " of " + read.file() + " has no effect on trace validation: every state is followed "
-                    + "by itself");
-        }
-        note(read, Keyword.VIEW, " has no effect on trace validation: two states are the same only if all variables are", notes);
-        note(read, Keyword.ALIAS, " has no effect on trace validation: it changes what TLC prints", notes);
-        note(read, Keyword.POSTCONDITION, " is not evaluated: it is asked at the end of TLC's search, which a replay does "
-                + "not do", notes);
-        if ("TRUE".equals(read.name(Keyword.CHECK_DEADLOCK))) {
-            note(read, Keyword.CHECK_DEADLOCK, " has no effect on trace validation: a trace may end before the run does", notes);
-        }
-        return notes;
-    }
-
-    private static void note(Configuration read, Keyword keyword, String why, List<String> notes) {
-        if (read.name(keyword) != null) {
-            notes.add(keyword + " " + read.name(keyword) + " of " + read.file() + why);
-        }
+                new PropertyChoice(null, read.names(Keyword.INVARIANT), read.names(Keyword.PROPERTY)),
+                Remarks.of(LoadRequest.of(Tool.TRACE_VALIDATION, read).notHonoured()));
     }
 
     private static Value value(TlaValue value) {

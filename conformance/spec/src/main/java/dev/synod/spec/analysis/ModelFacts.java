@@ -1,9 +1,9 @@
 package dev.synod.spec.analysis;
 
+import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.Configuration.Keyword;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,14 +22,8 @@ public interface ModelFacts {
     /** Returns what the VIEW does. */
     View view();
 
-    /** Describes each assignment of the configuration that TLC would ignore, wholly or inside an instance. */
-    List<String> ignoredAssignments();
-
-    /** Describes each invariant and property that checks less than it seems to. */
-    List<String> warnings();
-
-    /** Returns why a safety violation or deadlock that TLC finds may be spurious. */
-    Optional<String> doubtAboutViolations();
+    /** Returns what loading has found, apart from PlusCal translations and assumptions, which a check looks at itself. */
+    List<Finding> findings();
 
     /** Returns whether a property has a part that TLC checks on infinite behaviors. */
     boolean checksLiveness();

@@ -1,5 +1,8 @@
 package dev.synod.spec.finding;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -28,6 +31,25 @@ public record Finding(FindingKind kind, Severity severity, Place place, String m
     /** Returns whether no result may be given. */
     public boolean refuses() {
         return severity == Severity.ERROR;
+    }
+
+    /** Returns a line of a report, which always has the severity and the id. */
+    public String labelled() {
+        return severity.label() + ": " + this + (place.equals(Place.NONE) ? " [" + kind.id() + "]" : "");
+    }
+
+    /** Returns the keys and values in a JSON report. Those without a value are left out. */
+    public Map<String, Object> fields() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("id", kind.id());
+        fields.put("severity", severity.label());
+        fields.put("file", place.file());
+        fields.put("line", place.line());
+        fields.put("column", place.column());
+        fields.put("message", message);
+        fields.put("remedy", remedy);
+        fields.values().removeAll(List.of("", 0));
+        return fields;
     }
 
     /** Returns the text. That of a finding with a place has the id, as in {@code M.cfg:2:1: the value ... [ignored-value]. Correct it}. */

@@ -20,10 +20,15 @@ import org.jspecify.annotations.NullMarked;
  * @param sources    the lines of each module's file
  * @param words      identifiers and strings in the order in which TLC first meets them, which is the order in which it sorts strings
  * @param extended   the names of the root module and of those that it extends, directly or not
+ * @param warnings   the parser's warnings
  */
 @NullMarked
 public record ResolvedSpec(String name, List<Declared> constants, List<Declared> variables, Map<String, Symbol> names,
-        List<Step> statements, Map<String, List<String>> sources, List<String> words, Set<String> extended) {
+        List<Step> statements, Map<String, List<String>> sources, List<String> words, Set<String> extended, List<Warning> warnings) {
+
+    /** A warning of the parser, in its own words. */
+    public record Warning(Position position, String text) {
+    }
 
     /** Returns the definition that has a name in the root module. */
     public Optional<Definition> definition(String written) {

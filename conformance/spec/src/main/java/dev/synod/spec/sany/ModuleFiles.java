@@ -109,6 +109,11 @@ public final class ModuleFiles implements FilenameToStream, Closeable {
                 .allMatch(e -> Arrays.equals(e.getValue(), content(find(e.getKey(), true))));
     }
 
+    /** Returns the user's files of the modules that the parser asked for. */
+    List<Path> sources() {
+        return modules.keySet().stream().flatMap(name -> source(name.replaceFirst("\\.tla$", "")).stream()).distinct().toList();
+    }
+
     /** Returns the user's file of a module, and never a rewritten copy. */
     Optional<Path> source(String name) {
         return folders.stream().map(folder -> folder.resolve(name + ".tla")).filter(Files::isRegularFile).findFirst();

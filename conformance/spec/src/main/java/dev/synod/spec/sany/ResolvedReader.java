@@ -6,6 +6,7 @@ import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,14 +37,14 @@ public final class ResolvedReader {
      * Reads a module with all modules that it uses.
      *
      * @param module  the module's file
-     * @param folders where other modules are, besides its own folder
+     * @param folders the folders and jars with other modules, besides its own folder
      * @param proofs  whether to read theorems and proofs too
      * @throws ResolutionException if it does not parse, or the overrides do not fit it
      */
     public static ResolvedSpec read(Path module, List<Path> folders, Overrides overrides, boolean proofs) {
         List<Path> all = new ArrayList<>(List.of(Objects.requireNonNull(module.toAbsolutePath().normalize().getParent())));
-        all.addAll(folders);
-        try (ModuleFiles files = ModuleFiles.unpacking(all, name -> null)) {
+        folders.stream().filter(Files::isDirectory).forEach(all::add);
+        try (ModuleFiles files = ModuleFiles.unpacking(all, new JarModules(folders)::read)) {
             return read(module.getFileName().toString().replaceFirst("\\.tla$", ""), files, overrides, proofs);
         }
     }
@@ -72,11 +73,11 @@ public final class ResolvedReader {
         files.contents().forEach((file, content) -> sources.put(file.replaceFirst("\\.tla$", ""),
                 new String(content, StandardCharsets.UTF_8).lines().toList()));
         Set<String> bundled = sources.keySet().stream().filter(files::isBundled).collect(Collectors.toSet());
-        return overrides -> SanyParser.exclusively(() -> resolve(root, parsed.modules(), sources, new Modules(root, parsed.modules(),
+        return overrides -> SanyParser.exclusively(() -> resolve(root, parsed, sources, new Modules(root, parsed.modules(),
                 module -> module.isStandard() || bundled.contains(Nodes.position(module).module()), overrides), proofs));
     }
 
-    private static ResolvedSpec resolve(ModuleNode root, List<ModuleNode> all, Map<String, List<String>> sources, Modules modules,
+    private static ResolvedSpec resolve(ModuleNode root, SanyParser.Parsed parsed, Map<String, List<String>> sources, Modules modules,
             boolean proofs) {
         Resolver resolver = new Resolver(modules);
         Map<String, Symbol> names = new LinkedHashMap<>();
@@ -87,9 +88,9 @@ public final class ResolvedReader {
         List<Step> statements = new ProofResolver(resolver).statements(root, proofs);
         resolver.finish();
         return new ResolvedSpec(root.getName().toString(), modules.constants(), modules.variables(), Collections.unmodifiableMap(names),
-                statements, Collections.unmodifiableMap(sources), words(all, sources.keySet()),
+                statements, Collections.unmodifiableMap(sources), words(parsed.modules(), sources.keySet()),
                 Stream.concat(Stream.of(root), root.getExtendedModuleSet().stream()).map(module -> module.getName().toString())
-                        .collect(Collectors.toUnmodifiableSet()));
+                        .collect(Collectors.toUnmodifiableSet()), parsed.warnings());
     }
 
     /** TLC numbers every token when it parses the files, root first, and then each string literal when it checks them, root last. */

@@ -1,12 +1,15 @@
 package dev.synod.spec.sany;
 
+import dev.synod.spec.checks.ModuleChecks;
 import dev.synod.spec.library.BundledModules;
+import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.source.UnicodeStrings;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,8 +53,14 @@ public final class SanyParser {
      * @param root    its tree; null if it does not parse
      * @param modules the trees of all modules that were read, each behind those that it needs
      * @param errors  what is wrong, with the places, as the parser says it; empty if it parses
+     * @param warnings what is suspicious in a module that parses
      */
-    public record Parsed(ModuleNode root, List<ModuleNode> modules, String errors) {}
+    public record Parsed(ModuleNode root, List<ModuleNode> modules, String errors, List<ResolvedSpec.Warning> warnings) {
+        /** Creates a result without warnings. */
+        public Parsed(ModuleNode root, List<ModuleNode> modules, String errors) {
+            this(root, modules, errors, List.of());
+        }
+    }
 
     /**
      * Parses a module and all modules that it uses, and calls a function with the result before anybody else can use the parser.
@@ -149,9 +158,16 @@ public final class SanyParser {
             return new Parsed(null, List.of(), "It nests expressions too deep for the parser. Take it apart into definitions");
         }
         if (errors.isBlank() && spec.getRootModule() != null) {
-            return new Parsed(spec.getRootModule(), List.of(spec.getExternalModuleTable().getModuleNodes()), "");
+            return new Parsed(spec.getRootModule(), List.of(spec.getExternalModuleTable().getModuleNodes()), "", ParserWarnings.of(spec));
         }
-        return new Parsed(null, List.of(), story(name, errors, printed.toString(StandardCharsets.UTF_8)));
+        return new Parsed(null, List.of(), story(name, errors, printed.toString(StandardCharsets.UTF_8))
+                + (files instanceof ModuleFiles ours ? translations(ours) : ""));
+    }
+
+    /** Returns a line for each missing or stale PlusCal translation, which is the likely cause of the errors. */
+    private static String translations(ModuleFiles files) {
+        return files.sources().stream().filter(Files::isReadable).flatMap(file -> ModuleChecks.translation(file, false).stream())
+                .map(finding -> "\n" + finding).collect(Collectors.joining());
     }
 
     /** Returns the errors as a message. SANY only prints errors of syntax, and prints and returns those of semantics. */

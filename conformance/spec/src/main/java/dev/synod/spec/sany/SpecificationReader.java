@@ -85,7 +85,7 @@ public final class SpecificationReader {
         String name = file.endsWith(EXTENSION) ? file.substring(0, file.length() - EXTENSION.length()) : file;
         List<Path> folders = new ArrayList<>(List.of(module.toAbsolutePath().normalize().getParent()));
         SharedModules.library(module, library).stream().filter(Files::isDirectory).forEach(folders::add);
-        try (ModuleFiles files = ModuleFiles.unpacking(folders, packed -> null)) {
+        try (ModuleFiles files = ModuleFiles.unpacking(folders, new JarModules(library)::read)) {
             return use.apply(name, files);
         }
     }

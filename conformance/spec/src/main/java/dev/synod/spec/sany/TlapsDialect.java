@@ -67,9 +67,15 @@ final class TlapsDialect {
                 return SanyParser.parse(name, files, use);
             }
             result = SanyParser.parse(name, files, (spec, sink) -> pass(name, spec, sink),
-                    parsed -> unavailable || allowsMore(parsed.errors()) ? Optional.empty() : Optional.of(use.apply(parsed)));
+                    parsed -> unavailable || allowsMore(parsed.errors()) ? Optional.empty() : Optional.of(use.apply(withoutRepeats(parsed))));
         }
         return result.get();
+    }
+
+    /** Drops SANY's warnings about the places that have one of this class. */
+    private SanyParser.Parsed withoutRepeats(SanyParser.Parsed parsed) {
+        return new SanyParser.Parsed(parsed.root(), parsed.modules(), parsed.errors(),
+                parsed.warnings().stream().filter(warning -> !warnings.containsKey(warning.position())).toList());
     }
 
     List<String> warnings() {

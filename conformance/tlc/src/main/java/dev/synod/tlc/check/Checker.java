@@ -3,6 +3,9 @@ package dev.synod.tlc.check;
 import com.sun.management.OperatingSystemMXBean;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.analysis.ModelAnalysis;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Checkpoints;
 import dev.synod.tlc.Distribution;
 import dev.synod.tlc.ModelRun;
@@ -346,21 +349,19 @@ public final class Checker {
         if (isLeftOut(model)) {
             return ModelReport.leftOut(model, settings.options().failingLeftOut().orElseThrow());
         }
-        PlusCalTranslation.Findings plusCal = mutants ? PlusCalTranslation.Findings.NONE
-                : PlusCalTranslation.check(optioned.given(), settings.library(), settings.tools());
-        if (plusCal.refusal().isPresent()) {
-            return ModelReport.stopped(model, plusCal.refusal().get(), Optional.empty());
+        List<Finding> warnings = new ArrayList<>(
+                mutants ? List.of() : Review.translations(optioned.given(), settings.library(), settings.tools()));
+        if (warnings.stream().anyMatch(Finding::refuses)) {
+            return ModelReport.refused(model, ModelVerdict.UNDECIDED, warnings.stream().filter(Finding::refuses).toList());
         }
         Review review = new Review(model, analysis, settings.library());
-        Optional<String> refusal = mutants ? Optional.empty() : review.refusal();
-        if (refusal.isPresent()) {
-            return ModelReport.unusable(model, refusal.get());
+        if (!mutants && !review.refusal().isEmpty()) {
+            return ModelReport.refused(model, ModelVerdict.UNUSABLE, review.refusal());
         }
         if (run.graph().isPresent()) {
             Files.createDirectories(run.graph().get().getParent());
         }
         Attempts attempts = runWithinBudget(model, run, log);
-        List<String> warnings = new ArrayList<>(plusCal.warnings());
         if (!stopped && run.search() instanceof Search.Exhaustive && !(mutants && Doubts.hasRecordedResult(model))) {
             attempts = withValidReductions(optioned, run, attempts, new Reductions(model, review), warnings);
         }
@@ -369,8 +370,8 @@ public final class Checker {
             return stoppedReport(model);
         }
         Outcome found = Outcome.of(result, run.workers());
-        warnings.addAll(mutants ? List.of() : review.warnings(found.kind()));
-        Outcome outcome = found.with(review.properties(found), warnings);
+        Outcome outcome = found.with(review.properties(found),
+                Remarks.of(warnings).plus(mutants ? found.warnings() : review.warnings(found)));
         ModelReport report = ModelReport.run(model, outcome, result, Comparison.Figures.of(run), review.doubt(outcome));
         if (attempts.note().isPresent()) {
             report = report.with(attempts.note().get());
@@ -386,7 +387,7 @@ public final class Checker {
 
     /** Repeats a search without the reductions that may have changed its result. Its state space may be far larger. */
     private Attempts withValidReductions(OptionedModel optioned, ModelRun reduced, Attempts first, Reductions reductions,
-            List<String> warnings) throws IOException, InterruptedException {
+            List<Finding> warnings) throws IOException, InterruptedException {
         Model model = optioned.model();
         Reductions.Plan plan = reductions.plan(first.result(), settings.timeLimit());
         plan.warning().ifPresent(warnings::add);
@@ -403,7 +404,8 @@ public final class Checker {
         boolean unfinished = second.result() instanceof CheckResult.LimitReached;
         // A postcondition may be about the reduced search, such as its number of states.
         if (!plan.required() && (unfinished || second.result() instanceof CheckResult.AssumptionFailed)) {
-            warnings.add("the result assumes that the reduction is valid: a search without " + dropped + " did not confirm it");
+            warnings.add(Finding.of(FindingKind.UNTESTED_REDUCTION,
+                    "the result assumes that the reduction is valid: a search without " + dropped + " did not confirm it"));
             return first;
         }
         return new Attempts(second.result(), Optional.of("searched without " + dropped

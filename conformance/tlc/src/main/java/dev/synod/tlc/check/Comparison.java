@@ -1,5 +1,7 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.Words;
@@ -9,8 +11,6 @@ import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.SearchMode;
 import dev.synod.tlc.manifest.Workers;
-import dev.synod.tlc.output.ParserOutput;
-import dev.synod.tlc.output.RunTranscript;
 import dev.synod.tlc.result.CheckResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,14 +99,14 @@ final class Comparison {
     private Finding compare() {
         if (byEngine()) {
             notes.add("checked by " + EngineRunner.TOOL);
-            outcome.warnings().stream().filter(warning -> warning.endsWith(EngineRunner.TOOL)).forEach(notes::add);
         }
-        outcome.warnings().stream().filter(warning -> warning.startsWith(ParserOutput.WARNING) || warning.startsWith("ALIAS ")
-                || warning.startsWith(RunTranscript.CONTINUED)).forEach(notes::add);
+        Remarks warnings = Remarks.copyOf(outcome.warnings());
+        warnings.findings().stream().filter(each -> each.kind() == FindingKind.PARSER_WARNING || each.kind() == FindingKind.CHECKER_NOTE)
+                .forEach(each -> notes.add(each.toString()));
         switch (outcome.kind()) {
             case PARSE_ERROR, CONFIG_ERROR -> {
-                return new Finding(ModelVerdict.UNUSABLE, List.of(outcome.warnings().stream()
-                        .filter(warning -> warning.startsWith(PlusCalTranslation.UNTRANSLATED)).findFirst().orElse(outcome.kind().label())), notes);
+                return new Finding(ModelVerdict.UNUSABLE, List.of(
+                        Doubts.warning(outcome, FindingKind.UNTRANSLATED_ALGORITHM).orElse(outcome.kind().label())), notes);
             }
             case UNSUPPORTED -> {
                 return new Finding(ModelVerdict.UNSUPPORTED, List.of(outcome.message()), notes);

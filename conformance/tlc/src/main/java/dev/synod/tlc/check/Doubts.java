@@ -2,18 +2,17 @@ package dev.synod.tlc.check;
 
 import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.Statements;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
-import tlc2.tool.liveness.RepairedLiveness;
 
 /** Recognizes the results of TLC that do not decide a model. */
 @NullMarked
 final class Doubts {
-    /** The start of the warning about a result that needs a search without its reduction, and cannot have one. */
-    static final String UNCONFIRMED = "the result is not confirmed: ";
-
     private Doubts() {
     }
 
@@ -31,22 +30,22 @@ final class Doubts {
         if (hasRecordedResult(model)) {
             return Optional.empty();
         }
-        if (warning(outcome, RepairedLiveness.VACUOUS).isPresent()) {
+        if (warning(outcome, FindingKind.VACUOUS_LIVENESS).isPresent()) {
             return Optional.of("the liveness properties hold only vacuously: no behavior of the model is fair. Check that each action"
                     + " under WF or SF is part of the next-state relation, and that no constraint cuts off every fair behavior");
         }
-        return warning(outcome, RepairedLiveness.PERHAPS_VACUOUS);
+        return warning(outcome, FindingKind.PERHAPS_VACUOUS_LIVENESS);
     }
 
     /** Returns why a liveness violation may be none of the PlusCal algorithm. */
     static Optional<String> lostFairness(Outcome outcome) {
-        return warning(outcome, PlusCalFaults.LOST_FAIRNESS)
+        return warning(outcome, FindingKind.LOST_FAIRNESS)
                 .map(warning -> "the counterexample may be unfair, because the PlusCal translation lacks a fairness condition");
     }
 
     /** Returns why a result under a reduction is in doubt. */
     static Optional<String> reduction(Outcome outcome) {
-        return warning(outcome, UNCONFIRMED);
+        return warning(outcome, FindingKind.UNCONFIRMED_RESULT);
     }
 
     /** Returns why a violation may be spurious, as far as the text shows, for a model that has no analysis. */
@@ -71,7 +70,8 @@ final class Doubts {
                         + constant.valueText() + " despite TLCEval, so the violation may be spurious (tlaplus/tlaplus#648)");
     }
 
-    private static Optional<String> warning(Outcome outcome, String start) {
-        return outcome.warnings().stream().filter(warning -> warning.startsWith(start)).findFirst();
+    /** Returns the text of an outcome's first warning of a kind. */
+    static Optional<String> warning(Outcome outcome, FindingKind kind) {
+        return Remarks.copyOf(outcome.warnings()).first(kind).map(Finding::toString);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.result.ActionCoverage;
 import dev.synod.tlc.result.CheckResult;
@@ -58,6 +59,7 @@ public final class JsonReport {
         node.put("upToDate", report.upToDate());
         strings(node.putArray("reasons"), report.reasons());
         strings(node.putArray("notes"), report.notes());
+        node.set("findings", JSON.valueToTree(report.findings().stream().map(Finding::fields).toList()));
         report.outcome().ifPresent(outcome -> node.set("outcome", JSON.valueToTree(outcome)));
         report.result().ifPresent(result -> details(node, result));
         report.log().ifPresent(log -> node.put("log", log.toString()));

@@ -1,5 +1,7 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.engine.EngineRunner;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The result of one model.
@@ -27,13 +31,8 @@ import java.util.Optional;
 public record ModelReport(Model model, ModelVerdict verdict, List<String> reasons, List<String> notes,
         Optional<Outcome> outcome, boolean upToDate, Optional<CheckResult> result, Optional<Path> log) {
 
-    /** The start of a note on something that an option left unchecked. */
-    static final String LIMITED = "limited check: ";
-
     /** One chance in ten thousand of a wrong verdict is worth a word. */
     private static final double COLLISION_THAT_MATTERS = 1e-4;
-    private static final String MEANT_TO_FAIL = "meant to fail; ";
-
     /** Copies the lists. */
     public ModelReport {
         Objects.requireNonNull(model);
@@ -41,7 +40,7 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
         Objects.requireNonNull(outcome);
         Objects.requireNonNull(result);
         Objects.requireNonNull(log);
-        reasons = List.copyOf(reasons);
+        reasons = Remarks.copyOf(reasons);
         notes = Remarks.copyOf(notes);
     }
 
@@ -53,7 +52,7 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
 
     /** Returns whether the model passed, but an option left part of it unchecked. */
     public boolean limited() {
-        return verdict == ModelVerdict.AS_EXPECTED && notes.stream().anyMatch(note -> note.startsWith(LIMITED));
+        return verdict == ModelVerdict.AS_EXPECTED && Remarks.copyOf(notes).first(FindingKind.LIMITED_CHECK).isPresent();
     }
 
     /** Returns this report as one of the model that the user wrote, where options made TLC check a derived one. */
@@ -72,11 +71,23 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
      * @return whether it is
      */
     public boolean leftOut() {
-        return verdict == ModelVerdict.SKIPPED && reasons.stream().anyMatch(reason -> reason.startsWith(MEANT_TO_FAIL));
+        return verdict == ModelVerdict.SKIPPED && Remarks.copyOf(reasons).first(FindingKind.LEFT_OUT).isPresent();
     }
 
     static ModelReport leftOut(Model model, String reason) {
-        return skipped(model, MEANT_TO_FAIL + reason);
+        return refused(model, ModelVerdict.SKIPPED, List.of(Finding.of(FindingKind.LEFT_OUT, "meant to fail; " + reason)));
+    }
+
+    /** Returns the findings among the reasons, the notes and the outcome's warnings. For Synod's own reports. */
+    @API(status = API.Status.INTERNAL)
+    public List<Finding> findings() {
+        Remarks warnings = Remarks.copyOf(outcome.map(Outcome::warnings).orElse(List.of()));
+        return Stream.concat(Remarks.copyOf(reasons).plus(notes).findings().stream(), warnings.findings(FindingKind.CHECKER_WARNING).stream())
+                .distinct().toList();
+    }
+
+    static ModelReport refused(Model model, ModelVerdict verdict, List<Finding> why) {
+        return new ModelReport(model, verdict, Remarks.of(why), List.of(), Optional.empty(), false, Optional.empty(), Optional.empty());
     }
 
     static ModelReport skipped(Model model, String reason) {

@@ -1,11 +1,17 @@
 package dev.synod.tlc.check;
 
 import dev.synod.files.OutputFile;
+import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.config.SourceText;
 import dev.synod.spec.config.Statements;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.ModuleScan;
+import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
@@ -20,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,6 +41,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record OptionedModel(Model given, Model model, TlcOptions options) {
     private static final String MODULE = "ExtraInvariants";
+    private static final String UNSET = PlusCalTranslation.DEFAULT_INIT_VALUE;
+    private static final Pattern DECLARED = Pattern.compile("\\bCONSTANTS?\\s+(?:\\w+\\s*,\\s*)*" + UNSET + "\\b");
+    private static final Pattern DEFINED = Pattern.compile("\\b" + UNSET + "\\s*==");
 
     static OptionedModel of(Model given, TlcOptions ofCheck, CheckSettings settings) throws IOException {
         Path source = given.config().source();
@@ -42,7 +52,8 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
             // TLC sees only copies of the modules, and would pass over a class beside the originals.
             ForeignFiles.refuseClasses(List.of(given.folder()), settings.library());
         }
-        if (options.checksDeadlock() && options.extraInvariants().isEmpty()) {
+        boolean unset = lacksDefaultInitValue(given, settings);
+        if (options.checksDeadlock() && options.extraInvariants().isEmpty() && !unset) {
             return derived(given, given.module(), given.config(), options);
         }
         Statements statements = ConfigParser.parse(given.config().text());
@@ -52,6 +63,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
         }
         StringBuilder config = new StringBuilder(options.checksDeadlock() ? statements.text()
                 : statements.without("CHECK_DEADLOCK").text() + "CHECK_DEADLOCK FALSE\n");
+        config.append(unset ? "CONSTANT " + UNSET + " = " + UNSET + "\n" : "");
         StringBuilder definitions = new StringBuilder();
         int count = 0;
         for (String formula : options.extraInvariants()) {
@@ -65,6 +77,17 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
         Path module = definitions.isEmpty() ? given.module() : extended(given, definitions.toString(), settings);
         ModelConfig written = new ModelConfig(given.shortName(), source, given.config().line(), Optional.of(config.toString()));
         return derived(given, module, written, options);
+    }
+
+    /** Returns whether PlusCal's constant for variables without an initial value is declared, and has no value. */
+    private static boolean lacksDefaultInitValue(Model model, CheckSettings settings) throws IOException {
+        StringBuilder code = new StringBuilder();
+        for (Path module : ModuleScan.files(model.module(), settings.library())) {
+            String text = Files.isRegularFile(module) ? SourceText.read(module) : "";
+            code.append(text.contains(UNSET) ? TlaSource.ofModule(text) : "");
+        }
+        return DECLARED.matcher(code).find() && !DEFINED.matcher(code).find()
+                && ConfigParser.parse(model.config().text()).constants().stream().noneMatch(given -> given.name().text().equals(UNSET));
     }
 
     private static OptionedModel derived(Model given, Path module, ModelConfig config, TlcOptions options) {
@@ -102,28 +125,33 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
 
     /** Returns a report that says what the options left unchecked. It is undecided if that is something that its verdict would claim. */
     ModelReport qualified(ModelReport report, CheckSettings settings) {
-        List<String> notes = new ArrayList<>(report.notes());
+        List<Finding> notes = new ArrayList<>();
         List<String> omitted = omitted();
-        omitted.forEach(what -> notes.add(ModelReport.LIMITED + what));
+        omitted.forEach(what -> notes.add(limited(what)));
         List<String> ignored = options.ignored(settings.options().search());
         if (!ignored.isEmpty()) {
-            notes.add("TLC options without effect in this check: " + String.join(" ", ignored));
+            notes.add(Finding.of(FindingKind.CHECKER_NOTE, "TLC options without effect in this check: " + String.join(" ", ignored)));
         }
         List<String> unused = ToolboxOptions.javaProperties(given.config().source()).stream()
                 .filter(property -> !options.words().contains(property)).toList();
         if (!unused.isEmpty()) {
-            notes.add(ModelReport.LIMITED + "the Toolbox model's " + String.join(" ", unused) + " was not applied; pass it with"
-                    + " --tlc-options, or a library with --library");
+            notes.add(limited("the Toolbox model's " + String.join(" ", unused) + " was not applied; pass it with"
+                    + " --tlc-options, or a library with --library"));
         }
         Optional<Outcome> passed = report.outcome().filter(outcome -> report.verdict() == ModelVerdict.AS_EXPECTED);
         if (!options.extraInvariants().isEmpty() && passed.filter(outcome -> !isWithoutViolation(outcome.kind())).isPresent()) {
             // Also with -continue, TLC reports only the first invariant that a state violates.
-            notes.add(ModelReport.LIMITED + "the extra invariants were checked only until the expected failure");
+            notes.add(limited("the extra invariants were checked only until the expected failure"));
         }
         Optional<String> doubt = report.outcome().flatMap(outcome -> doubt(report.verdict(), outcome.kind(), omitted))
                 .or(() -> passed.flatMap(this::doubtOfExtraInvariants));
         return new ModelReport(report.model(), doubt.isPresent() ? ModelVerdict.UNDECIDED : report.verdict(),
-                doubt.map(List::of).orElse(report.reasons()), notes, report.outcome(), report.upToDate(), report.result(), report.log());
+                doubt.map(List::of).orElse(report.reasons()), Remarks.copyOf(report.notes()).plus(Remarks.of(notes)), report.outcome(),
+                report.upToDate(), report.result(), report.log());
+    }
+
+    private static Finding limited(String what) {
+        return Finding.of(FindingKind.LIMITED_CHECK, "limited check: " + what);
     }
 
     private List<String> omitted() {

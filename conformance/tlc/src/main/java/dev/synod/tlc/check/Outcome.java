@@ -1,6 +1,7 @@
 package dev.synod.tlc.check;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Location;
 import dev.synod.tlc.result.RunDetails;
@@ -8,7 +9,6 @@ import dev.synod.tlc.result.Statistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A result in short, as it is compared, cached and written as JSON. What is not known is null.
@@ -40,7 +40,7 @@ public record Outcome(ResultKind kind, CheckResult.PropertyKind propertyKind, Li
     public Outcome {
         Objects.requireNonNull(kind);
         properties = List.copyOf(properties);
-        warnings = List.copyOf(warnings);
+        warnings = Remarks.copyOf(warnings);
     }
 
     /** What only some results have. */
@@ -85,10 +85,10 @@ public record Outcome(ResultKind kind, CheckResult.PropertyKind propertyKind, Li
         return propertyKind == CheckResult.PropertyKind.ACTION_PROPERTY || propertyKind == CheckResult.PropertyKind.INITIAL_PREDICATE;
     }
 
-    /** Returns this outcome with other names for the violated properties, and with more warnings. */
-    Outcome with(List<String> violated, List<String> moreWarnings) {
+    /** Returns this outcome with other names for the violated properties, and with other warnings. */
+    Outcome with(List<String> violated, List<String> otherWarnings) {
         return new Outcome(kind, propertyKind, violated, behaviourLength, place, message, generated, distinct, queued, depth, collision,
-                workers, millis, processorMillis, Stream.concat(warnings.stream(), moreWarnings.stream()).toList(), toolVersion);
+                workers, millis, processorMillis, otherWarnings, toolVersion);
     }
 
     private static Finding finding(CheckResult result) {

@@ -4,6 +4,9 @@ import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.spec.analysis.ReductionTest;
 import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.Statements;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
@@ -17,7 +20,6 @@ import org.jspecify.annotations.NullMarked;
 /** Decides whether a result that TLC found under SYMMETRY or VIEW stands, or the search must be repeated without them. */
 @NullMarked
 final class Reductions {
-    private static final String SYMMETRY_WARNING = "symmetry during liveness checking";
     private static final long STEPS = 1_500_000;
     private static final Duration TIME = Duration.ofSeconds(15);
     /** A recorded result stands anyway, so its test only has to find reasons for a warning. */
@@ -30,7 +32,7 @@ final class Reductions {
      * @param dropped  the reductions without which to search again; empty if the result stands
      * @param required whether the model is undecided if that search reaches a limit
      */
-    record Plan(Set<Keyword> dropped, boolean required, Optional<String> warning, Optional<String> note) {
+    record Plan(Set<Keyword> dropped, boolean required, Optional<Finding> warning, Optional<String> note) {
         static final Plan NONE = new Plan(Set.of(), false, Optional.empty(), Optional.empty());
     }
 
@@ -76,9 +78,9 @@ final class Reductions {
         if (view != ModelFacts.View.REDUCING_WITH_LEVEL || !plan.dropped().contains(Keyword.VIEW)) {
             return plan;
         }
-        return new Plan(Set.of(), false, plan.warning().or(plan::note).map(why -> plan.required()
-                ? Doubts.UNCONFIRMED + why + ". The VIEW uses TLCGet, so the model cannot be searched without it; list all variables in it"
-                : why), Optional.empty());
+        return new Plan(Set.of(), false, !plan.required() ? plan.warning() : plan.warning().map(Finding::toString).or(plan::note)
+                .map(why -> Finding.of(FindingKind.UNCONFIRMED_RESULT, "the result is not confirmed: " + why
+                        + ". The VIEW uses TLCGet, so the model cannot be searched without it; list all variables in it")), Optional.empty());
     }
 
     /** Nothing is known of the VIEW then, and the model may be another one without it. So only TLC's own warning is acted on. */
@@ -88,13 +90,13 @@ final class Reductions {
             used.remove(Keyword.SYMMETRY);
         }
         return new Plan(again ? Set.of(Keyword.SYMMETRY) : Set.of(), true,
-                Optional.of("the result assumes that the reduction by " + named(used) + " is valid, which was not tested: "
+                untested("the result assumes that the reduction by " + named(used) + " is valid, which was not tested: "
                         + review.failure()).filter(warning -> !used.isEmpty()),
                 Optional.of("TLC's liveness check is unsound with SYMMETRY").filter(note -> again));
     }
 
     private static boolean warnsOfSymmetry(CheckResult result) {
-        return result.details().warnings().stream().anyMatch(warning -> warning.contains(SYMMETRY_WARNING));
+        return Remarks.copyOf(result.details().warnings()).first(FindingKind.LIVENESS_UNDER_SYMMETRY).isPresent();
     }
 
     private Plan judge(CheckResult result, Optional<Duration> timeLimit) throws InterruptedException {
@@ -110,7 +112,7 @@ final class Reductions {
                     : new Plan(Set.of(), false, Optional.empty(), Optional.of(named(used) + " passed the test on " + test.detail()));
             case INVALID -> invalid(test, allowed);
             case UNTESTED -> new Plan(recorded ? Set.of() : used, false,
-                    Optional.of("the engine cannot test " + named(used) + ": " + test.detail()), Optional.empty());
+                    untested("the engine cannot test " + named(used) + ": " + test.detail()), Optional.empty());
         };
     }
 
@@ -119,7 +121,7 @@ final class Reductions {
             return new Plan(used, true, Optional.empty(), Optional.of("TLC's liveness check is unsound with " + named(used)));
         }
         // TLC itself warns about SYMMETRY.
-        return new Plan(Set.of(), false, Optional.of("TLC's liveness check is unsound with VIEW, and may miss a violation or invent one")
+        return new Plan(Set.of(), false, untested("TLC's liveness check is unsound with VIEW, and may miss a violation or invent one")
                 .filter(warning -> used.contains(Keyword.VIEW)), Optional.empty());
     }
 
@@ -128,12 +130,17 @@ final class Reductions {
         boolean viewIsValid = used.size() > 1 && test(Set.of(Keyword.VIEW), time).verdict() == ReductionTest.Verdict.PASSED;
         Set<Keyword> blamed = viewIsValid ? Set.of(Keyword.SYMMETRY) : used;
         return new Plan(recorded ? Set.of() : blamed, true,
-                Optional.of("the reduction by " + named(blamed) + " is not valid: " + test.detail()), Optional.empty());
+                Optional.of(Finding.of(FindingKind.INVALID_REDUCTION,
+                        "the reduction by " + named(blamed) + " is not valid: " + test.detail())), Optional.empty());
     }
 
     private ReductionTest test(Set<Keyword> reductions, Duration time) throws InterruptedException {
         Optional<ModelFacts> facts = review.facts();
         return facts.isEmpty() ? new ReductionTest(ReductionTest.Verdict.UNTESTED, review.failure())
                 : facts.get().test(reductions, recorded ? STEPS_IF_RECORDED : STEPS, time);
+    }
+
+    private static Optional<Finding> untested(String message) {
+        return Optional.of(Finding.of(FindingKind.UNTESTED_REDUCTION, message));
     }
 }

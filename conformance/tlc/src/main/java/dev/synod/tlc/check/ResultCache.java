@@ -4,10 +4,14 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.synod.files.OutputFile;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,7 +27,11 @@ final class ResultCache {
     private final Path folder;
 
     /** One recorded outcome, and the hash of the inputs that it belongs to. */
-    record Entry(String inputs, Outcome outcome) {
+    record Entry(String inputs, Outcome outcome, List<Finding> findings) {
+        /** Returns the outcome with its warnings as findings. An earlier release recorded only their texts. */
+        Outcome restored() {
+            return findings == null ? outcome : outcome.with(outcome.properties(), Remarks.of(findings));
+        }
     }
 
     ResultCache(Path folder) {
@@ -40,7 +48,7 @@ final class ResultCache {
             Entry entry = JSON.readValue(file.toFile(), Entry.class);
             boolean valid = entry.inputs() != null && entry.inputs().equals(inputs.hash()) && entry.outcome() != null
                     && Comparison.of(model, entry.outcome()).verdict() == ModelVerdict.AS_EXPECTED;
-            return valid ? Optional.of(entry.outcome()) : Optional.empty();
+            return valid ? Optional.of(entry.restored()) : Optional.empty();
         } catch (IOException | RuntimeException e) {
             return Optional.empty();
         }
@@ -48,7 +56,8 @@ final class ResultCache {
 
     /** Records an outcome. The file appears whole or not at all. */
     void record(Model model, InputDigest inputs, Outcome outcome) throws IOException {
-        OutputFile.write(file(model), JSON.writeValueAsBytes(new Entry(inputs.hash(), outcome)));
+        OutputFile.write(file(model), JSON.writeValueAsBytes(
+                new Entry(inputs.hash(), outcome, Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING))));
     }
 
     /** Forgets a model. */

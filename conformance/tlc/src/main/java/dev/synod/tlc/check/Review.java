@@ -2,10 +2,19 @@ package dev.synod.tlc.check;
 
 import dev.synod.spec.analysis.ModelAnalysis;
 import dev.synod.spec.analysis.ModelFacts;
+import dev.synod.spec.checks.PlusCalTranslation;
+import dev.synod.spec.config.SourceText;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.Configuration;
+import dev.synod.tlc.ModuleScan;
+import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.Model;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,23 +69,45 @@ final class Review {
         return failure == null ? "" : String.valueOf(failure.getMessage()).strip().replaceAll("\\s+", " ");
     }
 
-    /** Returns why the model is unusable: its configuration has a line that would not take effect. A recorded result gets a warning. */
-    Optional<String> refusal() {
-        return Doubts.hasRecordedResult(model) ? Optional.empty() : facts().map(ModelFacts::ignoredAssignments)
-                .filter(ignored -> !ignored.isEmpty()).map(ignored -> model.config().place() + ": " + String.join("\n", ignored));
+    /** Checks the PlusCal translations of a model, with the translator of the tools that will check it. That needs no analysis. */
+    static List<Finding> translations(Model model, List<Path> library, TlaTools tools) throws IOException {
+        boolean fairness = !ConfigFile.parse(model.config().text()).properties().isEmpty();
+        List<Finding> found = new ArrayList<>();
+        for (Path module : ModuleScan.files(model.module(), library)) {
+            found.addAll(PlusCalTranslation.check(module, SourceText.read(module), fairness, tools.classPath().toUri().toURL()));
+        }
+        return found;
     }
 
-    /** Returns the warnings about a model that had a result of some kind. */
-    List<String> warnings(ResultKind kind) {
-        List<String> warnings = new ArrayList<>();
-        facts().ifPresent(known -> {
-            warnings.addAll(known.ignoredAssignments());
-            warnings.addAll(known.warnings());
-        });
-        if (failure != null && DECIDED.contains(kind)) {
-            warnings.add("the model was not checked for misleading results: " + failure());
+    private List<Finding> findings() {
+        return facts().map(ModelFacts::findings).orElse(List.of());
+    }
+
+    /**
+     * Returns why the model is unusable: its configuration has a line that would not take effect. A recorded result gets a warning, and the
+     * other errors are left to the checker, whose result a report must have.
+     */
+    List<Finding> refusal() {
+        return Doubts.hasRecordedResult(model) ? List.of() : findings().stream()
+                .filter(finding -> finding.kind() == FindingKind.IGNORED_VALUE || finding.kind() == FindingKind.LOST_OVERRIDE).toList();
+    }
+
+    /** Returns a checker's warnings and those of loading. Where both have one kind, those of loading stay, which have places. */
+    Remarks warnings(Outcome outcome) {
+        boolean decided = DECIDED.contains(outcome.kind());
+        List<Finding> loaded = findings();
+        List<Finding> all = new ArrayList<>(Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING));
+        all.removeIf(warning -> loaded.stream().anyMatch(finding -> finding.kind() == warning.kind()));
+        loaded.forEach(finding -> all.add(decided && finding.refuses() ? finding.as(Severity.WARNING) : finding));
+        if (failure != null && decided) {
+            all.add(Finding.of(FindingKind.NOT_ANALYZED, "the model was not checked for misleading results: " + failure()));
         }
-        return warnings;
+        return Remarks.of(all);
+    }
+
+    private Optional<String> spurious() {
+        Remarks loaded = Remarks.of(findings());
+        return loaded.first(FindingKind.IGNORED_CONJUNCT).or(() -> loaded.first(FindingKind.RANDOM_CONSTANT)).map(Finding::toString);
     }
 
     /** Returns why an outcome does not decide the model; empty if it does. */
@@ -86,7 +117,7 @@ final class Review {
         }
         return switch (outcome.kind()) {
             case SUCCESS -> Doubts.vacuity(model, outcome).or(() -> Doubts.reduction(outcome));
-            case SAFETY_FAILURE, DEADLOCK_FAILURE -> facts().map(ModelFacts::doubtAboutViolations).orElseGet(() -> Doubts.fromText(model));
+            case SAFETY_FAILURE, DEADLOCK_FAILURE -> facts().isPresent() ? spurious() : Doubts.fromText(model);
             case LIVENESS_FAILURE -> Doubts.lostFairness(outcome).or(() -> Doubts.reduction(outcome));
             default -> Optional.empty();
         };

@@ -1,5 +1,6 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.checks.PlusCalSource;
 import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;

@@ -1,6 +1,7 @@
 package dev.synod.tlc.report;
 
 import dev.synod.files.OutputFile;
+import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
@@ -130,6 +131,13 @@ public final class JUnitReport {
             xml.writeAttribute("type", report.verdict().name());
             xml.writeAttribute("message", printable(String.join("; ", report.reasons())));
             xml.writeCharacters(printable(String.join("\n", ModelStory.lines(report, again.apply(report)))));
+            xml.writeEndElement();
+        }
+        if (report.verdict() != ModelVerdict.SKIPPED && !report.findings().isEmpty()) {
+            xml.writeStartElement("system-out");
+            for (Finding finding : report.findings()) {
+                xml.writeCharacters(printable(finding.labelled()) + "\n");
+            }
             xml.writeEndElement();
         }
         xml.writeEndElement();

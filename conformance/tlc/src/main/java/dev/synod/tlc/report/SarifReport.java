@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.files.OutputFile;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.ModelReport;
@@ -18,16 +21,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
  * A check report in the Static Analysis Results Interchange Format (SARIF 2.1.0, OASIS), which code review tools show at
  * the lines that it names: one result for each model that did not come out as expected, at the definition of the violated
- * property, or at the last action where no property is violated, with the counterexample as a code flow.
+ * property, or at the last action where no property is violated, with the counterexample as a code flow. Each warning or
+ * error among the findings is a further result, under its id.
  *
  * <p>Paths are relative to the nearest folder with version control around the first model ({@code %SRCROOT%}), or to the
  * current folder where there is none. The same report gives the same bytes on every machine.
@@ -105,7 +111,24 @@ public final class SarifReport {
         run.put("columnKind", "utf16CodeUnits");
         ArrayNode results = run.putArray("results");
         report.failures().forEach(failure -> results.add(result(failure)));
+        Set<FindingKind> kinds = EnumSet.noneOf(FindingKind.class);
+        for (ModelReport model : report.models()) {
+            model.findings().stream().filter(finding -> finding.severity() != Severity.NOTE && finding.kind() != FindingKind.NOT_ANALYZED)
+                    .forEach(finding -> {
+                        kinds.add(finding.kind());
+                        results.add(result(model, finding));
+                    });
+        }
+        kinds.forEach(kind -> rules.addObject().put("id", kind.id()));
         return log;
+    }
+
+    private ObjectNode result(ModelReport report, Finding finding) {
+        ObjectNode result = JSON.createObjectNode().put("ruleId", finding.kind().id()).put("level", finding.severity().label());
+        result.putObject("message").put("text", report.model().name() + ": " + finding.message()
+                + (finding.remedy().isEmpty() ? "" : ". " + finding.remedy()));
+        result.putArray("locations").add(location(new SourceFiles(report).place(finding)));
+        return result;
     }
 
     private ObjectNode result(ModelReport report) {
@@ -157,6 +180,7 @@ public final class SarifReport {
         report.outcome().filter(outcome -> outcome.message() != null && !report.reasons().contains(outcome.message()))
                 .ifPresent(outcome -> parts.add((outcome.place() == null ? "" : outcome.place() + ": ")
                         + outcome.message().strip()));
+        report.findings().stream().filter(finding -> finding.kind() == FindingKind.CAUSE).forEach(cause -> parts.add(cause.toString()));
         parts.add("Again: " + again.apply(report));
         return String.join("\n", parts);
     }

@@ -1,5 +1,6 @@
 package dev.synod.tlc.report;
 
+import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.TlaSource;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.manifest.ModelConfig;
@@ -18,6 +19,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the places in a model's files to which its result refers. A name that is not found, and a module that is not a file of
@@ -118,6 +120,18 @@ final class SourceFiles {
         return Optional.of(new Place(file, Optional.of(new Region(
                 location.beginLine(), character(lines.get(location.beginLine() - 1), location.beginColumn()),
                 location.endLine(), character(lines.get(location.endLine() - 1), location.endColumn()) + 1))));
+    }
+
+    /** Returns the line of a finding; the root module if its file is not known. */
+    Place place(Finding finding) {
+        String named = finding.place().file();
+        int line = finding.place().line();
+        if (named.equals(config.place())) {
+            return line > 0 ? wholeLine(config.source(), line) : config(OptionalInt.empty());
+        }
+        return !named.endsWith(".tla") ? module()
+                : Stream.of(modules.getOrDefault(nameOf(Path.of(named)), root.resolveSibling(named)), Path.of(named))
+                        .filter(Files::isRegularFile).findFirst().map(file -> wholeLine(file, line)).orElse(module());
     }
 
     /** Returns the character that stands in one of the parser's columns. */

@@ -64,8 +64,9 @@ public final class TextReport {
             // The diagnostic of a failure has its cause.
             Remarks.copyOf(model.notes()).findings(FindingKind.CHECKER_NOTE).stream().filter(note -> note.kind() != FindingKind.CAUSE)
                     .forEach(note -> remark(remarks, "note: " + note, model));
-            model.outcome().ifPresent(outcome -> outcome.warnings().stream().filter(warning -> !model.notes().contains(warning)).forEach(
-                    warning -> remark(remarks, "warning: " + warning.replaceAll("\\s+", " "), model)));
+            model.outcome().ifPresent(outcome -> Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING).stream()
+                    .filter(warning -> !model.notes().contains(warning.toString()))
+                    .forEach(warning -> remark(remarks, warning.labelled().replaceAll("\\s+", " "), model)));
         }
         Map<String, List<String>> leftOut = new LinkedHashMap<>();
         report.models().stream().filter(ModelReport::leftOut)

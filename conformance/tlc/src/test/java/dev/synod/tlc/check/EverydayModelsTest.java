@@ -95,7 +95,7 @@ class EverydayModelsTest {
     @Test
     void anUntranslatedAlgorithmGetsTheRemedy() throws Exception {
         assertThat(check("(* --algorithm Count { variable n = 0; { n := 1 } } *)\nInv == n < 3", "SPECIFICATION Spec",
-                ModelVerdict.UNUSABLE)).contains("has no translation. Run: synod translate");
+                ModelVerdict.UNUSABLE)).contains("has no translation [untranslated-algorithm]. Run: synod translate");
     }
 
     private ModelReport launch(String definitions, String settings) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package dev.synod.tlc.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
@@ -56,13 +57,13 @@ class StaleSourcesTest {
     }
 
     private Optional<String> stale(String module, String config) throws IOException {
-        return findings(module, config).refusal();
+        return findings(module, config).stream().filter(Finding::refuses).findFirst().map(Finding::toString);
     }
 
-    private PlusCalTranslation.Findings findings(String module, String config) throws IOException {
+    private List<Finding> findings(String module, String config) throws IOException {
         write("P.tla", module);
         write("MC.cfg", config);
-        return PlusCalTranslation.check(SmallModels.model(write("MC.tla", "---- MODULE MC ----\nEXTENDS P\n====\n"), Optional.empty()),
+        return Review.translations(SmallModels.model(write("MC.tla", "---- MODULE MC ----\nEXTENDS P\n====\n"), Optional.empty()),
                 List.of(), TlaTools.bundled());
     }
 
@@ -139,7 +140,7 @@ class StaleSourcesTest {
                   process (three = 3) { c: ask() } }""");
         write("P.cfg", "SPECIFICATION Spec PROPERTY Termination");
 
-        assertThat(findings(module, "SPECIFICATION Spec").warnings()).isEmpty();
+        assertThat(findings(module, "SPECIFICATION Spec")).isEmpty();
         try (SmallModels models = new SmallModels()) {
             ModelReport report = models.check(SmallModels.model(folder.resolve("P.tla"), Optional.empty()));
             assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);

@@ -17,6 +17,6 @@ public final class SimilarNames {
 
     /** Returns the most similar of the known names, if any is similar. */
     public static Optional<String> nearest(String name, Collection<String> known) {
-        return dev.synod.trace.reader.mapping.SimilarNames.nearest(name, known);
+        return dev.synod.trace.names.SimilarNames.nearest(name, known);
     }
 }

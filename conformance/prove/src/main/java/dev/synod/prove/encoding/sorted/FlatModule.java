@@ -20,7 +20,6 @@ import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,7 +72,7 @@ public final class FlatModule {
         Specification syntax = SpecificationReader.read(module, library);
         Overrides overrides = new Overrides(replaced.entrySet().stream()
                 .collect(Collectors.toMap(entry -> Overrides.Name.of(entry.getKey()), Map.Entry::getValue)), Set.of());
-        List<Path> folders = SharedModules.library(module, library).stream().filter(Files::isDirectory).toList();
+        List<Path> folders = SharedModules.library(module, library);
         return new FlatModule(resolve(module.toString(), () -> ResolvedReader.read(module, folders, overrides, true)), syntax, replaced);
     }
 

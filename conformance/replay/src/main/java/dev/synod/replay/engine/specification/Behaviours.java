@@ -5,20 +5,16 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.TemporalFormula.Part;
 import dev.synod.engine.TemporalFormula.When;
-import dev.synod.engine.Variable;
+import dev.synod.engine.checks.Formulas;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.model.Behaviour;
-import dev.synod.engine.model.Dependencies;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
-import java.nio.file.Path;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,14 +22,13 @@ import org.jspecify.annotations.NullMarked;
  * The behaviour against which traces are validated.
  *
  * @param behaviour its next-state relation is unfolded, and has no free identifiers
- * @param notes     what a reader should know, a sentence each
  */
 @NullMarked
-record Behaviours(Behaviour behaviour, List<String> notes) {
+record Behaviours(Behaviour behaviour) {
     /** Takes two definitions. */
     static Behaviours of(Engine engine, Definition init, Definition next) {
         return new Behaviours(new Behaviour(List.of(new Item(init.body(), engine.top())), List.of(new Item(next.body(), engine.top())),
-                next.name()), List.of());
+                next.name()));
     }
 
     List<Item> initial() {
@@ -50,35 +45,24 @@ record Behaviours(Behaviour behaviour, List<String> notes) {
 
     /** Returns other formulas under the same name. */
     Behaviours with(List<Item> initial, Expr next) {
-        return new Behaviours(new Behaviour(initial, List.of(new Item(next, behaviour.next().get(0).context())), nextName()), notes);
+        return new Behaviours(new Behaviour(initial, List.of(new Item(next, behaviour.next().get(0).context())), nextName()));
     }
 
     /**
      * Takes {@code Init /\ [][Next]_vars /\ fairness} apart. No finite trace can violate fairness; any other conjunct would be ignored, and
      * is refused.
-     *
-     * @param generated tests the name of a variable that the user has not declared
      */
-    static Behaviours of(Engine engine, Evaluator evaluator, Definition specification, Path module, Predicate<String> generated) {
+    static Behaviours of(Engine engine, Evaluator evaluator, Definition specification, Formulas formulas) {
         TemporalFormula formula = TemporalFormula.of(specification.body(), engine, evaluator);
         List<Part> steps = formula.parts(When.STEP);
         Optional<Expr> ignored = Stream.of(formula.parts(When.ALWAYS).stream().map(Part::expr), steps.stream().skip(1).map(Part::expr),
                 formula.rest().stream().map(Item::expr).filter(expr -> !promises(expr, engine))).flatMap(exprs -> exprs).findFirst();
         if (ignored.isPresent()) {
-            throw new SpecException(module + ": the specification has the conjunct at " + ignored.get().position()
-                    + ", which is no initial predicate, no [][Next]_vars and no fairness, and which trace validation would ignore. "
-                    + "Put what it says into the next-state relation, or name it as a property and another formula as the specification");
+            throw new SpecException(formulas.ignored(specification.name(), ignored.get()).toString());
         } else if (steps.isEmpty() || steps.get(0).around().stream().anyMatch(Expr.Bind.class::isInstance)) {
-            throw new SpecException(module + ": the specification has no next-state relation");
+            throw new SpecException(specification.position() + ": the specification has no next-state relation");
         }
-        Part step = steps.get(0);
-        BitSet subscript = new Dependencies(engine).of(Behaviour.closed(step.expr().parts().get(1), step.around()));
-        List<String> lacking = engine.variables().stream().filter(v -> !subscript.get(v.index())).map(Variable::name)
-                .filter(generated.negate()).toList();
-        List<String> notes = lacking.isEmpty() ? List.of() : List.of("the subscript at " + step.expr().parts().get(1).position() + " lacks "
-                + String.join(", ", lacking) + ": by its text the specification lets that change in any way while the subscript stays the "
-                + "same; the replay, like TLC, takes the next-state relation alone");
-        return new Behaviours(Behaviour.of(engine, formula).unfolded(engine), notes);
+        return new Behaviours(Behaviour.of(engine, formula).unfolded(engine));
     }
 
     /** Returns whether a formula demands only that something happens eventually or again and again. */

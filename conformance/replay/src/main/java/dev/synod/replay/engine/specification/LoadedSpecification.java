@@ -4,6 +4,9 @@ import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
+import dev.synod.engine.checks.Formulas;
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.checks.Tool;
 import dev.synod.engine.compile.CompiledAction;
 import dev.synod.engine.compile.Context;
 import dev.synod.engine.compile.Context.Item;
@@ -25,6 +28,9 @@ import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
 import dev.synod.spec.Builtin;
+import dev.synod.spec.checks.PlusCalTranslation;
+import dev.synod.spec.checks.RefusedException;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -32,6 +38,7 @@ import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.trace.TraceHeader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -98,8 +105,17 @@ public final class LoadedSpecification {
      * @throws SpecException if it does not parse or does not fit the constants, or if a bound names what the module does not define
      */
     public LoadedSpecification(SpecSource source, @Nullable Path properties) {
+        this(source, LoadRequests.of(Tool.TRACE_VALIDATION, source, LoadRequests.HEADER), properties);
+    }
+
+    /** Loads a specification for any tool. The request has the configuration of the source, and the origins of its constants. */
+    public LoadedSpecification(SpecSource source, LoadRequest request, @Nullable Path properties) {
         this.source = source;
-        loader = new SpecLoader(source, properties);
+        try {
+            loader = new SpecLoader(source, request, properties);
+        } catch (RefusedException e) {
+            throw new SpecException(String.valueOf(e.getMessage()));
+        }
         engine = loader.engine();
         evaluator = new Evaluator(engine);
         values = loader.values();
@@ -167,10 +183,23 @@ public final class LoadedSpecification {
                         .matcher(source.header().constants() + " " + source.header().initial()).find();
     }
 
-    /** Returns notes on the specification that belong to no verdict, a sentence each. */
-    public List<String> notes() {
-        return Stream.of(source.configuration().notes(), behaviours.notes(), loader.notes(), ambiguousConstants)
-                .flatMap(List::stream).toList();
+    /** Returns the warnings of loading, and other notes that belong to no verdict. */
+    public Remarks notes() {
+        return Remarks.of(loader.findings()).plus(ambiguousConstants);
+    }
+
+    /** Returns a header that also has the constants to which loading has given their default values. */
+    public TraceHeader withDefaults(TraceHeader header) {
+        Map<String, dev.synod.trace.Value> all = new LinkedHashMap<>(header.constants());
+        if (new ModuleNames(module(), engine.spec()).takesDefault(header, configuration())) {
+            all.put(PlusCalTranslation.DEFAULT_INIT_VALUE, new dev.synod.trace.Value.Model(PlusCalTranslation.DEFAULT_INIT_VALUE));
+        }
+        return header.withConstants(all);
+    }
+
+    /** Returns the formulas that the tool has asked for. */
+    public Formulas formulas() {
+        return loader.formulas();
     }
 
     /** Returns the strings that the specification does not distinguish; computed at the first call. */
@@ -193,7 +222,8 @@ public final class LoadedSpecification {
             initial = initial(engine.unknown());
             if (initial.isEmpty()) {
                 initial = null;
-                throw new SpecException(module() + ": no state satisfies the initial predicate with the header's constants. Check the constants");
+                throw new SpecException(module() + ": no state satisfies the initial predicate with " + formulas().request().constants()
+                        + ". Check the constants");
             }
         }
         return initial;
@@ -209,13 +239,14 @@ public final class LoadedSpecification {
                             + String.join(", ", unassigned(state))
                             + ". Give every variable a value in it");
                 } else if (found.add(state) && found.size() > MOST_INITIAL) {
-                    throw new LimitException("it has more than " + MOST_INITIAL + " states. Give initial values in the header");
+                    throw new LimitException("it has more than " + MOST_INITIAL + " states" + (formulas().request().tool() == Tool.TRACE_VALIDATION
+                            ? ". Give initial values in " + formulas().request().supplier() : ""));
                 }
                 return false;
             });
         } catch (EvalException | LimitException e) {
-            throw new SpecException(module() + ": Synod cannot evaluate the initial predicate with the header's constants: "
-                    + Evaluation.message(e));
+            throw new SpecException(module() + ": Synod cannot evaluate the initial predicate with " + formulas().request().constants()
+                    + ": " + Evaluation.message(e));
         }
         return found.list();
     }

@@ -4,6 +4,7 @@ import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
+import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.result.TlaValue;
@@ -30,7 +31,7 @@ public final class ModelText {
     private final SpecBounds bounds;
     private final SpecConfiguration configuration;
     private final ResolvedSpec root;
-    private final ConfigurationChecks checks;
+    private final ModuleNames names;
     /** The model values in the constants, each with the constant that the module declares for it. */
     private final Map<String, String> models = new LinkedHashMap<>();
     /** Model values in the place of the strings that are declared interchangeable, since TLC permutes only model values. */
@@ -38,12 +39,12 @@ public final class ModelText {
     private boolean negative;
     private int functions;
 
-    ModelText(SpecSource source, ResolvedSpec root, ConfigurationChecks checks) {
+    ModelText(SpecSource source, ResolvedSpec root, ModuleNames names) {
         this.header = source.header();
         this.bounds = source.bounds();
         this.configuration = source.configuration();
         this.root = root;
-        this.checks = checks;
+        this.names = names;
         bounds.symmetry().forEach(set -> symmetric(header, set).forEach(e -> permuted.put(e, PREFIX + "Value_" + permuted.size())));
     }
 
@@ -73,7 +74,7 @@ public final class ModelText {
     }
 
     /** Returns the definitions that make sets smaller and actions FALSE, and notes which names they replace. */
-    static String bounds(SpecBounds bounds, ConfigurationChecks checks, Map<String, String> replaced) {
+    static String bounds(SpecBounds bounds, ModuleNames names, Map<String, String> replaced) {
         StringBuilder text = new StringBuilder();
         if (bounds.constraint() != null) {
             text.append(PREFIX + "Constraint == ").append(bounds.constraint()).append('\n');
@@ -83,12 +84,12 @@ public final class ModelText {
         }
         bounds.sets().forEach((definition, set) -> {
             String name = definition.replaceFirst("\\(.*", "").strip();
-            checks.bounded(name);
+            names.bounded(name);
             text.append(PREFIX).append(definition).append(" == ").append(set).append('\n');
             replaced.put(name, PREFIX + name);
         });
         for (String name : bounds.without()) {
-            List<String> parameters = checks.bounded(name).parameters().stream().map(Symbol::name).toList();
+            List<String> parameters = names.bounded(name).parameters().stream().map(Symbol::name).toList();
             text.append(PREFIX).append(name).append(parameters.isEmpty() ? ""
                     : "(" + String.join(", ", parameters) + ")").append(" == FALSE\n");
             replaced.put(name, PREFIX + name);
@@ -96,7 +97,7 @@ public final class ModelText {
         return text.toString();
     }
 
-    ModelFiles of(ConfigurationChecks.Behaviour behaviour) {
+    ModelFiles of(ModuleNames.Behaviour behaviour) {
         StringBuilder config = new StringBuilder(behaviour.formula() == null
                 ? "INIT " + behaviour.init() + "\nNEXT " + behaviour.next() + "\n"
                 : "SPECIFICATION " + behaviour.formula() + "\n");
@@ -105,10 +106,13 @@ public final class ModelText {
         if (nothing != null && !header.constants().containsKey(nothing) && !configuration.substitutions().containsKey(nothing)) {
             constant.accept(nothing + " = " + nullName(nothing));
         }
+        if (names.takesDefault(header, configuration)) {
+            constant.accept(PlusCalTranslation.DEFAULT_INIT_VALUE + " = " + PlusCalTranslation.DEFAULT_INIT_VALUE);
+        }
         StringBuilder definitions = new StringBuilder();
         header.constants().forEach((name, value) -> {
             if (root.names().containsKey(name)) {
-                definitions.append(lookup(name, checks.arity(name), text(value)));
+                definitions.append(lookup(name, names.arity(name), text(value)));
                 constant.accept(name + " <- " + PREFIX + name);
             }
         });
@@ -118,7 +122,7 @@ public final class ModelText {
         configuration.actionConstraints().forEach(name -> config.append("ACTION_CONSTRAINT ").append(name).append('\n'));
         config.append(bounds.constraint() == null ? "" : "CONSTRAINT " + PREFIX + "Constraint\n");
         Map<String, String> replaced = new LinkedHashMap<>();
-        definitions.append(bounds(bounds, checks, replaced));
+        definitions.append(bounds(bounds, names, replaced));
         replaced.forEach((name, definition) -> constant.accept(name + " <- " + definition));
         String name = PREFIX + root.name();
         StringBuilder text = new StringBuilder("---- MODULE " + name + " ----\nEXTENDS " + root.name());

@@ -2,7 +2,10 @@ package dev.synod.replay.engine.specification;
 
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
-import dev.synod.engine.analysis.LostOverrides;
+import dev.synod.engine.checks.Constants;
+import dev.synod.engine.checks.Formulas;
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.checks.ModelChecks;
 import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.ModelLoader;
@@ -20,6 +23,9 @@ import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
+import dev.synod.spec.checks.PlusCalTranslation;
+import dev.synod.spec.checks.RefusedException;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -29,9 +35,10 @@ import dev.synod.spec.resolved.Overrides.Name;
 import dev.synod.spec.resolved.RandomChoices;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol.Declared;
 import dev.synod.spec.sany.ModuleCache;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.trace.TraceHeader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,15 +47,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a trace's header, a configuration and bounds into what the engine's {@link ModelLoader} takes, and checks that they fit the module.
+ * Turns a trace's header, a configuration and bounds into what the engine's {@link ModelLoader} takes.
  * The module stays as it is; bounds and a model's properties are defined in a generated module that extends it.
  */
 @NullMarked
@@ -72,9 +79,10 @@ public final class SpecLoader {
     private final ModuleSource modules;
     /** The module without overrides. */
     private final ResolvedSpec root;
-    private final ConfigurationChecks checks;
-    private final ConfigurationChecks.Behaviour behaviour;
-    private final List<String> passedOver;
+    private final ModuleNames names;
+    private final LoadRequest request;
+    private final ModuleNames.Behaviour behaviour;
+    private final Set<Finding> findings = new LinkedHashSet<>();
     private Overrides overrides;
     private final Atoms atoms;
     private final TraceValues values;
@@ -85,7 +93,7 @@ public final class SpecLoader {
     private final Engine engine;
 
     /** Loads a module; the model is a module whose definitions are to be there too, or null. */
-    SpecLoader(SpecSource source, @Nullable Path model) {
+    SpecLoader(SpecSource source, LoadRequest asked, @Nullable Path model) {
         this.source = source;
         module = source.module().toAbsolutePath().normalize();
         library = source.library();
@@ -94,23 +102,18 @@ public final class SpecLoader {
         configuration = source.configuration();
         modules = new ModuleSource(module, library.libraries(),
                 model == null ? List.of() : List.of(model.toAbsolutePath().normalize().getParent()));
-        ModuleCache.Read read = parse(module);
-        root = read.spec();
-        checks = new ConfigurationChecks(module, root, header, configuration);
-        checks.constants();
-        behaviour = checks.behaviour();
-        Set<String> names = new TreeSet<>(root.sources().keySet());
-        ResolvedSpec properties = model == null ? null : parse(model).spec();
-        if (properties != null) {
-            names.addAll(properties.sources().keySet());
-        }
-        library.check(names);
-        passedOver = library.passedOver(names, read.standard(), modules.places());
+        root = parse(module).spec();
+        names = new ModuleNames(module, root);
+        library.check(root.sources().keySet());
+        ResolvedSpec properties = model == null ? null : properties(model);
+        Optional<ModuleNames.Behaviour> named = names.behaviour(configuration);
+        request = ofRoot(named.map(formulas -> formulas.namedIn(asked)).orElse(asked), properties);
+        Configuration fitting = check(named.isPresent());
+        behaviour = named.orElseThrow();
         Map<String, String> bounded = new LinkedHashMap<>();
-        boundDefinitions = tables(bounded) + ModelText.bounds(bounds, checks, bounded);
-        overrides = overrides(bounded);
+        boundDefinitions = tables(bounded) + ModelText.bounds(bounds, names, bounded);
+        overrides = overrides(fitting, bounded);
         ResolvedSpec spec = resolve(properties == null ? "" : instance(properties));
-        checkOverrides(spec);
         List<String> words = new ArrayList<>();
         Set<String> models = new LinkedHashSet<>();
         configuration.constants().values().forEach(value -> PlainValues.words(value, words::add, words::add));
@@ -120,6 +123,9 @@ public final class SpecLoader {
         String nothing = header.nullConstant();
         if (nothing != null && !header.constants().containsKey(nothing) && !configuration.substitutions().containsKey(nothing)) {
             models.add(ModelText.nullName(nothing));
+        }
+        if (names.takesDefault(header, configuration)) {
+            models.add(PlusCalTranslation.DEFAULT_INIT_VALUE);
         }
         words.addAll(models);
         words.addAll(spec.words());
@@ -139,7 +145,40 @@ public final class SpecLoader {
         constants.putAll(drawn.constants());
         engine = drawn.possible().isEmpty() ? written
                 : engine(resolve(properties == null ? "" : instance(properties)));
-        checkAssumptions();
+        findings.addAll(RefusedException.unlessErrors(Constants.falseAssumption(engine, request)));
+        checkAsked();
+    }
+
+    private ResolvedSpec properties(Path model) {
+        ModuleCache.Read read = parse(model);
+        library.check(read.spec().sources().keySet());
+        findings.addAll(RefusedException.unlessErrors(modules.findings(read)));
+        return read.spec();
+    }
+
+    /** Leaves out the invariants and properties that only a model's module defines. */
+    private LoadRequest ofRoot(LoadRequest all, @Nullable ResolvedSpec model) {
+        LoadRequest rest = all;
+        for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY)) {
+            rest = rest.naming(keyword, all.configuration().names(keyword).stream()
+                    .filter(name -> model == null || root.names().containsKey(name) || model.definition(name).isEmpty()).toList());
+        }
+        return rest;
+    }
+
+    private Configuration check(boolean hasBehaviour) {
+        if (header.nullConstant() != null) {
+            names.checkNull(header.nullConstant(), request);
+        }
+        try {
+            ModelChecks checks = ModelLoader.check(modules, request);
+            findings.addAll(checks.findings());
+            findings.addAll(hasBehaviour ? List.of() : List.of(names.noBehaviour()));
+            RefusedException.unlessErrors(findings());
+            return checks.configuration();
+        } catch (ResolutionException e) {
+            throw cannotLoad(e);
+        }
     }
 
     private Engine engine(ResolvedSpec spec) {
@@ -159,8 +198,8 @@ public final class SpecLoader {
     private String tables(Map<String, String> replaced) {
         StringBuilder text = new StringBuilder();
         for (String name : configuration.constants().keySet()) {
-            if (checks.arity(name) > 0) {
-                text.append("CONSTANT ").append(holder(name)).append('\n').append(ModelText.lookup(name, checks.arity(name), holder(name)));
+            if (names.arity(name) > 0) {
+                text.append("CONSTANT ").append(holder(name)).append('\n').append(ModelText.lookup(name, names.arity(name), holder(name)));
                 replaced.put(name, PREFIX + name);
             }
         }
@@ -169,33 +208,17 @@ public final class SpecLoader {
 
     /** Returns the constant that holds the value which a name is given. */
     private String holder(String name) {
-        return checks.arity(name) > 0 ? PREFIX + "Table_" + name : name;
+        return names.arity(name) > 0 ? PREFIX + "Table_" + name : name;
     }
 
-    private Overrides overrides(Map<String, String> bounded) {
-        Map<Name, String> replaced = new LinkedHashMap<>();
-        configuration.substitutions().forEach((name, definition) -> replaced.put(Name.of(name), definition));
-        configuration.within().stream().filter(w -> w.value() == null)
-                .forEach(w -> replaced.put(new Name(w.module(), w.name()), w.definition()));
+    /** Returns the configuration's overrides with those of the bounds. A declared constant needs none to get its value. */
+    private Overrides overrides(Configuration fitting, Map<String, String> bounded) {
+        Overrides configured = ModelLoader.overrides(fitting);
+        Map<Name, String> replaced = new LinkedHashMap<>(configured.replaced());
         bounded.forEach((name, definition) -> replaced.put(Name.of(name), definition));
-        Stream<Name> assigned = Stream.concat(header.constants().keySet().stream(), Stream.ofNullable(header.nullConstant()))
-                .filter(name -> root.definition(name).isPresent() && checks.arity(name) == 0
-                        && !configuration.substitutions().containsKey(name)).map(Name::of);
-        return new Overrides(replaced, Stream.concat(assigned, configuration.valuesWithin().keySet().stream()
-                .map(w -> new Name(w.module(), w.name()))).collect(Collectors.toSet()));
-    }
-
-    /** Refuses an override that would not take effect inside an instance. */
-    private void checkOverrides(ResolvedSpec spec) {
-        List<String> evaluated = Stream.of(Stream.of(behaviour.formula(), behaviour.init(), behaviour.next()).filter(Objects::nonNull),
-                configuration.constraints().stream(), configuration.actionConstraints().stream(),
-                configuration.properties().invariants().stream(), configuration.properties().properties().stream())
-                .flatMap(names -> names).toList();
-        List<String> lost = new LostOverrides(modules::resolve, root, spec, evaluated)
-                .find(configuration.substitutions(), configuration.constants().keySet(), configuration.within());
-        if (!lost.isEmpty()) {
-            throw new SpecException(configuration.place() + ": " + String.join("\n", lost));
-        }
+        return new Overrides(replaced, configured.assigned().stream().filter(name -> !name.module().isEmpty()
+                || root.definition(name.name()).isPresent() && names.arity(name.name()) == 0
+                        && LoadRequests.constants(header).contains(name.name())).collect(Collectors.toSet()));
     }
 
     private ResolvedSpec read(String definitions) {
@@ -215,10 +238,9 @@ public final class SpecLoader {
                 Stream.ofNullable(bounds.constraint()).map(constraint -> "CONSTRAINT " + constraint),
                 bounds.asked().stream().map(predicate -> "possible " + predicate)).flatMap(texts ->
                         texts).collect(Collectors.joining(", "));
-        return new SpecException("Synod cannot load " + module + " with the header's constants"
+        return new SpecException("Synod cannot load " + module + " with " + request.constants()
                 + (bounded.isEmpty() ? ": " : " and the bounds " + bounded + ": ") + Evaluation.message(e)
-                + (!bounded.isEmpty() ? "\nCheck the bounds, which are TLA+" : configuration.file() == null
-                        ? "\nCheck the constants in the header" : "\nCheck " + configuration.file() + " and the constants in the header"));
+                + (bounded.isEmpty() ? "\nCheck the constants" : "\nCheck the bounds, which are TLA+"));
     }
 
     /** Returns an engine with more definitions, or throws a {@link ResolutionException}. */
@@ -271,20 +293,7 @@ public final class SpecLoader {
         header.constants().forEach((name, value) -> constants.put(holder(name), values.decode(value)));
     }
 
-    private void checkAssumptions() {
-        Evaluator evaluator = new Evaluator(engine);
-        for (Step statement : engine.spec().statements()) {
-            String why;
-            try {
-                why = !(statement.claim() instanceof Step.Assume assumed) || evaluator.grants(assumed.statement()) ? null : "is false";
-            } catch (EvalException | LimitException e) {
-                why = "has no value: " + Evaluation.message(e);
-            }
-            if (why != null) {
-                throw new SpecException("the header's constants do not satisfy an ASSUME of " + module + ", or it cannot be evaluated:\n"
-                        + "  the assumption at " + statement.position() + " " + why + "\nCorrect the constants in the header");
-            }
-        }
+    private void checkAsked() {
         for (int i = 0; i < bounds.asked().size(); i++) {
             if (!definition(ASKED + i).level().atMost(Level.STATE)) {
                 throw new SpecException(bounds.asked().get(i) + " is an action or a temporal formula. What is to stay possible must"
@@ -299,7 +308,7 @@ public final class SpecLoader {
 
     Behaviours behaviours(Evaluator evaluator) {
         return behaviour.formula() == null ? Behaviours.of(engine, definition(behaviour.init()), definition(behaviour.next()))
-                : Behaviours.of(engine, evaluator, definition(behaviour.formula()), source.module(), drawn::isVariable);
+                : Behaviours.of(engine, evaluator, definition(behaviour.formula()), formulas());
     }
 
     /** Returns the same behaviours with nondeterminism in the place of TLC's random operators. */
@@ -315,7 +324,7 @@ public final class SpecLoader {
 
     List<Expr> constraints() {
         List<Expr> all = new ArrayList<>();
-        configuration.constraints().forEach(name -> all.add(constraint(checks.named("CONSTRAINT", name), name)));
+        configuration.constraints().forEach(name -> all.add(constraint(name, name)));
         if (bounds.constraint() != null) {
             all.add(constraint(CONSTRAINT, bounds.constraint()));
         }
@@ -332,7 +341,7 @@ public final class SpecLoader {
 
     List<Expr> actionConstraints() {
         for (String name : configuration.actionConstraints()) {
-            if (definition(checks.named("ACTION_CONSTRAINT", name)).level() == Level.TEMPORAL) {
+            if (definition(name).level() == Level.TEMPORAL) {
                 throw new SpecException("the model's ACTION_CONSTRAINT " + name + " is a temporal formula. It must be an action");
             }
         }
@@ -340,7 +349,7 @@ public final class SpecLoader {
     }
 
     ModelFiles model() {
-        return new ModelText(source, root, checks).of(behaviour);
+        return new ModelText(source, root, names).of(behaviour);
     }
 
     Engine engine() {
@@ -355,7 +364,11 @@ public final class SpecLoader {
         return modules.places();
     }
 
-    List<String> notes() {
-        return Stream.concat(checks.unused().stream(), passedOver.stream()).toList();
+    Formulas formulas() {
+        return new Formulas(engine.spec(), request);
+    }
+
+    List<Finding> findings() {
+        return List.copyOf(findings);
     }
 }

@@ -3,6 +3,7 @@ package dev.synod.trace.reader.mapping;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.json.Nodes;
+import dev.synod.trace.names.SimilarNames;
 import dev.synod.trace.reader.syntax.Pointers;
 import java.util.Arrays;
 import java.util.HashSet;

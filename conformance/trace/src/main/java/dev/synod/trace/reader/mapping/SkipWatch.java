@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
+import dev.synod.trace.names.SimilarNames;
 import dev.synod.trace.reader.mapping.LoadedMapping.Skipped;
 import dev.synod.trace.reader.mapping.LoadedMapping.StepField;
 import dev.synod.trace.reader.mapping.MappingKeys.LoggedAs;

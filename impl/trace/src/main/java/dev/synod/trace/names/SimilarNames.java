@@ -1,13 +1,13 @@
-package dev.synod.trace.reader.mapping;
+package dev.synod.trace.names;
 
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
-import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;
 
 /** Finds names that are likely to mean the same, since one of them is misspelt. */
-@API(status = API.Status.INTERNAL)
+@NullMarked
 public final class SimilarNames {
     /** So many letters of a name allow for one that is wrong. */
     private static final int LETTERS_FOR_A_MISTAKE = 4;

@@ -1,4 +1,4 @@
-package dev.synod.tlc.check;
+package dev.synod.spec.checks;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;

@@ -1,23 +1,23 @@
-package dev.synod.tlc.check;
+package dev.synod.spec.checks;
 
-import dev.synod.spec.config.SourceText;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import dev.synod.spec.source.ModuleText;
-import dev.synod.tlc.ConfigFile;
-import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
-import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,10 +28,13 @@ import org.jspecify.annotations.NullMarked;
  * of the translator write differently. The checksums cannot tell: many modules have none, and versions compute them differently.
  */
 @NullMarked
-final class PlusCalTranslation {
-    /** The start of the warning about an algorithm without a translation. */
-    static final String UNTRANSLATED = "the PlusCal algorithm in ";
+public final class PlusCalTranslation {
+    /** The constant that the translator declares for variables without an initial value. By default it is a model value. */
+    public static final String DEFAULT_INIT_VALUE = "defaultInitValue";
 
+    private static final int MOST_KNOWN = 32;
+    /** A module is loaded with many choices of constants, and translating takes longer than the rest of that. */
+    private static final Map<List<Object>, List<Finding>> KNOWN = new ConcurrentHashMap<>();
     private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"|\\w+|==|<<|>>|/\\\\|\\\\/|\\\\\\w+|\\S");
     private static final Pattern VARIABLES = Pattern.compile("(VARIABLES? |(?:UNCHANGED|vars ==) << )(\\w++(?: , \\w++)*+)");
     private static final String DONE = "pc = \"Done\"";
@@ -40,54 +43,62 @@ final class PlusCalTranslation {
     private PlusCalTranslation() {
     }
 
-    /** Why a model cannot be checked, and what its reader should know if it can. */
-    record Findings(Optional<String> refusal, List<String> warnings) {
-        static final Findings NONE = new Findings(Optional.empty(), List.of());
-    }
-
     /** A module with a new translation, and the algorithm's tree; that is empty if this release of the translator does not give it. */
     private record Translated(String text, Optional<PlusCalTree> tree) {
     }
 
-    /** Checks the translations in all modules of a model. */
-    static Findings check(Model model, List<Path> library, TlaTools tools) throws IOException {
-        boolean fairness = !ConfigFile.parse(model.config().text()).properties().isEmpty();
-        List<String> warnings = new ArrayList<>();
-        for (Path module : ModuleScan.files(model.module(), library)) {
-            PlusCalSource source = new PlusCalSource(ModuleText.inAscii(SourceText.read(module)));
-            if (source.isUntranslated()) {
-                warnings.add(UNTRANSLATED + Words.path(module) + " has no translation. Run: synod translate "
-                        + Words.shell(Words.path(module)));
-            }
-            if (source.start().isEmpty() || source.begin().isEmpty()) {
-                continue;
-            }
-            Optional<Translated> fresh = translated(source, source.start().get(), tools);
-            Optional<PlusCalTree> tree = fresh.flatMap(Translated::tree);
-            Optional<String> fault = stale(source, fresh, fairness, module).map(why -> " is out of date: " + why)
-                    .or(() -> tree.flatMap(PlusCalFaults::capturedVariable).map(why -> " is wrong: " + why));
-            if (fault.isPresent()) {
-                return new Findings(Optional.of("the PlusCal translation in " + Words.path(module) + fault.get()), List.of());
-            }
-            tree.filter(algorithm -> fairness).map(PlusCalFaults::lostFairness).ifPresent(warnings::addAll);
+    /**
+     * Checks the translation in a module, if it has an algorithm.
+     *
+     * @param fairness whether the translation's fairness conditions matter
+     * @param tools    the jar with the translator
+     */
+    public static List<Finding> check(Path module, String text, boolean fairness, URL tools) {
+        if (!text.contains("--algorithm") && !text.contains("--fair")) {
+            return List.of();
         }
-        return new Findings(Optional.empty(), warnings);
+        if (KNOWN.size() > MOST_KNOWN) {
+            KNOWN.clear();
+        }
+        return KNOWN.computeIfAbsent(List.of(module, text, fairness, tools.toString()),
+                key -> findings(Words.path(module), new PlusCalSource(ModuleText.inAscii(text)), fairness, tools));
     }
 
-    private static Optional<String> stale(PlusCalSource source, Optional<Translated> fresh, boolean fairness, Path module) {
-        String command = "synod translate " + Words.shell(Words.path(module));
+    private static List<Finding> findings(String file, PlusCalSource source, boolean fairness, URL tools) {
+        Optional<Integer> start = source.start();
+        if (start.isEmpty()) {
+            return List.of();
+        }
+        Place place = new Place(file, (int) source.text().substring(0, start.get() + 1).lines().count(), 0);
+        String command = "synod translate " + Words.shell(file);
+        if (source.begin().isEmpty()) {
+            return !source.isUntranslated() ? List.of() : List.of(Finding.of(FindingKind.UNTRANSLATED_ALGORITHM, place,
+                    "the PlusCal algorithm has no translation", "Run: " + command));
+        }
+        Optional<Translated> fresh = translated(source, start.get(), tools);
+        Optional<PlusCalTree> tree = fresh.flatMap(Translated::tree);
+        return stale(source, fresh, fairness, place, command).or(() -> tree.flatMap(root -> PlusCalFaults.capturedVariable(root, place)))
+                .map(List::of).or(() -> tree.filter(root -> fairness).map(root -> List.copyOf(PlusCalFaults.lostFairness(root, place))))
+                .orElse(List.of());
+    }
+
+    private static Optional<Finding> stale(PlusCalSource source, Optional<Translated> fresh, boolean fairness, Place at, String command) {
         if (fresh.isEmpty()) {
-            return Optional.of("the algorithm cannot be translated. For the error, run: " + command);
+            return outOfDate(at, "the algorithm cannot be translated", "For the error, run: " + command);
         }
         if (normalized(source.text(), fairness).equals(normalized(fresh.get().text(), fairness))) {
             return Optional.empty();
         }
         if (normalized(source.text(), false).equals(normalized(fresh.get().text(), false))) {
-            return Optional.of("it does not match the algorithm's fairness. If it was made with an option such as -wf, add"
-                    + " \"PlusCal options (-wf)\" in a comment; otherwise run: " + command);
+            return outOfDate(at, "it does not match the algorithm's fairness",
+                    "If it was made with an option such as -wf, add \"PlusCal options (-wf)\" in a comment; otherwise run: " + command);
         }
-        return Optional.of("it does not match the algorithm. " + (source.misleadsTranslator()
+        return outOfDate(at, "it does not match the algorithm", (source.misleadsTranslator()
                 ? "Reword the earlier comment that the translator would take for the algorithm's start, then run: " : "Run: ") + command);
+    }
+
+    private static Optional<Finding> outOfDate(Place place, String why, String remedy) {
+        return Optional.of(Finding.of(FindingKind.STALE_TRANSLATION, place, "the PlusCal translation is out of date: " + why, remedy));
     }
 
     private static String normalized(String source, boolean withFairness) {
@@ -109,11 +120,10 @@ final class PlusCalTranslation {
     }
 
     /** Returns the module with a new translation; empty if the translator refuses the algorithm. */
-    private static Optional<Translated> translated(PlusCalSource module, int start, TlaTools tools) throws IOException {
+    private static Optional<Translated> translated(PlusCalSource module, int start, URL tools) {
         String source = module.forTranslator(start);
         // The translator keeps its state in static fields, so it gets a class loader of its own.
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {tools.classPath().toUri().toURL()},
-                ClassLoader.getPlatformClassLoader())) {
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {tools}, ClassLoader.getPlatformClassLoader())) {
             Class<?> type = loader.loadClass("pcal.Translator");
             // -label adds missing labels, and changes nothing where none are missing.
             Object translator = type.getConstructor(String.class, String[].class)
@@ -125,6 +135,8 @@ final class PlusCalTranslation {
             translate.invoke(translator, callbacks);
             return Optional.ofNullable((String) type.getMethod("getOutput").invoke(translator))
                     .map(text -> new Translated(text, tree(loader, source, start)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } catch (ReflectiveOperationException e) {
             return Optional.empty();
         }

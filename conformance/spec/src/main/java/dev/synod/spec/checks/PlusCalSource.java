@@ -1,7 +1,8 @@
-package dev.synod.tlc.check;
+package dev.synod.spec.checks;
 
 import dev.synod.tlc.TlaSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Finds the PlusCal algorithm and its translation in a module. Both are marked in comments, where prose may use the same words. */
 @NullMarked
-record PlusCalSource(String text) {
+public record PlusCalSource(String text) {
     private static final Pattern ALGORITHM = Pattern.compile("--(?:fair(?:\\s|\\(\\*(?s:.*?)\\*\\)|\\\\\\*.*)++)?algorithm\\b");
     private static final Pattern HEAD = Pattern.compile(
             "--(?:fair\\s+)?algorithm\\s+\\w+\\s*(?:\\{|(?:variables?|define|macro|procedure|fair|process|begin)\\b)");
@@ -44,7 +45,7 @@ record PlusCalSource(String text) {
     }
 
     /** Returns the algorithm without its comments; empty if there is none. */
-    String algorithm() {
+    public String algorithm() {
         return start().map(start -> TlaSource.withoutComments(text.substring(start)))
                 .map(rest -> rest.substring(0, Math.max(0, rest.indexOf("*)")))).orElse("");
     }
@@ -81,5 +82,10 @@ record PlusCalSource(String text) {
     /** Returns whether the translator would take prose for the algorithm. */
     boolean misleadsTranslator() {
         return MARK.matcher(text).region(0, start().orElse(0)).results().anyMatch(mark -> mark.group().startsWith("--"));
+    }
+
+    /** Returns the text with its translation no longer marked as one, so that it may be edited. Every position stays. */
+    public String unmarked() {
+        return begin().isEmpty() ? text : MARK.matcher(text).replaceAll(mark -> mark.group().toLowerCase(Locale.ROOT));
     }
 }

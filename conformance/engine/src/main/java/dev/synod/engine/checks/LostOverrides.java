@@ -1,16 +1,18 @@
-package dev.synod.engine.analysis;
+package dev.synod.engine.checks;
 
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,26 +29,20 @@ import org.jspecify.annotations.Nullable;
  * copy, which the instantiated module's other definitions do not use (tlaplus/tlaplus#792). The resolved form does the same.
  */
 @NullMarked
-public final class LostOverrides {
+final class LostOverrides {
     private final Function<Overrides, ResolvedSpec> resolver;
     private final ResolvedSpec plain;
     private final ResolvedSpec configured;
+    private final LoadRequest request;
     private final List<Expr> formulas = new ArrayList<>();
 
-    /**
-     * Prepares the search.
-     *
-     * @param plain      the specification without overrides
-     * @param configured the specification with the configuration's overrides
-     * @param evaluated  the names of the formulas that are evaluated, besides the assumptions
-     */
-    public LostOverrides(Function<Overrides, ResolvedSpec> resolver, ResolvedSpec plain, ResolvedSpec configured,
-            Collection<String> evaluated) {
+    /** Takes the specification without overrides, and the formulas that are evaluated besides the assumptions. */
+    LostOverrides(Function<Overrides, ResolvedSpec> resolver, ResolvedSpec plain, Formulas evaluated) {
         this.resolver = resolver;
         this.plain = plain;
-        this.configured = configured;
-        evaluated.forEach(name -> configured.definition(name).filter(formula -> formula.arity() == 0).map(Exprs::name)
-                .ifPresent(formulas::add));
+        configured = evaluated.spec();
+        request = evaluated.request();
+        Arrays.stream(Keyword.values()).forEach(keyword -> formulas.addAll(evaluated.under(keyword).values()));
         for (Step statement : configured.statements()) {
             if (statement.claim() instanceof Step.Assume assumed) {
                 formulas.add(assumed.statement());
@@ -54,15 +50,11 @@ public final class LostOverrides {
         }
     }
 
-    /**
-     * Describes each lost override of a configuration, with a remedy.
-     *
-     * @param valued the names that are given values
-     */
-    public List<String> find(Map<String, String> substitutions, Set<String> valued, List<Configuration.Within> within) {
-        return Stream.concat(
-                Stream.concat(substitutions.keySet().stream(), valued.stream()).map(name -> inRoot(name, substitutions.get(name))),
-                within.stream().map(this::inModule)).flatMap(Optional::stream).toList();
+    List<Finding> find(Configuration configuration) {
+        Map<String, String> substitutions = configuration.substitutions();
+        Stream<String> inRoot = Stream.concat(substitutions.keySet().stream(), configuration.values().keySet().stream());
+        return Stream.concat(inRoot.map(name -> inRoot(name, substitutions.get(name))), configuration.within().stream().map(this::inModule))
+                .flatMap(Optional::stream).toList();
     }
 
     private Optional<Expr.Call> useOfRootName(String name) {
@@ -80,12 +72,12 @@ public final class LostOverrides {
                 .anyMatch(entry -> entry.getKey().endsWith("!" + name) && entry.getValue().position().equals(used.position()));
     }
 
-    private Optional<String> inRoot(String name, @Nullable String replacement) {
-        return useOfRootName(name).map(use -> described(name, use, replacement));
+    private Optional<Finding> inRoot(String name, @Nullable String replacement) {
+        return useOfRootName(name).map(use -> described(name, "", use, replacement));
     }
 
     /** The named module may itself have the definition from an instance. Giving it a value shows where it is written. */
-    private Optional<String> inModule(Configuration.Within within) {
+    private Optional<Finding> inModule(Configuration.Within within) {
         Overrides.Name name = new Overrides.Name(within.module(), within.name());
         Optional<Position> written = resolver.apply(new Overrides(Map.of(), Set.of(name))).constants().stream()
                 .filter(constant -> constant.name().equals(name.toString())).map(Symbol::position).findFirst();
@@ -93,14 +85,15 @@ public final class LostOverrides {
         return written.filter(position -> !position.module().equals(within.module()))
                 .flatMap(position -> use(used -> used.position().equals(position), within.module(),
                         Optional.ofNullable(replacement).flatMap(configured::definition)))
-                .map(use -> described(within.name() + " in " + within.module(), use, replacement));
+                .map(use -> described(within.name(), " in " + within.module(), use, replacement));
     }
 
-    private static String described(String name, Expr.Call use, @Nullable String replacement) {
+    private Finding described(String name, String scope, Expr.Call use, @Nullable String replacement) {
         Definition.Source source = ((Definition) use.symbol()).source();
         String module = "[" + source.module() + "]";
-        return "the override of " + name + " has no effect at " + use.position() + ", because TLC does not apply it inside an instance."
-                + " Write " + source.name() + (replacement == null ? " = " + module + " before the value" : " <- " + module + replacement);
+        return Finding.of(FindingKind.LOST_OVERRIDE, request.placeOf(name), "the override of " + name + scope + " has no effect at "
+                + use.position() + ", because TLC does not apply it inside an instance",
+                "Write " + source.name() + (replacement == null ? " = " + module + " before the value" : " <- " + module + replacement));
     }
 
     /**

@@ -1,5 +1,8 @@
-package dev.synod.tlc.check;
+package dev.synod.spec.checks;
 
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,22 +17,20 @@ import org.jspecify.annotations.NullMarked;
 /** Finds the algorithms that the PlusCal translator is known to translate wrongly. */
 @NullMarked
 final class PlusCalFaults {
-    /** The start of the warning about a missing fairness condition. */
-    static final String LOST_FAIRNESS = "the PlusCal translation has no fairness condition for ";
-
     private static final Set<String> CALLS = Set.of("Call", "CallReturn", "CallGoto");
 
     private PlusCalFaults() {
     }
 
     /** Describes a variable of a {@code with} statement that was replaced by the argument for a macro parameter of the same name. */
-    static Optional<String> capturedVariable(PlusCalTree algorithm) {
+    static Optional<Finding> capturedVariable(PlusCalTree algorithm, Place place) {
         List<PlusCalTree> used = Stream.of("procs", "prcds", "body").flatMap(algorithm::nodes).flatMap(PlusCalFaults::bindings).toList();
         return algorithm.nodes("macros").flatMap(PlusCalFaults::bindings)
                 .filter(written -> used.stream().anyMatch(copy -> isCopy(copy, written) && mentions(copy) < mentions(written)))
-                .findFirst().map(with -> "the with statement in line " + with.text("line") + " binds " + with.text("var")
-                        + ", and the translator replaced that by the argument for a macro parameter of the same name"
-                        + " (tlaplus/tlaplus#1224). Rename one of the two, and translate again");
+                .findFirst().map(with -> Finding.of(FindingKind.WRONG_TRANSLATION, place,
+                        "the PlusCal translation is wrong: the with statement in line " + with.text("line") + " binds " + with.text("var")
+                                + ", and the translator replaced that by the argument for a macro parameter of the same name"
+                                + " (tlaplus/tlaplus#1224)", "Rename one of the two, and translate again"));
     }
 
     private static Stream<PlusCalTree> bindings(PlusCalTree tree) {
@@ -45,17 +46,18 @@ final class PlusCalFaults {
     }
 
     /** Describes each fair process with a procedure that only a macro calls. The translator notes calls before it expands macros. */
-    static List<String> lostFairness(PlusCalTree algorithm) {
+    static List<Finding> lostFairness(PlusCalTree algorithm, Place place) {
         Map<String, PlusCalTree> procedures = new HashMap<>();
         algorithm.nodes("prcds").forEach(procedure -> procedures.put(procedure.text("name"), procedure));
-        List<String> warnings = new ArrayList<>();
+        List<Finding> warnings = new ArrayList<>();
         algorithm.nodes("procs").filter(process -> !process.text("fairness").equals("0")).forEach(process -> {
             Set<String> lost = called(process, procedures,
                     caller -> caller.all().filter(node -> CALLS.contains(node.kind())).map(call -> call.text("to")).toList());
             lost.removeAll(called(process, procedures, caller -> caller.texts("proceduresCalled")));
             if (!lost.isEmpty()) {
-                warnings.add(LOST_FAIRNESS + "procedure " + String.join(" or ", lost) + " in the fair process " + process.text("name")
-                        + ", because the call is in a macro (tlaplus/tlaplus#584). Move the call out of the macro, and translate again");
+                warnings.add(Finding.of(FindingKind.LOST_FAIRNESS, place, "the PlusCal translation has no fairness condition for procedure "
+                        + String.join(" or ", lost) + " in the fair process " + process.text("name")
+                        + ", because the call is in a macro (tlaplus/tlaplus#584)", "Move the call out of the macro, and translate again"));
             }
         });
         return warnings;

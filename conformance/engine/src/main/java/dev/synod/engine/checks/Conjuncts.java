@@ -1,4 +1,4 @@
-package dev.synod.engine.analysis;
+package dev.synod.engine.checks;
 
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;

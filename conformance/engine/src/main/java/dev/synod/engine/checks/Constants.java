@@ -1,0 +1,120 @@
+package dev.synod.engine.checks;
+
+import dev.synod.engine.Engine;
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.spec.checks.PlusCalTranslation;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.finding.Severity;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.Configuration.Keyword;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks that each constant has a value, and that the values satisfy the assumptions. */
+@NullMarked
+public final class Constants {
+    private Constants() {
+    }
+
+    /** Reports the first assumption that is false or has no value, with the origins of the constants that it reads. */
+    public static List<Finding> falseAssumption(Engine engine, LoadRequest request) {
+        Evaluator evaluator = new Evaluator(engine);
+        for (Step statement : engine.spec().statements()) {
+            if (statement.claim() instanceof Step.Assume assumed) {
+                try {
+                    if (!evaluator.grants(assumed.statement())) {
+                        return List.of(unsatisfied(statement, assumed.statement(), "is false", request));
+                    }
+                } catch (EvalException | LimitException e) {
+                    if (request.tool() != Tool.EVALUATION && request.tool() != Tool.GRADING) {
+                        return List.of(unsatisfied(statement, assumed.statement(), "has no value: " + e.getMessage(), request));
+                    }
+                }
+            }
+        }
+        return List.of();
+    }
+
+    private static Finding unsatisfied(Step statement, Expr assumption, String why, LoadRequest request) {
+        Set<String> read = namesIn(Stream.of(assumption));
+        request.configuration().substitutions().forEach((name, by) -> read.addAll(read.contains(by) ? Set.of(name) : Set.of()));
+        String given = read.stream().filter(name -> request.origin(name).isPresent()).map(request::withOrigin)
+                .collect(Collectors.joining(", "));
+        return new Finding(FindingKind.FALSE_ASSUMPTION, request.tool() == Tool.EVALUATION ? Severity.WARNING : Severity.ERROR,
+                Place.of(statement.position()), "the constants do not satisfy an ASSUME: the assumption " + why,
+                "Correct " + (given.isEmpty() ? "the assumption" : given));
+    }
+
+    private static Set<String> namesIn(Stream<Expr> formulas) {
+        Set<String> names = new LinkedHashSet<>();
+        Set<Definition> entered = new HashSet<>();
+        formulas.forEach(formula -> Exprs.reach(formula, entered, part -> {
+            if (part instanceof Expr.Call call) {
+                names.add(call.symbol().name());
+            }
+        }));
+        return names;
+    }
+
+    /** Reports the constants without a value, and the values from outside of the configuration that are for no constant. */
+    static List<Finding> unmatched(ResolvedSpec plain, Formulas formulas) {
+        LoadRequest request = formulas.request();
+        List<String> declared = plain.constants().stream().map(Symbol::name).toList();
+        List<Finding> found = new ArrayList<>();
+        request.supplied().forEach((name, origin) -> {
+            if (!declared.contains(name)) {
+                found.add(Finding.of(FindingKind.IGNORED_VALUE, Place.NONE, origin + " gives a value for " + name
+                        + ", which is not a constant of " + plain.name() + ".tla",
+                        "Its constants are " + (declared.isEmpty() ? "none" : String.join(", ", declared))));
+            }
+        });
+        List<Symbol.Declared> missing = formulas.spec().constants().stream().filter(constant -> declared.contains(constant.name())
+                && !constant.name().equals(PlusCalTranslation.DEFAULT_INIT_VALUE) && (request.origin(constant.name()).isEmpty()
+                        || constant.arity() > 0 && request.supplied().containsKey(constant.name()))).toList();
+        if (!missing.isEmpty() && request.tool() != Tool.EVALUATION) {
+            Finding finding = missing(missing, request);
+            // A model-based test needs only the constants that it evaluates.
+            boolean needless = request.tool() == Tool.MODEL_TEST && missing.stream().map(Symbol::name).noneMatch(
+                    namesIn(Arrays.stream(Keyword.values()).flatMap(keyword -> formulas.under(keyword).values().stream()))::contains);
+            found.add(needless ? finding.as(Severity.WARNING) : finding);
+        }
+        return found;
+    }
+
+    private static Finding missing(List<Symbol.Declared> constants, LoadRequest request) {
+        String file = request.configuration().file();
+        String config = file.isEmpty() ? "a configuration (--cfg FILE)" : file;
+        Optional<Symbol.Declared> operator = constants.stream().filter(constant -> constant.arity() > 0).findFirst();
+        if (operator.isPresent()) {
+            return Finding.of(FindingKind.MISSING_CONSTANT, Place.of(operator.get().position()),
+                    "the constant operator " + operator.get().name() + " has no definition",
+                    "Define it in a module that extends this one, or name a definition for it in " + config);
+        }
+        String named = "no value for the constant" + (constants.size() > 1 ? "s " : " ")
+                + constants.stream().map(Symbol::name).collect(Collectors.joining(", "));
+        String remedy = switch (request.tool()) {
+            case GRADING -> "Declare only the constants of the lab's examples";
+            case EXPLORATION -> "Add it to the algorithm's constants, or define it";
+            default -> request.supplier().isEmpty() ? "Add it to " + config : "Add it under \"constants\", or to " + config;
+        };
+        return Finding.of(FindingKind.MISSING_CONSTANT, Place.of(constants.get(0).position()),
+                (request.supplier().isEmpty() ? "there is " : request.supplier() + " gives ") + named, remedy);
+    }
+}

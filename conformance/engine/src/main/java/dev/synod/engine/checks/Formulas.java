@@ -1,0 +1,160 @@
+package dev.synod.engine.checks;
+
+import dev.synod.spec.Builtin;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.finding.Severity;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.RandomChoices;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.trace.names.SimilarNames;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Checks the formulas that a configuration names. */
+@NullMarked
+public record Formulas(ResolvedSpec spec, LoadRequest request) {
+    /** The modules whose operators can have another value in each state without mentioning a variable. */
+    private static final Set<String> WITH_EFFECTS = Set.of("TLCExt", "IOUtils", "CSV", "Json", RandomChoices.MODULE);
+    private static final Set<String> OF_TLC_WITH_EFFECTS = Set.of("TLCGet", "TLCSet", "RandomElement", "JavaTime", "Print", "PrintT");
+    private static final int MOST_LISTED = 40;
+
+    /** Returns the formulas under a keyword that the tool honours, by name, without those that are not defined. */
+    public Map<String, Expr> under(Keyword keyword) {
+        Map<String, Expr> formulas = new LinkedHashMap<>();
+        for (String name : names(keyword)) {
+            Symbol symbol = spec.names().get(name);
+            if (symbol != null && symbol.arity() == 0) {
+                formulas.put(name, Exprs.name(symbol));
+            }
+        }
+        return formulas;
+    }
+
+    /** Returns whether a formula uses a library operator that passes a test. */
+    public static boolean uses(Expr formula, Predicate<Definition.Source> operator) {
+        Set<Definition> used = new HashSet<>();
+        Exprs.reach(formula, used, part -> { });
+        return used.stream().map(Definition::source).anyMatch(source -> source.builtIn() && operator.test(source));
+    }
+
+    /** Lists a module's definitions for a message. */
+    public static String definitions(ResolvedSpec module) {
+        List<String> names = module.names().entrySet().stream()
+                .filter(entry -> entry.getValue() instanceof Definition definition && !definition.source().builtIn())
+                .map(Map.Entry::getKey).toList();
+        return names.isEmpty() ? "nothing" : String.join(", ", names.subList(0, Math.min(MOST_LISTED, names.size())))
+                + (names.size() > MOST_LISTED ? " and " + (names.size() - MOST_LISTED) + " more" : "");
+    }
+
+    /** Returns the finding about a conjunct of the specification that restricts its behaviours in a way that the tool cannot follow. */
+    public Finding ignored(String specification, Expr conjunct) {
+        boolean checking = request.tool() == Tool.MODEL_CHECKING;
+        return new Finding(FindingKind.IGNORED_CONJUNCT, checking ? Severity.WARNING : Severity.ERROR, Place.of(conjunct.position()),
+                specification + " assumes " + spec.text(conjunct.position()).replaceAll("\\s+", " ") + (checking
+                        ? ", which TLC ignores when it checks invariants, steps and deadlocks: a counterexample may be no behaviour of "
+                                + specification + " (tlaplus/tlaplus#525)"
+                        : ", which is no initial predicate, no [][Next]_vars and no fairness, and which " + request.tool()
+                                + " would ignore"),
+                "Put what it says into the initial predicate and the actions, or make it a property");
+    }
+
+    List<Finding> findings() {
+        List<Finding> found = new ArrayList<>();
+        for (Keyword keyword : Keyword.values()) {
+            Map<String, Expr> defined = under(keyword);
+            for (String name : names(keyword)) {
+                Expr formula = defined.get(name);
+                (formula == null ? Optional.of(undefined(keyword, name)) : check(keyword, name, formula)).ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    private List<String> names(Keyword keyword) {
+        return keyword != Keyword.CHECK_DEADLOCK && request.tool().honours(keyword) ? request.configuration().names(keyword) : List.of();
+    }
+
+    private Finding undefined(Keyword keyword, String name) {
+        boolean exists = spec.names().containsKey(name);
+        return Finding.of(FindingKind.UNDEFINED_NAME, request.placeOf(keyword, name),
+                keyword + " " + name + " is not defined in module " + spec.name() + (exists ? " without parameters" : ""),
+                SimilarNames.nearest(name, spec.names().keySet()).filter(meant -> !exists)
+                        .map(meant -> "Correct it if " + meant + " is meant").orElse("The module defines " + definitions(spec)));
+    }
+
+    private Optional<Finding> check(Keyword keyword, String name, Expr formula) {
+        boolean invariant = keyword == Keyword.INVARIANT;
+        if (keyword == Keyword.SPECIFICATION) {
+            return Conjuncts.safetyAssumption(formula).map(conjunct -> ignored(name, conjunct)).or(() -> subscript(formula));
+        } else if (!invariant && keyword != Keyword.PROPERTY) {
+            return Optional.empty();
+        } else if (isConstant(formula)) {
+            return Optional.of(Finding.of(FindingKind.CONSTANT_PROPERTY, request.placeOf(keyword, name),
+                    (invariant ? "the invariant " : "the property ") + name + " is a constant-level formula: it mentions no variable, so it"
+                            + " checks nothing about the " + (invariant ? "states" : "behaviors"),
+                    "State facts about constants with ASSUME"));
+        }
+        return invariant ? Optional.empty() : checkProperty(name, formula);
+    }
+
+    private Optional<Finding> subscript(Expr specification) {
+        return Conjuncts.of(specification).stream().filter(conjunct -> conjunct.is(Builtin.ALWAYS))
+                .map(always -> Conjuncts.of(always.parts().get(0)).get(0)).filter(step -> step.is(Builtin.BOX_ACTION)).findFirst()
+                .map(step -> step.parts().get(1)).flatMap(subscript -> {
+                    List<Symbol> lacking = new ArrayList<>(spec.variables());
+                    lacking.removeAll(Exprs.declared(subscript));
+                    return lacking.isEmpty() ? Optional.empty() : Optional.of(Finding.of(FindingKind.INCOMPLETE_SUBSCRIPT,
+                            Place.of(subscript.position()), "the subscript lacks "
+                                    + lacking.stream().map(Symbol::name).collect(Collectors.joining(", "))
+                                    + ": by its text the specification lets that change in any way while the subscript stays the same; "
+                                    + request.tool() + " takes the next-state relation alone", "Add it to the subscript"));
+                });
+    }
+
+    private static boolean isConstant(Expr formula) {
+        return formula.level() == Level.CONSTANT && !uses(formula, source -> WITH_EFFECTS.contains(source.module())
+                || source.module().equals("TLC") && OF_TLC_WITH_EFFECTS.contains(source.name()));
+    }
+
+    private Optional<Finding> checkProperty(String name, Expr property) {
+        if (property.level().atMost(Level.STATE)) {
+            return Optional.of(Finding.of(FindingKind.INITIAL_PROPERTY, request.placeOf(Keyword.PROPERTY, name),
+                    "the property " + name + " is a state predicate, so it is checked in the initial states only",
+                    "To check it in all states, list it under INVARIANT"));
+        }
+        return under(Keyword.SPECIFICATION).entrySet().stream().filter(specification -> {
+            List<Expr> assumed = Conjuncts.of(specification.getValue());
+            return Conjuncts.of(property).stream().allMatch(goal -> assumed.stream().anyMatch(given -> Exprs.same(goal, given)));
+        }).findFirst().map(specification -> Finding.of(FindingKind.TAUTOLOGY, request.placeOf(Keyword.PROPERTY, name), "the property "
+                + name + " is trivially true: it is part of the specification " + specification.getKey()
+                + ", so checking it is a tautology", ""));
+    }
+
+    /** Returns whether a property has a part that only an infinite behaviour can violate. */
+    public boolean hasLiveness() {
+        return under(Keyword.PROPERTY).values().stream().anyMatch(Conjuncts::hasLiveness);
+    }
+
+    /** Returns the finding about parts of a property that a tool with finite runs cannot check. */
+    public Finding unchecked(String property, boolean wholly, List<Expr> parts) {
+        return Finding.of(FindingKind.NOT_HONOURED, request.placeOf(Keyword.PROPERTY, property),
+                (wholly ? "the property " : "a part of the property ") + property + " is not checked, because a finite trace cannot violate"
+                        + " it: " + parts.stream().map(part -> spec.text(part.position()).replaceAll("\\s+", " ")).distinct()
+                                .collect(Collectors.joining("; ")), "");
+    }
+}

@@ -1,0 +1,43 @@
+package dev.synod.replay.engine.specification;
+
+import dev.synod.engine.checks.LoadRequest;
+import dev.synod.engine.checks.Tool;
+import dev.synod.replay.source.SpecConfiguration;
+import dev.synod.replay.source.SpecSource;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.result.TlaValue;
+import dev.synod.trace.TraceHeader;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Puts the released description of a specification into the terms of the loader. */
+@NullMarked
+public final class LoadRequests {
+    /** The origin of the constants that a trace gives. */
+    public static final String HEADER = "the header";
+
+    private LoadRequests() {
+    }
+
+    /** Returns the request for a source. The origin is that of the constants which its configuration does not give. */
+    public static LoadRequest of(Tool tool, SpecSource source, String origin) {
+        SpecConfiguration given = source.configuration();
+        Map<String, TlaValue> values = new LinkedHashMap<>();
+        given.constants().forEach((name, value) -> values.put(name, TlaValue.parse(value.toString())));
+        Configuration configuration = new Configuration(Objects.requireNonNullElse(given.file(), ""), values, given.substitutions(),
+                given.within(), Map.of());
+        return LoadRequest.of(tool, configuration).supplying(constants(source.header()), origin)
+                .naming(Keyword.CONSTRAINT, given.constraints()).naming(Keyword.ACTION_CONSTRAINT, given.actionConstraints())
+                .naming(Keyword.INVARIANT, given.properties().invariants()).naming(Keyword.PROPERTY, given.properties().properties());
+    }
+
+    /** Returns the names of the constants to which a header gives values. */
+    public static List<String> constants(TraceHeader header) {
+        return Stream.concat(header.constants().keySet().stream(), Stream.ofNullable(header.nullConstant())).toList();
+    }
+}

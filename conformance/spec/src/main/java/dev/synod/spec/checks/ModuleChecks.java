@@ -1,0 +1,68 @@
+package dev.synod.spec.checks;
+
+import dev.synod.spec.config.SourceText;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.tlc.SharedModules;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import pcal.Translator;
+
+/** Checks the modules of a specification. */
+@NullMarked
+public final class ModuleChecks {
+    private ModuleChecks() {
+    }
+
+    /**
+     * Returns the findings about all modules of a specification.
+     *
+     * @param module   the root module's file
+     * @param library  where the other modules were searched, besides its own folder and the shared ones
+     * @param fairness whether fairness conditions matter
+     */
+    public static List<Finding> of(ResolvedSpec spec, Path module, List<Path> library, boolean fairness) {
+        List<Finding> found = new ArrayList<>();
+        spec.sources().forEach((name, lines) -> {
+            if (lines.stream().anyMatch(line -> line.contains("TRANSLATION") || line.contains("--algorithm") || line.contains("--fair"))) {
+                String file = name + ".tla";
+                // The parser may have read a rewritten copy, which lacks the text around the module.
+                found.addAll(Stream.concat(Stream.of(module.resolveSibling(file)),
+                                SharedModules.library(module, library).stream().map(folder -> folder.resolve(file)))
+                        .filter(Files::isRegularFile).findFirst().map(path -> translation(path, fairness))
+                        .orElseGet(() -> translation(Path.of(file), String.join("\n", lines), fairness)));
+            }
+        });
+        found.addAll(ofParser(spec));
+        return found;
+    }
+
+    /** Returns the parser's warnings. */
+    public static List<Finding> ofParser(ResolvedSpec spec) {
+        return spec.warnings().stream().map(warning -> Finding.of(FindingKind.PARSER_WARNING,
+                warning.position().equals(Position.NONE) ? Place.of(spec.name() + ".tla") : Place.of(warning.position()),
+                "the parser warns: " + warning.text(), "")).toList();
+    }
+
+    /** Returns the findings about the PlusCal translation in one file, which need not parse. */
+    public static List<Finding> translation(Path module, boolean fairness) {
+        try {
+            return translation(module, SourceText.read(module), fairness);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Finding> translation(Path module, String text, boolean fairness) {
+        return PlusCalTranslation.check(module, text, fairness, Translator.class.getProtectionDomain().getCodeSource().getLocation());
+    }
+}

@@ -1,0 +1,40 @@
+package dev.synod.spec.checks;
+
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
+import dev.synod.tlc.UnusableInputException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Thrown if loading finds an error. A tool turns it into the exception or the result that its own interface promises. */
+@NullMarked
+public final class RefusedException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient List<Finding> errors;
+
+    private RefusedException(List<Finding> errors) {
+        super(String.join("\n", Remarks.of(errors)));
+        this.errors = errors;
+    }
+
+    /** Returns some findings if none is an error, and throws otherwise. A missing translation comes first, as the likely cause. */
+    public static List<Finding> unlessErrors(List<Finding> findings) {
+        if (findings.stream().anyMatch(Finding::refuses)) {
+            throw new RefusedException(Stream.concat(findings.stream().filter(each -> each.kind() == FindingKind.UNTRANSLATED_ALGORITHM),
+                    findings.stream().filter(Finding::refuses)).toList());
+        }
+        return findings;
+    }
+
+    /** Returns the same errors as unusable input. */
+    public UnusableInputException unusable() {
+        Finding first = errors.get(0);
+        return new UnusableInputException(first.place().toString(), first.message() + " [" + first.kind().id() + "]",
+                "a specification that can be used as it is written",
+                first.remedy() + errors.stream().skip(1).map(other -> System.lineSeparator() + other).collect(Collectors.joining()));
+    }
+}
