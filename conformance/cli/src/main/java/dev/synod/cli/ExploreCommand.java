@@ -147,6 +147,12 @@ final class ExploreCommand implements Callable<Integer> {
                     }
 
                     @Override
+                    public void warning(String text) {
+                        err.println("warning: " + text);
+                        err.flush();
+                    }
+
+                    @Override
                     public void walked(int walks, long transitions, long last) {
                         err.printf("%s: %,d of %,d walks, %,d transitions; to go on from here: --seed %d%n", algorithm,
                                 walks, random, transitions, last + 1);

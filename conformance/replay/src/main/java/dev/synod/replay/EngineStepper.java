@@ -7,6 +7,7 @@ import dev.synod.replay.engine.stepping.Stepper;
 import dev.synod.replay.engine.stepping.StepsFrom;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -15,8 +16,16 @@ import org.jspecify.annotations.NullMarked;
 /** Adapts the engine's stepper to the public types. */
 @NullMarked
 final class EngineStepper extends Stepper implements SpecStepper {
+    private final List<String> warnings;
+
     EngineStepper(LoadedSpecification specification, TraceHeader header) {
         super(specification, header);
+        warnings = specification.notes();
+    }
+
+    @Override
+    public List<String> warnings() {
+        return warnings;
     }
 
     @Override

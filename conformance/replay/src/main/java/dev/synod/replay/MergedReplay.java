@@ -4,6 +4,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Words;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -583,8 +584,7 @@ final class MergedReplay {
 
     private ReplayResult result(String name, CausalMerge merge, Verdict verdict, SpecChecker.Session session,
             long events, long start, List<String> more) {
-        List<String> warnings = new ArrayList<>(notes);
-        warnings.addAll(merge.notes());
+        List<String> warnings = new ArrayList<>(merge.notes());
         warnings.addAll(more);
         warnings.addAll(TypeHints.of(verdict, merge.names(), session));
         boolean complete = merge.complete();
@@ -594,7 +594,7 @@ final class MergedReplay {
                 warnings.add("a log has no footer: the logs may be prefixes");
             }
         }
-        return new ReplayResult(name, header, verdict, complete, events, session.coverage(), warnings,
+        return new ReplayResult(name, header, verdict, complete, events, session.coverage(), Remarks.copyOf(notes).plus(warnings),
                 Duration.ofNanos(System.nanoTime() - start), session.places(), counts.get())
                 .leaving(session.unlogged().withGap(merge.gap()), merge.skipped());
     }

@@ -189,4 +189,9 @@ public interface SpecStepper {
      * @throws SpecException if there is no way to write it
      */
     SpecModel model();
+
+    /** Returns the warnings of loading the specification. */
+    default List<String> warnings() {
+        return List.of();
+    }
 }

@@ -54,11 +54,15 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
 
     /** Lists a module's definitions for a message. */
     public static String definitions(ResolvedSpec module) {
-        List<String> names = module.names().entrySet().stream()
-                .filter(entry -> entry.getValue() instanceof Definition definition && !definition.source().builtIn())
-                .map(Map.Entry::getKey).toList();
+        List<String> names = own(module);
         return names.isEmpty() ? "nothing" : String.join(", ", names.subList(0, Math.min(MOST_LISTED, names.size())))
                 + (names.size() > MOST_LISTED ? " and " + (names.size() - MOST_LISTED) + " more" : "");
+    }
+
+    private static List<String> own(ResolvedSpec module) {
+        return module.names().entrySet().stream()
+                .filter(entry -> entry.getValue() instanceof Definition definition && !definition.source().builtIn())
+                .map(Map.Entry::getKey).toList();
     }
 
     /** Returns the finding about a conjunct of the specification that restricts its behaviours in a way that the tool cannot follow. */
@@ -93,7 +97,7 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
         boolean exists = spec.names().containsKey(name);
         return Finding.of(FindingKind.UNDEFINED_NAME, request.placeOf(keyword, name),
                 keyword + " " + name + " is not defined in module " + spec.name() + (exists ? " without parameters" : ""),
-                SimilarNames.nearest(name, spec.names().keySet()).filter(meant -> !exists)
+                SimilarNames.nearest(name, own(spec)).filter(meant -> !exists)
                         .map(meant -> "Correct it if " + meant + " is meant").orElse("The module defines " + definitions(spec)));
     }
 

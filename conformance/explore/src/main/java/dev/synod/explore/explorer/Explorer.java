@@ -74,6 +74,10 @@ public final class Explorer {
         /** Reports that all states up to a depth are visited. */
         void level(int depth, long specStates, long systemStates);
 
+        /** Reports a warning about the specification, when it has been loaded. */
+        default void warning(String text) {
+        }
+
         /** Reports the actions that the machines took in the search of one instance. */
         default void took(Set<String> actions) {}
 
@@ -311,7 +315,9 @@ public final class Explorer {
                     }
                 });
         try {
-            return task.run(LoadedModel.of(provider, settings, kept != null ? kept : new LoadedSpecs()));
+            var loaded = LoadedModel.of(provider, settings, kept != null ? kept : new LoadedSpecs());
+            loaded.stepper().warnings().forEach(progress::warning);
+            return task.run(loaded);
         } catch (SpecException e) {
             throw new UnusableInputException("the model of " + algorithm.name(), e.getMessage(),
                     "bounds that fit the specification and can be explored", "see synod explore --help");

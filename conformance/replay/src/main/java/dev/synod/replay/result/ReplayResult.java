@@ -1,5 +1,6 @@
 package dev.synod.replay.result;
 
+import dev.synod.spec.finding.Remarks;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.SkippedLines;
@@ -148,9 +149,9 @@ public record ReplayResult(
     public ReplayResult leaving(Unlogged left, SkippedLines lines) {
         boolean toItsEnd = verdict.exitCode() == 0;
         String step = toItsEnd ? hiddenStep(lines) : null;
-        List<String> all = new ArrayList<>(warnings);
+        Remarks all = Remarks.copyOf(warnings);
         if (!toItsEnd && lines.step() != null) {
-            all.add("the fault may be the mapping's: " + lines.step());
+            all = all.plus(List.of("the fault may be the mapping's: " + lines.step()));
         }
         return new ReplayResult(trace, header, step == null ? verdict : new Verdict.Unknown(step, List.of()), complete, events,
                 actions, all, duration, coverage, second, steps, left, toItsEnd ? lines : lines.withoutUnmet());

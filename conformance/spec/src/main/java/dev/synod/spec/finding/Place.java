@@ -1,6 +1,5 @@
 package dev.synod.spec.finding;
 
-import dev.synod.spec.resolved.Position;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,13 +14,25 @@ public record Place(String file, int line, int column) {
     /** The place of a finding about a model or a run as a whole. */
     public static final Place NONE = of("");
 
+    /** A position in a module. This package depends on no other, because results of every kind refer to it. */
+    public interface InModule {
+        /** Returns the module's name; empty if the position is nowhere. */
+        String module();
+
+        /** Returns the line. */
+        int line();
+
+        /** Returns the column. */
+        int column();
+    }
+
     /** Returns a whole file. */
     public static Place of(String file) {
         return new Place(file, 0, 0);
     }
 
     /** Returns the start of a range in a module. */
-    public static Place of(Position at) {
+    public static Place of(InModule at) {
         return at.module().isEmpty() ? NONE : new Place(at.module() + ".tla", at.line(), at.column());
     }
 

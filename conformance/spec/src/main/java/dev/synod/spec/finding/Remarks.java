@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * An immutable list of lines that keeps the findings among them. The released results have their warnings and notes as
- * {@code List<String>}, and this list takes findings through them. Copy and join with its methods, because any other copy has only the text.
+ * {@code List<String>}, and this list takes findings through them. Copy and join with its methods; any other copy has only the text.
  */
 @NullMarked
 public final class Remarks extends AbstractList<String> {

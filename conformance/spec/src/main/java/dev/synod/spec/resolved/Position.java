@@ -1,5 +1,6 @@
 package dev.synod.spec.resolved;
 
+import dev.synod.spec.finding.Place;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -8,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  * @param module the name of the module's file, without its extension
  */
 @NullMarked
-public record Position(String module, int line, int column, int endLine, int endColumn) {
+public record Position(String module, int line, int column, int endLine, int endColumn) implements Place.InModule {
     /** The position of something that is not written anywhere. */
     public static final Position NONE = new Position("", 0, 0, 0, 0);
 

@@ -94,11 +94,6 @@ record DrawnConstants(Map<String, SetValue> possible) {
         return behaviours.with(initial, next);
     }
 
-    /** Returns whether a variable stands for one of the definitions. */
-    boolean isVariable(String variable) {
-        return possible.keySet().stream().anyMatch(name -> variable(name).equals(variable));
-    }
-
     private static Expr named(Engine engine, String name) {
         return Exprs.name(Objects.requireNonNull(engine.spec().names().get(name)));
     }

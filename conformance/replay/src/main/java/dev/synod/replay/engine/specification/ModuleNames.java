@@ -66,8 +66,8 @@ record ModuleNames(Path module, ResolvedSpec root) {
         List<String> declared = root.constants().stream().map(Declared::name).toList();
         boolean defined = root.definition(name).isPresent();
         if (!declared.contains(name) && !(defined && !request.supplied().containsKey(name))) {
-            throw new SpecException("null is to stand for " + name + ", which is not a constant of " + module + ". Its constants are "
-                    + String.join(", ", declared)
+            throw new SpecException(request.origin(name).orElse(request.supplier()) + " says that null stands for " + name
+                    + ", which is not a constant of " + module + ". Its constants are " + String.join(", ", declared)
                     + (defined ? ". Where a definition is meant, give it a value in a configuration (--cfg)" : ""));
         }
     }
