@@ -362,7 +362,7 @@ class ConformsScopeTest {
         @Test
         @Conforms(specs = SPECS, coverageThreshold = 100)
         void plusCal(TraceRecorder recorder) {
-            recorder.tracer(Tracer.of("Once").nullIs("defaultInitValue").share("x")).step("Write").at("p").set("x", 1).log();
+            recorder.tracer(Tracer.of("Once").share("x")).step("Write").at("p").set("x", 1).log();
         }
 
         @Test
