@@ -71,4 +71,51 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- With two cores, CompletableFuture does not use the common pool. -->
+      <id>sweep</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>eight-cores</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <groups>environment</groups>
+                  <reportNameSuffix>eight-cores</reportNameSuffix>
+                  <argLine>${tests.jvm} -XX:ActiveProcessorCount=8</argLine>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The property is the home of a second JDK. -->
+      <id>other-jdk</id>
+      <activation><property><name>tests.otherJdk</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>other-jdk</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <groups>environment</groups>
+                  <reportNameSuffix>other-jdk</reportNameSuffix>
+                  <jvm>${tests.otherJdk}/bin/java</jvm>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -55,11 +55,12 @@ public final class Outbox {
         return status(id);
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored")
     private synchronized void start(UUID id) {
         if (status(id) != Status.CANCELLED) {
             attempts.merge(id, 1, Integer::sum);
             change("Start", id, Status.SENDING);
-            var unused = gateway.apply(id).whenComplete((result, error) -> finish(id, error == null));
+            gateway.apply(id).whenComplete((result, error) -> finish(id, error == null));
         }
     }
 
