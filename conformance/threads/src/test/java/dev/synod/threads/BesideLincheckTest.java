@@ -54,7 +54,7 @@ class BesideLincheckTest {
         };
         int scenarios = racy ? 50 : SCENARIOS;
         for (int round = 1; round <= 2; round++) {
-            double with = seconds(racy, () -> synod.threads(3).schedules(SCHEDULES).scenarios(scenarios, 1));
+            double with = seconds(racy, () -> synod.threads(3).schedules(SCHEDULES).randomScenarios(scenarios, 1));
             double without = seconds(racy, () -> new ModelCheckingOptions().threads(3).actorsPerThread(3).actorsBefore(2).actorsAfter(2)
                     .iterations(scenarios).invocationsPerIteration(SCHEDULES).check(alone));
             System.out.printf("%s, round %d: Synod %.1f s of CPU, Lincheck alone %.1f s%n", name, round, with, without);

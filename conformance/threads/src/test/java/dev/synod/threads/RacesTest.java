@@ -66,7 +66,7 @@ class RacesTest {
         for (long seed = 1; seed <= 20; seed++) {
             long each = seed;
             double start = BesideLincheckTest.cpuSeconds();
-            assertThatThrownBy(() -> Drivers.seeded(name, true).threads(3).scenarios(50, each), "seed %d", seed)
+            assertThatThrownBy(() -> Drivers.seeded(name, true).threads(3).randomScenarios(50, each), "seed %d", seed)
                     .hasMessageContaining("reproducesTheFailure");
             seconds.accept(BesideLincheckTest.cpuSeconds() - start);
         }
@@ -77,7 +77,7 @@ class RacesTest {
     @ParameterizedTest
     @ValueSource(strings = {"stack", "buffer", "cache", "lock", "ConcurrentLinkedQueue", "ConcurrentHashMap", "ArrayBlockingQueue"})
     void theCorrectionsAndTheCollectionsOfTheJdkPass(String name) {
-        assertThat(correct(name).scenarios(8, 1).histories()).isGreaterThan(8);
+        assertThat(correct(name).randomScenarios(8, 1).histories()).isGreaterThan(8);
     }
 
     @Tag("deep")

@@ -125,13 +125,21 @@ public final class ThreadTest {
      * the random ones may take. It also fails if some action is never called, or if no calls can be made at once.
      */
     public Summary scenarios(int scenarios, long seed) {
+        return search((int) Math.min(Integer.MAX_VALUE, (long) SMALL_PER_RANDOM * scenarios), scenarios, seed);
+    }
+
+    /** Runs only the random ones of {@link #scenarios}. The smallest are the same for every seed, so further seeds can omit them. */
+    public Summary randomScenarios(int scenarios, long seed) {
+        return search(0, scenarios, seed);
+    }
+
+    private Summary search(int small, int scenarios, long seed) {
         if (scenarios < 1) {
             throw new IllegalArgumentException("scenarios must be positive; found " + scenarios);
         }
         return running(runner -> {
             Set<Scenario> tried = new HashSet<>();
-            int small = (int) Math.min(Integer.MAX_VALUE, (long) SMALL_PER_RANDOM * scenarios);
-            for (Scenario scenario : threads == 1 ? List.<Scenario>of() : SmallScenarios.of(model, calls, small)) {
+            for (Scenario scenario : threads == 1 || small == 0 ? List.<Scenario>of() : SmallScenarios.of(model, calls, small)) {
                 boolean pair = scenario.threads().get(0).size() == 1;
                 if (runner.undecided == null && (pair || runner.executions < (long) scenarios * schedules) && tried.add(scenario)) {
                     check(runner, scenario, "small scenario " + tried.size());
