@@ -11,6 +11,8 @@ import dev.synod.engine.model.FalseConjunct;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.PlusCalLabels;
+import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.SearchResult;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
@@ -19,6 +21,7 @@ import dev.synod.spec.resolved.Step;
 import dev.synod.tlc.result.CheckResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,13 +67,14 @@ final class Cause {
         if (result instanceof CheckResult.AssumptionFailed) {
             return ofAssumptions().map(culprit -> finding(culprit, ""));
         } else if (states.isEmpty()) {
-            return atTheStart();
+            return atTheStart().or(this::bySearch);
         }
         int level = states.size();
         State last = states.get(level - 1);
         State before = states.get(Math.max(0, level - 2));
         if (result instanceof CheckResult.SafetyViolation violation && violation.kind() != CheckResult.PropertyKind.ASSERTION) {
-            return model.checks().stream().filter(check -> violated.contains(check.name())).map(Model.Check::part)
+            // TLC may name a definition inside of the property, so the other properties are tried too.
+            return model.checks().stream().sorted(Comparator.comparing(check -> !violated.contains(check.name()))).map(Model.Check::part)
                     .filter(part -> part.when() != When.INITIAL || level == 1).flatMap(part -> {
                         boolean step = part.when() == When.STEP;
                         evaluator.watch().level(step ? level - 1 : level);
@@ -78,7 +82,10 @@ final class Cause {
                     }).findFirst().map(culprit -> finding(culprit, ""));
         }
         evaluator.watch().level(level);
-        return ofFormulas(before, last, level).or(() -> FailedEvaluation.ofSteps(model, evaluator, last))
+        // TLC prints a step that gives no value to a variable, with null for it.
+        boolean partial = List.of(last.toArray()).contains(model.engine().atoms().model("null"));
+        Optional<Culprit> incomplete = partial ? FailedEvaluation.ofSteps(model, evaluator, level == 1 ? null : before) : Optional.empty();
+        return incomplete.or(() -> ofFormulas(before, last, level)).or(() -> FailedEvaluation.ofSteps(model, evaluator, last))
                 .or(() -> ofLiveness(before, last)).map(culprit -> finding(culprit, ""))
                 .or(() -> among(sink -> steps.successors(last, sink), "next",
                         next -> ofFormulas(last, next, level + 1).or(() -> ofLiveness(last, next))));
@@ -96,6 +103,22 @@ final class Cause {
         return FailedEvaluation.ofSteps(model, evaluator, null).map(culprit -> finding(culprit, ""))
                 .or(() -> among(sink -> steps.initialStates(unknown, sink), "initial",
                         state -> ofFormulas(state, state, 1).or(() -> ofLiveness(state, state))));
+    }
+
+    /** Nor does it for some later errors, such as one in a constraint. */
+    private Optional<Finding> bySearch() {
+        try {
+            SearchResult found = ModelSearch.run(model, 1, TIME.dividedBy(2), state -> { });
+            State last = found.state();
+            int level = found.behaviour().size();
+            return found.failure() == null || last == null ? Optional.empty()
+                    : ofFormulas(found.behaviour().get(Math.max(0, level - 2)), last, level)
+                            .or(() -> FailedEvaluation.ofSteps(model, evaluator, last))
+                            .map(culprit -> finding(culprit, "in the reachable state " + model.shown(last)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     /** Searches states that the counterexample does not show. */

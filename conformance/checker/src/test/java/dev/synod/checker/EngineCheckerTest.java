@@ -63,6 +63,7 @@ class EngineCheckerTest {
             Fine == x \\in 0..5
             Undefined == x < 2 \\/ Head(<<>>)
             Chosen == x < (CHOOSE n \\in {2, 9} : TRUE)
+            Shallow == TLCGet("level") < 3
             Small == [][x' <= x + 1]_vars
             StartsHigh == x > 0
             Returns == []<>(x = 0)
@@ -105,6 +106,8 @@ class EngineCheckerTest {
             INVARIANT Fine PROPERTY Returns                | SUCCESS          | 0 | []
             INVARIANT Fine Low                             | SAFETY_FAILURE   | 3 | [Low]
             INIT Init NEXT Next INVARIANT Low              | SAFETY_FAILURE   | 3 | [Low]
+            INVARIANT Chosen                               | SAFETY_FAILURE   | 2 | [Chosen]
+            INVARIANT Undefined                            | EVALUATION_ERROR | 2 | []
             PROPERTY Small                                 | SAFETY_FAILURE   | 2 | [Small]
             PROPERTY StartsHigh                            | SAFETY_FAILURE   | 1 | [StartsHigh]
             SPECIFICATION Ending                           | DEADLOCK_FAILURE | 6 | []
@@ -163,8 +166,7 @@ class EngineCheckerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            INVARIANT Undefined            | Head
-            INVARIANT Chosen               | cannot confirm
+            INVARIANT Shallow              | cannot confirm
             INVARIANT Up                   | is an action
             INVARIANT Missing              | Missing is not defined
             PROPERTY Up                    | is an action
@@ -223,7 +225,7 @@ class EngineCheckerTest {
 
     @Test
     void aDeclinedModelGoesToTlc() throws Exception {
-        ModelReport report = check("INVARIANT Chosen", Expectation.success(), ModelChecker.SYNOD);
+        ModelReport report = check("INVARIANT Shallow", Expectation.success(), ModelChecker.SYNOD);
 
         assertThat(report.outcome().orElseThrow().kind()).isEqualTo(ResultKind.SAFETY_FAILURE);
         assertThat(report.notes()).anyMatch(note -> note.startsWith("checked by TLC, because the reference evaluator cannot confirm"));

@@ -70,10 +70,28 @@ class TlcOptionsTest {
     void aCounterexampleShowsItsChangesAndCanBeReplayed() {
         Path out = folder.resolve("out");
         String printed = check(1, "--invariant", "Low", "--counterexamples", out);
-        assertThat(printed).contains("Low is false in state 3", "at.a = 2", "seen gains 1", "--invariant Low");
+        assertThat(printed).contains("Low is false in state 3", "at.a = 2", "seen gains 1", "--invariant Low", "  cause  ", "in Low");
         Path trace = out.resolve(folder.getFileName() + "-plain.ndjson");
         assertThat(CommandRun.of(List.of("replay", trace, "--spec", module, "--cfg", config)).ending(0)).contains("2 events");
         CommandRun.of(List.of("report", trace, "--specs", folder, "--cfg", config, "--out", out.resolve("report"))).ending(0);
+    }
+
+    @Test
+    void aStoredLassoKeepsItsPropertyAndItsLoop() throws IOException {
+        assume("VARIABLE x\nNext == x' = 1 + (x % 2)\nSpec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)\nSettles == <>[](x = 1)");
+        Files.writeString(config, "SPECIFICATION Spec PROPERTY Settles");
+        check(1, "--engine", "synod", "--counterexamples", folder.resolve("out"));
+        Path trace = folder.resolve("out").resolve(folder.getFileName() + "-plain.ndjson");
+        assertThat(trace).content().contains("\"violates\":\"Settles\"", "\"loop\":1");
+        assertThat(CommandRun.of(List.of("replay", trace, "--spec", module, "--cfg", config)).ending(0)).contains("3 events");
+    }
+
+    @Test
+    @Tag("sweep")
+    void tlcFailsAfterAnErrorInAPropertyInTheInitialState() throws IOException {
+        assume("VARIABLE x\nSpec == x = 0 /\\ [][x' = x]_x\nOnce == <>(1 \\div x = 1)");
+        Files.writeString(config, "SPECIFICATION Spec PROPERTY Once");
+        assertThat(CommandRun.of(List.of("tlc", "-config", config, module)).ending(75)).contains("Error: ");
     }
 
     @Test

@@ -248,17 +248,20 @@ class EvaluatorTest {
     @Test
     void enabledIsNotWhatItSaysWithOtherExpressionsInThePlaceOfVariables() throws IOException {
         Files.writeString(folder.resolve("Two.tla"),
-                "---- MODULE Two ----\nVARIABLES u, v\nApart == ENABLED (u' = TRUE /\\ v' = FALSE)\n====\n");
+                "---- MODULE Two ----\nVARIABLES u, v\nApart == ENABLED (u' = TRUE /\\ v' = FALSE)\n"
+                        + "Torn == ENABLED (u' = v /\\ u' # u)\n====\n");
         Evaluator evaluator = evaluator("""
                 VARIABLES x, y
                 Renamed == INSTANCE Two WITH u <- y, v <- x
                 Same == INSTANCE Two WITH u <- x, v <- x
                 A == Renamed!Apart
                 B == Same!Apart
+                C == Same!Torn
                 """, Map.of());
         Map<String, Value> now = Map.of("x", Value.of(3), "y", Value.of(0));
         assertThat(shown(evaluator, "A", now, null)).isEqualTo("TRUE");
-        assertThat(shown(evaluator, "B", now, null)).isEqualTo("not found");
+        assertThat(shown(evaluator, "B", now, null)).isEqualTo("TRUE");
+        assertThat(shown(evaluator, "C", now, null)).isEqualTo("FALSE");
     }
 
     /** What a trace says of a step need not be all of it. */

@@ -12,6 +12,7 @@ import dev.synod.engine.value.ValueText;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.NextRelation.Exists;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,13 +56,32 @@ record Descent(Evaluator evaluator, State from, State to) {
         if (expr instanceof Expr.Let let) {
             return search.apply(new Item(let.body(), context.enter(let)));
         } else if (expr instanceof Expr.Call call) {
-            Item argument = call.arguments().isEmpty() ? context.argument(call.symbol()) : null;
+            Item argument = context.argument(call.symbol());
+            if (argument != null && argument.expr() instanceof Expr.Lambda lambda) {
+                return applied(lambda, argument.context(), item, search);
+            }
             return argument != null ? search.apply(argument) : body(call, context, search);
         } else if (expr instanceof Expr.Case cases) {
             return arm(cases.guards(), cases.values(), cases.other(), context, search);
         }
         List<Expr> parts = expr.parts();
         return expr.is(Builtin.IF) ? arm(parts.subList(0, 1), parts.subList(1, 2), parts.get(2), context, search) : Optional.empty();
+    }
+
+    /** Searches an operator that was passed as an argument. Its parameters get values, which an action could not prime. */
+    private Optional<Culprit> applied(Expr.Lambda lambda, Context written, Item call, Search search) {
+        Context inner = written;
+        List<String> values = new ArrayList<>();
+        for (int i = 0; i < lambda.parameters().size(); i++) {
+            Value value = value(call.expr().parts().get(i), call.context());
+            if (value == null || !lambda.level().atMost(Level.STATE)) {
+                return Optional.empty();
+            }
+            inner = inner.bind(lambda.parameters().get(i), value);
+            values.add(lambda.parameters().get(i).name() + " = " + ValueText.brief(value));
+        }
+        return search.apply(new Item(lambda.body(), inner)).map(found -> lambda.body() instanceof Expr.Call named
+                && evaluator.engine().definition(named) != null ? found : found.where(values));
     }
 
     private Optional<Culprit> arm(List<Expr> guards, List<Expr> values, @Nullable Expr other, Context context, Search search) {

@@ -174,7 +174,8 @@ class ResolvedAnalysisTest {
             INVALID | 4    | NEXT Next VIEW OnlyN INVARIANT NotLast        | (x = c, n = 3), but only the second violates NotLast
             INVALID | 4    | NEXT Next SYMMETRY Alike PROPERTY NoLastStep  | has a step that violates NoLastStep
             INVALID | 4    | NEXT Next SYMMETRY Alike PROPERTY StartsFirst | violates StartsFirst
-            INVALID | 4    | NEXT Skips SYMMETRY Alike                     | has a successor like (x = c, n = 4)
+            INVALID | 4    | NEXT Skips SYMMETRY Alike                     | has a successor like (x = c, n = 4), by Skips
+            INVALID | 4    | NEXT Skips SYMMETRY Alike                     | the CHOOSE at R.tla
             INVALID | 4    | NEXT Stops SYMMETRY Alike                     | is a deadlock
             INVALID | 5    | NEXT Next VIEW Parity                         | has a successor like
             INVALID | 4    | NEXT Wide SYMMETRY Alike INVARIANT NotFar     | only the second violates NotFar

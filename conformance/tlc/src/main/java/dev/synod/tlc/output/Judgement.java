@@ -310,8 +310,9 @@ public final class Judgement {
     }
 
     private CheckResult failing(CheckResult result) {
-        // TLC exits with 0 after some errors that end its search (tlaplus/tlaplus#1440).
-        boolean gaveUp = transcript.saw(MessageCode.TLC_FINISHED) && !transcript.saw(MessageCode.TLC_SUCCESS);
+        // TLC exits with 0 after some errors in the initial states (tlaplus/tlaplus#1440).
+        boolean gaveUp = transcript.saw(MessageCode.TLC_COMPUTING_INIT) && transcript.saw(MessageCode.TLC_FINISHED)
+                && !transcript.saw(MessageCode.TLC_INIT_GENERATED1) && !transcript.saw(MessageCode.TLC_INIT_GENERATED2);
         return details.exitCode() != SUCCESS || gaveUp ? result
                 : crash("exit status 0 does not fit the message " + transcript.errors().get(0).code());
     }

@@ -99,7 +99,7 @@ class LivenessFaultsTest {
         ModelReport report = check(COUNTS + "Spec == Init /\\ [][Next]_x /\\ WF_x(Next)\nInv == x = 1\nProp == <>(x = \"a\")",
                 "INVARIANT Inv\nPROPERTY Prop\n");
 
-        assertThat(report.result().orElseThrow()).isNotInstanceOf(CheckResult.Success.class);
-        assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+        assertThat(report.result().orElseThrow()).isInstanceOf(CheckResult.SpecError.class);
+        assertThat(report.verdict()).isEqualTo(ModelVerdict.UNEXPECTED);
     }
 }

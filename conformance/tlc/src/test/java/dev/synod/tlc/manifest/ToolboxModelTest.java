@@ -66,6 +66,17 @@ class ToolboxModelTest {
     }
 
     @Test
+    void aModuleBesideTheLaunchFileIsUsedUnlessItIsTheToolboxsCopy() throws IOException {
+        Path launch = read(LAUNCH).config().source();
+        Path inner = Files.createDirectory(folder.resolve("inner"));
+        Files.copy(folder.resolve("Lock.tla"), inner.resolve("Lock.tla"));
+        Files.copy(folder.resolve("Lock.tla"), launch.resolveSibling("Lock.tla"));
+
+        assertThat(read(LAUNCH).folder()).isEqualTo(folder);
+        assertThat(ToolboxModel.read(Files.copy(launch, inner.resolve("Small.launch")), folder.resolve("cache")).folder()).isEqualTo(inner);
+    }
+
+    @Test
     void aBadModelIsExplained() {
         assertThatThrownBy(() -> read("<launch")).hasMessageContainingAll("Lock___Small.launch", "XML that cannot be read");
         assertThatThrownBy(() -> read(LAUNCH.replace("\"Lock\"", "\"Gone\""))).hasMessageContaining("a model of \"Gone\"");

@@ -1,0 +1,197 @@
+package dev.synod.checker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
+import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.Search;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelChecker;
+import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.check.ResultKind;
+import dev.synod.tlc.engine.EngineRunner;
+import dev.synod.tlc.manifest.Expectation;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.SearchMode;
+import dev.synod.tlc.result.CheckResult;
+import dev.synod.tlc.result.ProgressListener;
+import dev.synod.tlc.result.RunDetails;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Compares the engine with TLC on faulty models: their results, their warnings and the causes of their failures. */
+class BothCheckersTest {
+    private static final String MODULE = """
+            ---- MODULE M ----
+            EXTENDS Integers, Sequences, TLC, Json, Combinatorics
+            CONSTANTS P, Q
+            VARIABLES x, f
+            vars == <<x, f>>
+            Init == x = 0 /\\ f = [a |-> 0, b |-> 0]
+            Add(k) == x < 2 /\\ x' = x + 1 /\\ f' = [f EXCEPT ![k] = @ + 1]
+            Ratio(k) == 6 \\div (2 - f[k])
+            Next == Add("b") \\/ UNCHANGED vars
+            Spec == Init /\\ [][Next]_vars /\\ WF_vars(Next)
+            Low == x < 2
+            Shown == [twice |-> 2 * x]
+            Alike == Permutations(P) \\cup Permutations(Q)
+            A == INSTANCE Abstract WITH n <- x + 1
+            C == INSTANCE Abstract WITH n <- 1
+            F == %s
+            ====
+            """;
+    private static final String ABSTRACT = """
+            ---- MODULE Abstract ----
+            EXTENDS Naturals
+            VARIABLE n
+            Up == n < 9 /\\ n' = n + 1
+            Fair == WF_n(Up)
+            Doubles == [][n' = 2 * n]_n
+            ====
+            """;
+    /** The configuration, the formula F, the result, the ids of the warnings, and parts of the cause. */
+    private static final String COMPARED = """
+            INVARIANT F ; x \\in Nat /\\ \\A k \\in DOMAIN f : x > 0 => f[k] < 2 ; SAFETY_FAILURE ; ; f[k] < 2 & 2 < 2 is false & k = "b"
+            INVARIANT F ALIAS Shown ; f \\in [a : 0..1, b : 0..1] ; SAFETY_FAILURE ; ; f.b = 2 is not in 0..1
+            INVARIANT F ; ToString(x) # CASE x > 0 -> (CHOOSE s \\in {"1", "7"} : TRUE) [] TRUE -> "9" ; SAFETY_FAILURE ; ; "1" # "1"
+            INVARIANT F ; LET All(T(_)) == T("a") /\\ T("b") IN All(LAMBDA k : f[k] < 1) ; SAFETY_FAILURE ; ; 1 < 1 is false & k = "b"
+            PROPERTY F ; A!Doubles ; SAFETY_FAILURE ; ; n' = 2 * n & changes from 2 to 3
+            NEXT F ; \\E k \\in {"b"} : Add(k) /\\ Assert(x' < 2, "full") ; SAFETY_FAILURE ; ; Assert(x' < 2 & k = "b"
+            NEXT F ; \\E j \\in {"b"} : Ratio(j) > 0 /\\ Add(j) ; EVALUATION_ERROR ; ; division by zero & in Ratio(k = "b") & in F
+            NEXT F ; Next \\/ (x = 1 /\\ x' = 0) ; EVALUATION_ERROR ; ; x' = 0 & no value is given to
+            CONSTRAINT F ; Ratio("b") > 0 ; EVALUATION_ERROR ; ; in Ratio
+            PROPERTY F ; <>(1 \\div x = 1) ; EVALUATION_ERROR ; ; 1 \\div x & in F
+            INIT F NEXT Next ; x \\in 0..1 /\\ f = <<5>>[x] ; EVALUATION_ERROR ; ; <<5>>[x] & 0 is not in the domain
+            INVARIANT Low ; 1 ASSUME \\A n \\in 1..3 : n < 3 ; ASSUMPTION_FAILURE ; ; n = 3
+            INVARIANT F ; "0" \\notin {x} \\cup {f.a} ; EVALUATION_ERROR ; ; cannot be compared
+            INVARIANT F ; {x, 7} # {"a", "b"} ; EVALUATION_ERROR ; ; cannot be compared
+            INVARIANT F ; {"a"} \\ (0..x) # {} ; EVALUATION_ERROR ; ; cannot be compared
+            NEXT F ; Next \\/ (x' = "a" /\\ UNCHANGED vars) ; EVALUATION_ERROR ; ; UNCHANGED vars
+            NEXT F ; x' = x /\\ f' = {<<x>>, <<"a">>} ; EVALUATION_ERROR ; ;
+            NEXT F ; x' = x /\\ f' = P \\cup {x} /\\ "none" \\in [a : {x}] \\cup {"none"} ; SUCCESS ; ;
+            NEXT F ; Add("c") \\/ (x' = 2 /\\ UNCHANGED vars) ; SUCCESS ; changed-and-unchanged except-outside-domain ;
+            INVARIANT F ; x > 0 \\/ choose(33, 16) = 1166803110 ; SUCCESS ; ;
+            CONSTRAINT F PROPERTY G ; x < 9 G == <>(x = 2) ; SUCCESS ; liveness-under-constraint ;
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private Model model(String name, String configuration, String formula) throws IOException {
+        return model(name, configuration, formula, new SearchMode.Exhaustive());
+    }
+
+    private Model model(String name, String configuration, String formula, SearchMode mode) throws IOException {
+        Path own = Files.createDirectories(folder.resolve(name));
+        Files.writeString(own.resolve("Abstract.tla"), ABSTRACT);
+        String behaviour = configuration.startsWith("INIT") ? "" : configuration.startsWith("NEXT") ? "INIT Init " : "SPECIFICATION Spec ";
+        Files.writeString(own.resolve("M.cfg"), "CONSTANTS P = {p1, p2} Q = {q1, q2, q3} " + behaviour + configuration);
+        return new Model(name + "/M", Files.writeString(own.resolve("M.tla"), MODULE.formatted(formula)), own.resolve("M.cfg"),
+                mode, Expectation.success(), Optional.of(Duration.ofSeconds(1)), Optional.empty(), false, Optional.empty());
+    }
+
+    private List<ModelReport> check(ModelChecker checker, List<Model> models) throws IOException, InterruptedException {
+        CheckSettings settings = CheckSettings.defaults(folder.resolve("work"));
+        List<ModelReport> reports = new ArrayList<>();
+        for (ModelReport report : new Checker(settings, CheckListener.NONE).with(checker).check(models).models()) {
+            reports.add(new Explanations(settings, checker).of(report));
+        }
+        return reports;
+    }
+
+    private CheckResult byEngine(Model model, Search search) throws IOException, InterruptedException, EngineRunner.Declined {
+        return new EngineChecker().run(ModelRun.of(model.module(), model.config().source()).search(search).build(),
+                folder.resolve("M.log"), ProgressListener.NONE);
+    }
+
+    private static String cause(ModelReport report) {
+        return Remarks.copyOf(report.notes()).first(FindingKind.CAUSE).map(Finding::message).orElse("");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void resultsWarningsAndCausesAreTheSame(ModelChecker checker) throws Exception {
+        List<String[]> rows = COMPARED.lines().map(line -> line.split(" *; *", -1)).toList();
+        List<Model> models = new ArrayList<>();
+        for (String[] row : rows) {
+            models.add(model("m" + models.size(), row[0], row[1]));
+        }
+        List<ModelReport> reports = check(checker, models);
+
+        assertThat(IntStream.range(0, rows.size())).allSatisfy(i -> {
+            String[] row = rows.get(i);
+            ModelReport report = reports.get(i);
+            assertThat(report.outcome().map(Outcome::kind)).as(row[1] + report.reasons()).contains(ResultKind.valueOf(row[2]));
+            RunDetails details = report.result().orElseThrow().details();
+            assertThat(details.toolVersion().equals(EngineRunner.TOOL)).as(row[1] + report.notes()).isEqualTo(checker != ModelChecker.TLC);
+            assertThat(Remarks.copyOf(details.warnings()).findings().stream().map(found -> found.kind().id()).sorted().distinct()
+                    .collect(Collectors.joining(" "))).as(row[1]).isEqualTo(row[3]);
+            assertThat(cause(report)).as(row[1]).contains(row[4].split(" & ", -1));
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            PROPERTY F                                 ; A!Fair                                                   ; 3
+            PROPERTY F                                 ; C!Fair                                                   ; 3
+            INIT F NEXT G INVARIANT Low SYMMETRY Alike ; x = 0 /\\ f \\in [P -> Q] G == x' = x + 1 /\\ UNCHANGED f ; 3
+            """)
+    void theEnginesCounterexampleIsConfirmedWithoutTlc(String configuration, String formula, int length) throws Exception {
+        assertThat(byEngine(model("m", configuration, formula), new Search.Exhaustive()).states()).hasSize(length);
+    }
+
+    @Test
+    void aSimulationReportsItsFailedAssertion() throws Exception {
+        CheckResult result = byEngine(model("m", "NEXT F", "Assert(Low, \"full\") /\\ Next"), new Search.Simulation(20, 10, 7));
+
+        assertThat(Outcome.of(result, 1).properties()).containsExactly("\"full\"");
+        assertThat(result.states().get(result.states().size() - 1).variables().get("x")).hasToString("2");
+    }
+
+    /** The engine takes the first disjunct in every other step, and TLC once in 100. The reference evaluator has no TLCGet. */
+    @Test
+    void anUnconfirmedFindingThatTlcMissesIsUndecided() throws Exception {
+        Model model = model("m", "NEXT N INVARIANT G", "x' = x + 1 /\\ f' = 0\nSet(k) == x' = 0 /\\ f' = k\n"
+                + "N == F \\/ \\E k \\in 1..99 : Set(k)\nG == TLCGet(\"level\") > 1 => x < 5",
+                new SearchMode.Simulate(10));
+        ModelReport report = check(ModelChecker.SYNOD, List.of(model)).get(0);
+
+        assertThat(report.verdict()).as("%s %s", report.notes(), report.outcome()).isEqualTo(ModelVerdict.UNDECIDED);
+        assertThat(report.reasons().get(0)).contains("TLC did not find this failure");
+        assertThat(report.result().orElseThrow().states()).last().asString().contains("x = 5");
+    }
+
+    @Test
+    void anOperatorThatReadsFilesIsLeftToTlc() {
+        assertThatThrownBy(() -> byEngine(model("m", "INVARIANT F", "x < JsonDeserialize(\"n.json\")"), new Search.Exhaustive()))
+                .hasMessageContaining("JsonDeserialize of module Json");
+    }
+
+    @Test
+    void theEngineIsRecommendedOnlyWhereItWorks() throws Exception {
+        List<ModelReport> reports = check(ModelChecker.TLC, List.of(model("action", "PROPERTY F", "<><<x' > x>>_x"),
+                model("infinite", "INVARIANT F", "\\A n \\in Nat : n + x >= 0")));
+
+        assertThat(reports).extracting(ModelReport::verdict).containsOnly(ModelVerdict.UNSUPPORTED);
+        assertThat(reports).extracting(report -> report.notes().toString().contains("--engine synod")).containsExactly(true, false);
+    }
+}
