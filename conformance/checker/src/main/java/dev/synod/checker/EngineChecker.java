@@ -60,8 +60,10 @@ public final class EngineChecker implements EngineRunner {
             Throwable cause = e.getCause();
             if (cause instanceof IOException failure) {
                 throw failure;
+            } else if (cause instanceof Declined declined) {
+                throw declined;
             }
-            boolean expected = cause instanceof Declined || cause instanceof EvalException || cause instanceof LimitException
+            boolean expected = cause instanceof EvalException || cause instanceof LimitException
                     || cause instanceof ResolutionException || cause instanceof UnusableInputException;
             throw new Declined(expected ? Evaluation.message(Objects.requireNonNull(cause)) : "the engine failed with " + cause);
         } finally {

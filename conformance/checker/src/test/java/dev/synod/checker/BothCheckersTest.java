@@ -32,11 +32,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the engine with TLC on faulty models: their results, their warnings and the causes of their failures. */
 class BothCheckersTest {
@@ -127,9 +127,18 @@ class BothCheckersTest {
         return Remarks.copyOf(report.notes()).first(FindingKind.CAUSE).map(Finding::message).orElse("");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void resultsWarningsAndCausesAreTheSame(ModelChecker checker) throws Exception {
+    @Test
+    void theEngineGivesTheResultsWarningsAndCauses() throws Exception {
+        compare(ModelChecker.SYNOD);
+    }
+
+    @Test
+    @Tag("sweep")
+    void tlcGivesTheSame() throws Exception {
+        compare(ModelChecker.TLC);
+    }
+
+    private void compare(ModelChecker checker) throws IOException, InterruptedException {
         List<String[]> rows = COMPARED.lines().map(line -> line.split(" *; *", -1)).toList();
         List<Model> models = new ArrayList<>();
         for (String[] row : rows) {
@@ -175,7 +184,7 @@ class BothCheckersTest {
                 new SearchMode.Simulate(10));
         ModelReport report = check(ModelChecker.SYNOD, List.of(model)).get(0);
 
-        assertThat(report.verdict()).as("%s %s", report.notes(), report.outcome()).isEqualTo(ModelVerdict.UNDECIDED);
+        assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
         assertThat(report.reasons().get(0)).contains("TLC did not find this failure");
         assertThat(report.result().orElseThrow().states()).last().asString().contains("x = 5");
     }
