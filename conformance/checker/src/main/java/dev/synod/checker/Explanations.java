@@ -1,5 +1,6 @@
 package dev.synod.checker;
 
+import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.search.ModelSearch;
@@ -7,8 +8,10 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
@@ -70,7 +73,9 @@ public final class Explanations {
             }).get();
         } catch (ExecutionException e) {
             // The failure is reported all the same if the engine cannot load or evaluate the model.
-            return Optional.empty();
+            Throwable why = Objects.requireNonNull(e.getCause());
+            return Evaluation.isEvaluationError(why) || why instanceof ResolutionException || why instanceof UnusableInputException
+                    ? Optional.empty() : Optional.of(Finding.of(FindingKind.CHECKER_NOTE, "the search for the cause failed with " + why));
         } finally {
             thread.shutdownNow();
         }
