@@ -4,6 +4,7 @@ import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.explore.ProofResults;
+import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
@@ -156,8 +157,8 @@ final class ProveCommand implements Callable<Integer> {
             if (result.verdict() == ProofVerdict.PROVED) {
                 out.println("  Always true, " + (bounds.isEmpty() ? "for any number of processes" : "where "
                         + String.join(", ", bounds.entrySet().stream().map(b -> b.getKey() + " has " + b.getValue() + " elements").toList()))
-                        + ": " + String.join(", ", result.obligations().stream().filter(o -> o.step().isEmpty()
-                                && o.name().startsWith("the invariant implies ")).map(ProofResult.Judged::goal).toList()));
+                        + ": " + String.join(", ", result.obligations().stream().filter(Obligations::isProperty)
+                                .map(ProofResult.Judged::goal).toList()));
             }
             out.println("  " + result.proved() + " of " + result.obligations().size() + " obligations proved"
                     + (result.rests().isEmpty() ? "" : ". The proof relies on " + String.join("; ", result.rests())));

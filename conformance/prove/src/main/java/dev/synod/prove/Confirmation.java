@@ -70,11 +70,6 @@ final class Confirmation {
         return this;
     }
 
-    /** Returns whether an obligation is open only because the search in the sorted encoding has run out of time or instances. */
-    static boolean isUndecided(ProofResult.Judged obligation) {
-        return obligation.verdict() == ProofVerdict.UNKNOWN && obligation.reason().equals(Proving.NO_PROOF);
-    }
-
     /**
      * Returns a result in which the undecided obligations are proved, if nothing else is open and the kernel proves the theorems.
      *
@@ -82,7 +77,7 @@ final class Confirmation {
      */
     ProofResult completed(ProofResult result, Consumer<ProofResult.Judged> each) {
         boolean proved = result.verdict() == ProofVerdict.UNKNOWN
-                && result.obligations().stream().allMatch(one -> one.verdict() == ProofVerdict.PROVED || isUndecided(one))
+                && result.obligations().stream().allMatch(one -> one.verdict() == ProofVerdict.PROVED || Obligations.isUndecided(one))
                 && open().isEmpty();
         if (proved && isContradictory()) {
             ProofResult.Judged impossible = new ProofResult.Judged("what is assumed is possible", "", "", ProofVerdict.UNKNOWN,
@@ -95,7 +90,7 @@ final class Confirmation {
         for (ProofResult.Judged one : result.obligations()) {
             obligations.add(!proved ? one
                     : new ProofResult.Judged(one.name(), one.step(), one.goal(), ProofVerdict.PROVED, "", Optional.empty()));
-            if (isUndecided(one)) {
+            if (Obligations.isUndecided(one)) {
                 each.accept(obligations.get(obligations.size() - 1));
             }
         }

@@ -178,7 +178,7 @@ public final class Prover {
             Confirmation confirmation = new Confirmation(induction, invariant, sizes, cache, limit);
             boolean completing = whole && refuting;
             ProofResult result = proof.prove(whole, one -> {
-                if (!completing || !Confirmation.isUndecided(one)) {
+                if (!completing || !Obligations.isUndecided(one)) {
                     each.accept(one);
                 }
             });

@@ -33,8 +33,6 @@ import java.util.function.Consumer;
  * false has a counterexample there, most often, which is found long before the solver gives up. Only the rest is tried for long.
  */
 final class Proving implements AutoCloseable {
-    /** The reason of an obligation that the solver has neither proved nor refuted. */
-    static final String NO_PROOF = "The solver found no proof";
     /** How long to look whether what is assumed contradicts itself, in milliseconds. */
     private static final int GLANCE = 300;
     /** How long to try each formula before looking for a counterexample. */
@@ -174,7 +172,7 @@ final class Proving implements AutoCloseable {
             if (!isProved(answers.get(i))) {
                 String missing = obligation.tasks().get(i).missing();
                 isGoal |= missing == null;
-                reason = !reason.isEmpty() ? reason : missing == null ? NO_PROOF : missing
+                reason = !reason.isEmpty() ? reason : missing == null ? Obligations.NO_PROOF : missing
                         + ". TLC would stop there with an error. The invariant must say why that cannot happen";
             }
         }

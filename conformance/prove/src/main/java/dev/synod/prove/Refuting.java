@@ -5,6 +5,7 @@ import dev.synod.prove.counterexamples.Weakened;
 import dev.synod.prove.counterexamples.Worlds;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
+import dev.synod.prove.obligations.induction.Obligation;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.solver.Z3Library;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ final class Refuting implements AutoCloseable {
         // Either a step has no meaning or a part of the invariant: one of the two names is empty.
         String name = c.isWithoutMeaning() ? c.action() + c.goal() + " can be evaluated"
                 : c.before().isEmpty() ? "Init gives " + c.goal()
-                : c.action().isEmpty() ? "the invariant implies " + c.goal()
+                : c.action().isEmpty() ? Obligation.IMPLIES + c.goal()
                 : c.action() + " keeps " + c.goal();
         return new ProofResult.Judged(name, c.before().isEmpty() ? "Init" : c.action(), c.goal(), ProofVerdict.REFUTED, REFUTED,
                 Optional.of(Counterexample.of(c)));

@@ -48,9 +48,8 @@ final class Retesting {
     static ProofResult explained(ProofResult result, ResolvedSpec spec, String invariant, BiPredicate<String, Value> admissible,
             Path module, List<Path> library, Duration limit) {
         List<SafetyClaim> claims = SafetyClaim.of(spec);
-        if (result.verdict() == ProofVerdict.PROVED || claims.isEmpty() || result.obligations().stream()
-                .flatMap(each -> each.against().stream())
-                .anyMatch(step -> step.before().isEmpty() || step.reached().contains("is false in a reachable state"))) {
+        if (result.verdict() == ProofVerdict.PROVED || claims.isEmpty()
+                || result.obligations().stream().anyMatch(Obligations::isReachablyFalse)) {
             return result;
         }
         List<Expr> predicates = new ArrayList<>(claims.stream().flatMap(claim -> claim.properties().stream()).toList());

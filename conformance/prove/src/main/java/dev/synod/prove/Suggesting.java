@@ -230,7 +230,7 @@ final class Suggesting {
                     .filter(lemma -> name(texts, texts.indexOf(lemma.text())).equals(failed.get().goal())).findFirst();
             boolean changed = open.isPresent()
                     ? inference.exclude(failure(open.get(), spec), unread(failed.get().goal(), spec)) || inference.widen()
-                    : adapt(inference, failed.get().reason(), culprit);
+                    : adapt(inference, failed.get(), culprit);
             if (!changed) {
                 open = open.map(step -> failed(file, texts, Effort.EXPLANATION).flatMap(ProofResult.Judged::against).orElse(step));
                 return Optional.of(open.isPresent() ? "The proof needs a conjunct that is not among the candidates. Add one that excludes "
@@ -255,12 +255,12 @@ final class Suggesting {
     }
 
     /** Reacts to an obligation that is open without a counterexample, and returns whether another round may succeed. */
-    private boolean adapt(Inference inference, String reason, Optional<Lemma> culprit) {
-        if (reason.contains("cardinality of an infinite set") && inference.chooseFiniteness()) {
+    private boolean adapt(Inference inference, ProofResult.Judged failed, Optional<Lemma> culprit) {
+        if (Obligations.needsFiniteness(failed) && inference.chooseFiniteness()) {
             return true;
         }
         return !hasTypes() && inference.chooseTypes() || culprit.filter(inference::reject).isPresent()
-                || !reason.startsWith(Proving.NO_PROOF) && inference.requireDefinedness();
+                || !Obligations.isGivenUp(failed) && inference.requireDefinedness();
     }
 
     private boolean hasTypes() {

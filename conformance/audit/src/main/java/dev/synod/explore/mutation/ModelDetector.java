@@ -1,5 +1,6 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.UnusableInputException;
@@ -23,9 +24,6 @@ import java.util.stream.Collectors;
 
 /** Checks a changed specification by the models of its manifest: by their properties, and by the counts pinned. */
 public final class ModelDetector implements Detector {
-    /** It may be another process's fault, whose parser took away the standard modules. */
-    private static final String UNUSABLE = " cannot be checked: ";
-
     private final Path folder;
     private final CheckSettings settings;
     private final List<String> models;
@@ -110,8 +108,11 @@ public final class ModelDetector implements Detector {
         if (known.isPresent()) {
             return known.get();
         }
-        Finding finding = ask(model);
-        if (!finding.detail().contains(UNUSABLE)) {
+        Search search = new Search(settings);
+        ModelReport report = search.of(model);
+        Finding finding = judged(model, search, report);
+        // An unusable model may be another process's fault, whose parser took away the standard modules.
+        if (report.verdict() != ModelVerdict.UNUSABLE) {
             earlier.keep(question, finding);
         }
         return finding;
@@ -133,14 +134,12 @@ public final class ModelDetector implements Detector {
                 .add("tools", settings.tools().fingerprint() + KitFingerprint.value()).hex();
     }
 
-    private Finding ask(Model model) throws InterruptedException {
+    private Finding judged(Model model, Search search, ModelReport report) {
         String name = model.shortName();
-        Search search = new Search(settings);
-        ModelReport report = search.of(model);
         if (report.verdict() == ModelVerdict.UNEXPECTED) {
             return Finding.noticed(name + ": " + detail(report));
         } else if (report.verdict() == ModelVerdict.UNUSABLE) {
-            return Finding.noticed(name + UNUSABLE + String.join("; ", report.reasons()));
+            return Finding.noticed(name + " cannot be checked: " + String.join("; ", report.reasons()));
         } else if (search.endedEarly || tooMany(report)) {
             return Finding.noticed(name + ": more than the expected "
                     + model.expectation().distinctStates().getAsLong() + " distinct states");

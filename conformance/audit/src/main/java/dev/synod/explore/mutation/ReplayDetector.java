@@ -13,6 +13,7 @@ import dev.synod.runtime.MachineAction;
 import dev.synod.runtime.Parameter;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.spec.Specification;
+import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.TlaTools;
@@ -36,10 +37,7 @@ import java.util.stream.Collectors;
 public final class ReplayDetector implements Detector {
     private static final int SCHEDULES = 8;
     private static final long STEPS = 250;
-    private static final int ATTEMPTS = 4;
     private static final String UNKNOWN = new Verdict.Unknown("", List.of()).word();
-    private static final String VERDICT = "gives the verdict ";
-    private static final String MALFORMED = VERDICT + "malformed";
 
     /** The parts of the kit that have a say in a verdict: with another version of one, an answer may be another. */
     static final List<Class<?>> PARTS = List.of(Replayer.class, Engine.class, Libraries.class, Evaluator.class, Specification.class,
@@ -126,29 +124,12 @@ public final class ReplayDetector implements Detector {
     }
 
     @Override
-    public Finding check(Path specs, Path module) {
-        // Another process's parser may take away the standard modules, which all unpack into the folder of temporary
-        // files. A specification that really cannot be loaded cannot be loaded again.
-        for (int attempt = 1; ; attempt++) {
-            try {
-                Finding finding = replay(specs, module);
-                if (attempt == ATTEMPTS || !finding.detail().startsWith(MALFORMED)) {
-                    return finding;
-                }
-            } catch (RuntimeException e) {
-                if (attempt == ATTEMPTS) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    @Override
     public void close() {
         // It holds nothing but memory.
     }
 
-    private Finding replay(Path specs, Path module) {
+    @Override
+    public Finding check(Path specs, Path module) {
         String changed = EarlierFindings.digest(module);
         List<Evidence> all = evidence();
         for (Evidence trace : all) {
@@ -162,10 +143,10 @@ public final class ReplayDetector implements Detector {
             for (Evidence trace : all) {
                 String question = changed + digests.get(trace);
                 if (earlier.of(question).isEmpty()) {
-                    String difference = verdicts.of(ends.get(trace)).equals(trace.outcome()) ? null
-                            : difference(trace, trace.replay(replayer));
+                    Verdict other = verdicts.of(ends.get(trace)).equals(trace.outcome()) ? null : trace.replay(replayer);
+                    String difference = other == null ? null : difference(trace, other);
                     Finding finding = difference == null ? Finding.NOTHING : Finding.noticed(difference);
-                    if (!finding.detail().startsWith(MALFORMED)) {
+                    if (difference == null || !(other instanceof Verdict.Malformed)) {
                         earlier.keep(question, finding);
                     }
                     if (difference != null) {
@@ -198,7 +179,7 @@ public final class ReplayDetector implements Detector {
         } else if (!trace.outcome().word().equals(verdict.word())) {
             String why = verdict instanceof Verdict.Unknown unknown ? unknown.reason()
                     : verdict instanceof Verdict.Malformed malformed ? malformed.error() : "";
-            return VERDICT + verdict.word() + " on " + trace.name()
+            return "gives the verdict " + verdict.word() + " on " + trace.name()
                     + (why.isEmpty() ? "" : ": " + why.lines().findFirst().orElse("").strip());
         }
         return null;

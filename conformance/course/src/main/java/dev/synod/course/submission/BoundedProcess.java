@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 /** A process that answers frame by frame, and is ended with all its children when it takes too much or is no longer needed. */
 final class BoundedProcess implements Closeable {
 
-    static final String OUT_OF_TIME = "it did not answer within ";
     private static final long LOOK_MILLIS = 100;
     /** How often the processor time is read within the limit for one answer, at most. */
     private static final int LOOKS = 60;
@@ -31,8 +30,15 @@ final class BoundedProcess implements Closeable {
 
         private static final long serialVersionUID = 1;
 
+        final boolean outOfTime;
+
         EndedException(String how) {
+            this(how, false);
+        }
+
+        EndedException(String how, boolean outOfTime) {
             super(how);
+            this.outOfTime = outOfTime;
         }
     }
 
@@ -108,7 +114,7 @@ final class BoundedProcess implements Closeable {
 
     private EndedException ended() {
         if (tooSlow) {
-            return new EndedException(OUT_OF_TIME + seconds(limits.answer()) + " of processor time");
+            return new EndedException("it did not answer within " + seconds(limits.answer()) + " of processor time", true);
         }
         int status = end();
         return new EndedException(status == MachineHost.OUT_OF_MEMORY ? "it needed more than " + limits.megabytes() + " MB of memory"

@@ -52,9 +52,13 @@ public final class SpecificationProcess implements Closeable {
             super(Printable.line(why));
         }
 
+        private NoAnswerException(Exception cause) {
+            super(Printable.line(cause.getMessage()), cause);
+        }
+
         /** Returns whether the limit of processor time was reached. */
         public boolean isOutOfTime() {
-            return getMessage().startsWith(BoundedProcess.OUT_OF_TIME);
+            return getCause() instanceof BoundedProcess.EndedException ended && ended.outOfTime;
         }
     }
 
@@ -259,7 +263,7 @@ public final class SpecificationProcess implements Closeable {
             }
         } catch (IOException e) {
             close();
-            throw new NoAnswerException(e.getMessage());
+            throw new NoAnswerException(e);
         }
     }
 

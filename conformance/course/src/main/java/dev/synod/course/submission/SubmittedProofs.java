@@ -1,6 +1,7 @@
 package dev.synod.course.submission;
 
 import dev.synod.files.OutputFile;
+import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
@@ -40,8 +41,6 @@ final class SubmittedProofs {
     private static final Pattern FIELD_DEFINITION = Pattern.compile("[\\[,]\\s*(\\w+)\\s*(?:\\|->|:(?![>=:]))|\"(\\w+)\"");
     private static final String WRAPPER = "SynodClaims_proof";
     private static final String LAST_PROPERTY = "TRUE";
-    private static final String IMPLIES = "the invariant implies ";
-    private static final String OUT_OF_TIME = "The solver found no proof";
 
     private SubmittedProofs() {
     }
@@ -89,7 +88,7 @@ final class SubmittedProofs {
     /** Proves all that a module states, and stops at the first obligation that is false or cannot be translated. */
     static ProofResult whole(Prover prover, Path module) {
         ProofResult first = prover.untilFailure().prove(module, List.of(), each -> { });
-        return failure(first).filter(SubmittedProofs::isOutOfTime).isPresent() ? prover.prove(module, List.of(), each -> { }) : first;
+        return failure(first).filter(Obligations::isGivenUp).isPresent() ? prover.prove(module, List.of(), each -> { }) : first;
     }
 
     /**
@@ -100,14 +99,14 @@ final class SubmittedProofs {
         List<ProofResult.Judged> failed = new ArrayList<>();
         try {
             List<ProofResult.Judged> open = prover.prove(module, List.of(), one -> {
-                if (one.verdict() != ProofVerdict.PROVED && !isOutOfTime(one) && (failed.isEmpty() || isProperty(one))) {
+                if (one.verdict() != ProofVerdict.PROVED && !Obligations.isGivenUp(one) && (failed.isEmpty() || Obligations.isProperty(one))) {
                     failed.add(one);
                 }
-                if (!failed.isEmpty() && (!isProperty(one) || one.goal().equals(LAST_PROPERTY))) {
+                if (!failed.isEmpty() && (!Obligations.isProperty(one) || one.goal().equals(LAST_PROPERTY))) {
                     throw new CancellationException();
                 }
             }).obligations().stream().filter(one -> one.verdict() != ProofVerdict.PROVED).toList();
-            return open.stream().allMatch(SubmittedProofs::isProperty) ? open : open.subList(0, 1);
+            return open.stream().allMatch(Obligations::isProperty) ? open : open.subList(0, 1);
         } catch (CancellationException e) {
             if (failed.isEmpty()) {
                 throw e;
@@ -116,16 +115,8 @@ final class SubmittedProofs {
         }
     }
 
-    private static boolean isProperty(ProofResult.Judged one) {
-        return one.name().startsWith(IMPLIES);
-    }
-
     private static Optional<ProofResult.Judged> failure(ProofResult result) {
         return result.obligations().stream().filter(one -> one.verdict() != ProofVerdict.PROVED).findFirst();
-    }
-
-    private static boolean isOutOfTime(ProofResult.Judged one) {
-        return one.verdict() == ProofVerdict.UNKNOWN && one.reason().startsWith(OUT_OF_TIME);
     }
 
     /** Returns which of some properties a module proves to be invariants of a specification, by written proofs or by its Invariant. */
@@ -277,8 +268,8 @@ final class SubmittedProofs {
             boolean fewer = false;
             for (ProofResult.Judged failure : failures) {
                 story.addAll(failure.story());
-                undecided |= isOutOfTime(failure);
-                fewer |= !failure.goal().isEmpty() && (isProperty(failure) ? failed : dropped).add(failure.goal());
+                undecided |= Obligations.isGivenUp(failure);
+                fewer |= !failure.goal().isEmpty() && (Obligations.isProperty(failure) ? failed : dropped).add(failure.goal());
             }
             if (!fewer) {
                 break;

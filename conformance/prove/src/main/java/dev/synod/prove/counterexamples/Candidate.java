@@ -11,6 +11,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Candidate(Map<String, Value> constants, Map<String, Value> before, String action, Map<String, Value> arguments,
         Map<String, Value> after, String goal, String undefined, Optional<String> confirmed, String reached) {
+    /** Follows the name of a formula where {@code reached} describes a path to its violation. */
+    public static final String REACHABLY_FALSE = " is false in a reachable state";
+
     /** Copies the maps. */
     public Candidate {
         constants = Collections.unmodifiableMap(new LinkedHashMap<>(constants));

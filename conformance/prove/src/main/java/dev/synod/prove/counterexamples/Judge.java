@@ -380,7 +380,7 @@ public final class Judge {
             State state = open.remove();
             Optional<ProofModule.Conjunct> wrong = asked.isEmpty() ? Optional.empty() : isFalse(stepper, found, asked, state);
             if (wrong.isPresent()) {
-                String there = wrong.get().name() + " is false in a reachable state" + way(stepper, from, state) + ". ";
+                String there = wrong.get().name() + Candidate.REACHABLY_FALSE + way(stepper, from, state) + ". ";
                 if (induction.proof().properties().contains(wrong.get())) {
                     return there + "So the algorithm or the property is wrong, and no invariant can prove it";
                 }

@@ -5,6 +5,7 @@ import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.replay.engine.search.NodeValues;
 import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.engine.values.TraceValues;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Symbol;
@@ -40,7 +41,7 @@ record ActionCall(String action, List<Plan> plans, List<String> parameters, Map<
             (entry.named() != null ? entry.named() : positional(entry, hasResult, file, action, parameters))
                     .forEach((name, value) -> arguments.put(name, specification.values().decode(value)));
         } catch (SpecException e) {
-            boolean isNull = String.valueOf(e.getMessage()).startsWith("a null value");
+            boolean isNull = e.getCause() instanceof TraceValues.UndeclaredNull;
             throw new TraceFormatException(file, entry.line(), 0, isNull ? "null" : String.valueOf(e.getMessage()),
                     "a value of the specification", isNull ? "Name the constant that null stands for with --null" : "Correct the line");
         }

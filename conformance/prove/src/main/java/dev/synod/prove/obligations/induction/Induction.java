@@ -546,7 +546,7 @@ public final class Induction {
             evaluator.next = Map.of();
             List<Obligation.Known> implied = new ArrayList<>(invariant);
             for (ProofModule.Conjunct property : proof.properties()) {
-                all.add(obligation("the invariant implies " + property.name(), "", property.name(),
+                all.add(obligation(Obligation.IMPLIES + property.name(), "", property.name(),
                         property.formula().origin(), () -> {
                             if (property.formula().origin().level() == Origin.Level.ACTION) {
                                 throw new UntranslatableException("is about steps, and only what is true of states is proved",

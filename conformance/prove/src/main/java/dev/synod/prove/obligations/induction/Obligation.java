@@ -20,6 +20,9 @@ import java.util.Set;
  */
 public record Obligation(String name, String step, int way, String goal, Origin place, List<Set<String>> likely,
         String types, List<Task> tasks, String obstacle) {
+    /** How the name of the obligation about a property begins. */
+    public static final String IMPLIES = "the invariant implies ";
+
     /** Copies the tasks. */
     public Obligation {
         tasks = List.copyOf(tasks);

@@ -116,8 +116,10 @@ public final class TraceValues {
             return IntValue.of(number.value());
         } else if (value instanceof Null) {
             if (nullValue == null) {
-                throw new SpecException("a null value, but the header does not say which constant it stands for. "
+                SpecException error = new SpecException("a null value, but the header does not say which constant it stands for. "
                         + "Add \"null\":\"NAME\" to the header, with a constant of the specification");
+                error.initCause(new UndeclaredNull());
+                throw error;
             }
             return nullValue;
         } else if (value instanceof Str string) {
@@ -252,5 +254,10 @@ public final class TraceValues {
     /** Returns whether a function is a record. */
     public boolean isRecord(FunctionValue function) {
         return function instanceof MapValue map && records.isRecord(map.domain());
+    }
+
+    /** The cause of the error for a null that stands for no constant. */
+    public static final class UndeclaredNull extends Exception {
+        private static final long serialVersionUID = 1L;
     }
 }
