@@ -36,6 +36,13 @@ class OneModelTest {
     static final ArchRule ONE_LOADER = noClasses().that().doNotBelongToAnyOf(ModelLoader.class)
             .should().accessTargetWhere(member(Engine.class, "<init>"));
 
+    /** These check their input, or load what has been checked. A new tool uses {@code ModelLoader.checked}. */
+    @ArchTest
+    static final ArchRule NO_NEW_WAY_AROUND_THE_CHECKS = noClasses().that().haveNameNotMatching(".*[.](ModelLoader|SpecLoader|MappedSpec"
+                    + "|ExpressionValue|ResolvedFacts|checker[.]\\w+|steps[.]Comparison|prove[.].*|SearchProcess|SpecMistakes|CheckOpinion"
+                    + "|MappedMutant|SpecifyLab)([$].*)?")
+            .should().accessTargetWhere(member(ModelLoader.class, "load", "of", "ofPlain"));
+
     @ArchTest
     static final ArchRule ONE_DIVISION = noClasses().that().doNotBelongToAnyOf(Actions.class)
             .should().accessTargetWhere(member(NextRelation.class, "divide", "divideTo"));

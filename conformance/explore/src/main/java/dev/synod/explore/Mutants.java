@@ -118,7 +118,8 @@ public final class Mutants {
     private static String wrongReason(Mutant mutant, Conformance.Failure failure) {
         String seed = "with seed " + failure.schedule().seed() + " ";
         if (!(failure.result().verdict() instanceof Verdict.Diverged diverged)) {
-            return seed + "the verdict is " + failure.result().verdict().word();
+            return seed + "the verdict is " + failure.result().verdict().word()
+                    + (failure.result().verdict() instanceof Verdict.Malformed malformed ? ": " + malformed.error() : "");
         }
         Divergence divergence = diverged.divergence();
         Attempt attempt = divergence.closest();

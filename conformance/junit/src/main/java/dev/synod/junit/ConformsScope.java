@@ -154,6 +154,7 @@ final class ConformsScope {
                 }
                 // Not as report entries, which Surefire keeps to itself.
                 weaknesses.forEach(weakness -> System.out.println(result.trace() + ": ok, weaker: " + weakness));
+                counting.get(0).taken().newWarnings(result).forEach(warning -> System.out.println(result.trace() + ": ok, " + warning));
                 if (result.skipped().lines() > 0) {
                     System.out.println(result.trace() + ": ok, skipped " + result.skipped());
                 }

@@ -3,6 +3,7 @@ package dev.synod.junit;
 import dev.synod.explore.check.CheckRunner;
 import dev.synod.junit.support.SpecPaths;
 import dev.synod.replay.OptionNames;
+import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckListener;
@@ -93,7 +94,10 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
 
     private static ModelReport check(OneModel one) throws IOException, InterruptedException {
         try {
-            return run(one);
+            ModelReport report = run(one);
+            report.findings().stream().filter(finding -> finding.severity() != Severity.NOTE && report.outcome().isPresent())
+                    .forEach(finding -> System.out.println(text(List.of(report.model().name() + ": " + finding.labelled()))));
+            return report;
         } catch (UnusableInputException e) {
             throw OptionNames.MODEL_CHECK.in(e);
         }

@@ -1,6 +1,8 @@
 package dev.synod.junit;
 
 import dev.synod.replay.result.ReplayResult;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.trace.reader.SkippedLines;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,6 +58,11 @@ final class TakenActions {
         results.add(result);
         result.actions().forEach((action, count) -> times.merge(new Action(spec(result), action), count, Long::sum));
         return result.weaknesses().stream().filter(told::add).toList();
+    }
+
+    /** Returns the warnings about a result's specification that have not been returned before. */
+    synchronized List<String> newWarnings(ReplayResult result) {
+        return Remarks.copyOf(result.warnings()).findings().stream().map(Finding::labelled).filter(told::add).toList();
     }
 
     private static String spec(ReplayResult result) {

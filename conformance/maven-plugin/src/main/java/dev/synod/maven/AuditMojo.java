@@ -216,7 +216,7 @@ public final class AuditMojo extends AbstractMojo {
     }
 
     private void tell(Audit.Report report, List<String> bad) {
-        report.stories().forEach(getLog()::error);
+        report.stories().forEach(report.standing() == Audit.Standing.GOOD ? getLog()::warn : getLog()::error);
         (brief && report.standing() == Audit.Standing.GOOD ? List.of(AuditSummary.line(report)) : Audit.table(report))
                 .forEach(getLog()::info);
         if (report.standing() != Audit.Standing.GOOD) {

@@ -63,7 +63,17 @@ public final class ExploreMojo extends AbstractAlgorithmMojo {
         if (depth != null) {
             explorer.depth(depth);
         }
-        Exploration result = explorer.run();
+        Exploration result = explorer.progress(new Explorer.Progress() {
+            @Override
+            public void level(int level, long specStates, long systemStates) {
+                // The build's log has only the result.
+            }
+
+            @Override
+            public void warning(String text) {
+                getLog().warn(text);
+            }
+        }).run();
         String trace = null;
         if (result.departure().isPresent()) {
             trace = OutputFile.write(output(failures, "failures").resolve(provider.name() + "-explored.ndjson"),

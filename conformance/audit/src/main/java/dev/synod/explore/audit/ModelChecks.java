@@ -2,6 +2,8 @@ package dev.synod.explore.audit;
 
 import dev.synod.explore.mutation.LivenessRecord;
 import dev.synod.replay.StepNames;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckReport;
@@ -59,6 +61,10 @@ final class ModelChecks {
                     + (model.upToDate() ? " (up to date)" : ""),
                     grade, model.outcome().map(o -> o.distinct()).orElse(null), null, null, null));
         }
+        // Those without a place are about how the checker searched, which the pinned result settles.
+        report.models().stream().filter(model -> model.outcome().isPresent()).flatMap(model -> model.findings().stream())
+                .filter(each -> each.severity() != Severity.NOTE && !each.place().equals(Place.NONE)).distinct()
+                .forEach(each -> findings.explain(each.labelled()));
         for (ModelReport failure : report.failures()) {
             findings.explain(ModelStory.lines(failure,
                     "synod check " + failure.model().manifest().map(Words::shell).orElse("") + " --rerun"));

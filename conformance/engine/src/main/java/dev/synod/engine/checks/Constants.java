@@ -15,9 +15,7 @@ import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
-import dev.synod.tlc.Configuration.Keyword;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,8 +89,8 @@ public final class Constants {
         if (!missing.isEmpty() && request.tool() != Tool.EVALUATION) {
             Finding finding = missing(missing, request);
             // A model-based test needs only the constants that it evaluates.
-            boolean needless = request.tool() == Tool.MODEL_TEST && missing.stream().map(Symbol::name).noneMatch(
-                    namesIn(Arrays.stream(Keyword.values()).flatMap(keyword -> formulas.under(keyword).values().stream()))::contains);
+            boolean needless = request.tool() == Tool.MODEL_TEST
+                    && missing.stream().map(Symbol::name).noneMatch(namesIn(formulas.evaluated().stream())::contains);
             found.add(needless ? finding.as(Severity.WARNING) : finding);
         }
         return found;
@@ -112,9 +110,10 @@ public final class Constants {
         String remedy = switch (request.tool()) {
             case GRADING -> "Declare only the constants of the lab's examples";
             case EXPLORATION -> "Add it to the algorithm's constants, or define it";
-            default -> request.supplier().isEmpty() ? "Add it to " + config : "Add it under \"constants\", or to " + config;
+            default -> "Add it to " + config + (request.supplier().isEmpty() ? ""
+                    : ", or under \"constants\" of a trace or a mapping; with Tracer, call constant or constantOfLogged");
         };
         return Finding.of(FindingKind.MISSING_CONSTANT, Place.of(constants.get(0).position()),
-                (request.supplier().isEmpty() ? "there is " : request.supplier() + " gives ") + named, remedy);
+                (request.supplier().isEmpty() || request.supplied().isEmpty() ? "there is " : request.supplier() + " gives ") + named, remedy);
     }
 }

@@ -11,10 +11,12 @@ import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.RandomChoices;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.trace.names.SimilarNames;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +77,18 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
                         : ", which is no initial predicate, no [][Next]_vars and no fairness, and which " + request.tool()
                                 + " would ignore"),
                 "Put what it says into the initial predicate and the actions, or make it a property");
+    }
+
+    /** Returns all that the tool evaluates: the formulas that it honours, and the assumptions. */
+    List<Expr> evaluated() {
+        List<Expr> all = new ArrayList<>();
+        Arrays.stream(Keyword.values()).forEach(keyword -> all.addAll(under(keyword).values()));
+        for (Step statement : spec.statements()) {
+            if (statement.claim() instanceof Step.Assume assumed) {
+                all.add(assumed.statement());
+            }
+        }
+        return all;
     }
 
     List<Finding> findings() {

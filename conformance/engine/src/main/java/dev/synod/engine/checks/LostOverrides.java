@@ -7,12 +7,9 @@ import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
-import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
-import dev.synod.tlc.Configuration.Keyword;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,20 +31,15 @@ final class LostOverrides {
     private final ResolvedSpec plain;
     private final ResolvedSpec configured;
     private final LoadRequest request;
-    private final List<Expr> formulas = new ArrayList<>();
+    private final List<Expr> formulas;
 
-    /** Takes the specification without overrides, and the formulas that are evaluated besides the assumptions. */
+    /** Takes the specification without overrides, and the formulas that are evaluated. */
     LostOverrides(Function<Overrides, ResolvedSpec> resolver, ResolvedSpec plain, Formulas evaluated) {
         this.resolver = resolver;
         this.plain = plain;
         configured = evaluated.spec();
         request = evaluated.request();
-        Arrays.stream(Keyword.values()).forEach(keyword -> formulas.addAll(evaluated.under(keyword).values()));
-        for (Step statement : configured.statements()) {
-            if (statement.claim() instanceof Step.Assume assumed) {
-                formulas.add(assumed.statement());
-            }
-        }
+        formulas = evaluated.evaluated();
     }
 
     List<Finding> find(Configuration configuration) {

@@ -28,7 +28,7 @@ class PlusCalLabelsTest {
     @CsvSource({"5, ''", "7, ' (PlusCal label inc in line 3)'", "8, ' (PlusCal label done in line 3)'", "10, ''"})
     void onlyTheActionsOfATranslationHaveLabels(int line, String suffix) {
         ResolvedSpec spec = new ResolvedSpec("M", List.of(), List.of(), Map.of(), List.of(), Map.of("M", MODULE.lines().toList()),
-                List.of(), Set.of());
+                List.of(), Set.of(), List.of());
 
         assertThat(PlusCalLabels.suffix(spec, new Position("M", line, 1, line, 1))).isEqualTo(suffix);
     }

@@ -13,7 +13,6 @@ import dev.synod.replay.history.Sequential;
 import dev.synod.replay.history.Timeline;
 import dev.synod.replay.linearize.Obstructions;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -175,11 +174,24 @@ final class ScenarioJudge {
 
         @Override
         public List<State> initial() {
-            return allowed(model.transitions.after(List.of(), scenario.start()));
+            return allowed(model.transitions.outcomes(List.of(), scenario.start()));
         }
 
-        private List<State> allowed(Collection<State> states) {
-            return states.stream().filter(state -> !safe || model.transitions.violation(state) == null).toList();
+        private List<State> allowed(List<Outcome> outcomes) {
+            Map<State, String> violated = safe ? model.transitions.violations(Map.of(), outcomes) : Map.of();
+            return model.transitions.withHiddenSteps(outcomes.stream().map(Outcome::state).toList()).stream()
+                    .filter(state -> !safe || !violated.containsKey(state) && model.transitions.violation(state) == null).toList();
+        }
+
+        /** Returns the outcomes of a call that agree with its result, if it has returned. */
+        private List<Outcome> matching(State state, int number) {
+            Call call = calls.get(made.get(number));
+            if (history.isPending(number) || run.thrown(made.get(number)) != null) {
+                return model.transitions.outcomes(List.of(state), call);
+            }
+            Object result = run.result(made.get(number));
+            return model.transitions.outcomes(List.of(state), call, () -> model.values.value(result)).stream()
+                    .filter(outcome -> outcome.result() == null || model.values.matches(outcome.result(), result)).toList();
         }
 
         @Override
@@ -189,17 +201,11 @@ final class ScenarioJudge {
                     && !refusal(made.get(number)).isDeclared();
             if (isRefused(run, made.get(number))) {
                 return model.transitions.outcomes(List.of(state), call).isEmpty() ? List.of(state) : List.of();
-            } else if (history.isPending(number) || run.thrown(made.get(number)) != null) {
-                Set<State> states = model.transitions.after(List.of(state), call);
-                unforeseen |= states.isEmpty() && mustBeEnabled && !history.isPending(number);
-                return allowed(states);
             }
-            Object result = run.result(made.get(number));
-            List<Outcome> outcomes = model.transitions.outcomes(List.of(state), call, () -> model.values.value(result));
-            unforeseen |= outcomes.isEmpty() && mustBeEnabled;
-            return allowed(model.transitions.withHiddenSteps(outcomes.stream()
-                    .filter(outcome -> outcome.result() == null || model.values.matches(outcome.result(), result)).map(Outcome::state)
-                    .toList()));
+            List<Outcome> outcomes = matching(state, number);
+            unforeseen |= outcomes.isEmpty() && mustBeEnabled && !history.isPending(number)
+                    && model.transitions.outcomes(List.of(state), call).isEmpty();
+            return allowed(outcomes);
         }
 
         @Override
@@ -217,9 +223,19 @@ final class ScenarioJudge {
         }
 
         Finding violation(Linearized<State> order) {
-            Linearized<State> bad = order.prefixes().stream().filter(prefix -> model.transitions.violation(prefix.state()) != null)
-                    .findFirst().orElse(order);
-            String violation = String.valueOf(model.transitions.violation(bad.state()));
+            Linearized<State> bad = order;
+            String found = null;
+            for (Linearized<State> prefix : order.prefixes()) {
+                List<Outcome> outcomes = prefix.call() < 0 ? model.transitions.outcomes(List.of(), scenario.start())
+                        : isRefused(run, made.get(prefix.call())) ? List.of() : matching(bad.state(), prefix.call());
+                bad = prefix;
+                found = model.transitions.violations(Map.of(), outcomes).get(prefix.state());
+                found = found == null ? model.transitions.violation(prefix.state()) : found;
+                if (found != null) {
+                    break;
+                }
+            }
+            String violation = String.valueOf(found);
             return finding(violation, "reached " + violation + "; the specification allows these calls, too",
                     bad.call() < 0 ? List.of() : List.of(made.get(bad.call())), context(bad), null);
         }

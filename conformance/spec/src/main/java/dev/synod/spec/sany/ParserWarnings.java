@@ -20,8 +20,17 @@ final class ParserWarnings {
     }
 
     static List<Warning> of(SpecObj spec) {
-        return Stream.of(spec.parseErrors, spec.semanticErrors).map(Errors::getWarnings).flatMap(Arrays::stream).map(ParserWarnings::read)
-                .distinct().toList();
+        return Stream.of(spec.parseErrors, spec.semanticErrors, ofContext(spec)).map(Errors::getWarnings).flatMap(Arrays::stream)
+                .map(ParserWarnings::read).distinct().toList();
+    }
+
+    /** The bundled release keeps the conflicts between extended modules apart; later ones have them among the semantic errors. */
+    private static Errors ofContext(SpecObj spec) {
+        try {
+            return (Errors) SpecObj.class.getMethod("getGlobalContextErrors").invoke(spec);
+        } catch (ReflectiveOperationException e) {
+            return spec.semanticErrors;
+        }
     }
 
     private static Warning read(String text) {

@@ -43,7 +43,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
     private static final String MODULE = "ExtraInvariants";
     private static final String UNSET = PlusCalTranslation.DEFAULT_INIT_VALUE;
     private static final Pattern DECLARED = Pattern.compile("\\bCONSTANTS?\\s+(?:\\w+\\s*,\\s*)*" + UNSET + "\\b");
-    private static final Pattern DEFINED = Pattern.compile("\\b" + UNSET + "\\s*==");
+    private static final Pattern DEFINED = Pattern.compile("\\b" + UNSET + "\\s*==(?!=)");
 
     static OptionedModel of(Model given, TlcOptions ofCheck, CheckSettings settings) throws IOException {
         Path source = given.config().source();

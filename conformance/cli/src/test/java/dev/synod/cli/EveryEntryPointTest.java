@@ -1,0 +1,287 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.synod.course.refinement.Comparison;
+import dev.synod.course.refinement.Example;
+import dev.synod.engine.model.ModuleSource;
+import dev.synod.junit.Conforms;
+import dev.synod.junit.ModelCheck;
+import dev.synod.junit.MutantCheck;
+import dev.synod.junit.TraceRecorder;
+import dev.synod.junit.model.ModelBasedTest;
+import dev.synod.junit.model.ModelDriver;
+import dev.synod.replay.source.SpecException;
+import dev.synod.replay.source.SpecFolders;
+import dev.synod.spec.checks.RefusedException;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.step.Session;
+import dev.synod.step.StepTarget;
+import dev.synod.tlc.Folders;
+import dev.synod.tlc.ModuleScan;
+import dev.synod.trace.Value;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/**
+ * Runs every kind of faulty module and configuration through every command and annotation. A cell must name just that finding, and fail
+ * if and only if it is an error, unless its column says why not. {@code EveryGoalTest} has the columns of the goals.
+ */
+class EveryEntryPointTest {
+    /** A constant, because annotations name it. */
+    private static final String SPECS = "target/entry-points";
+    private static final String DIR = SPECS + "/gate";
+    private static final String MODULE = DIR + "/Gate.tla";
+    private static final String CFG = DIR + "/Gate.cfg";
+    private static final String NO_PROPERTY = "it reports PROPERTY as not honoured";
+
+    private record Said(boolean passed, String text) {
+    }
+
+    /**
+     * An entry point.
+     *
+     * @param exempt  why a row, or all rows of one place, do not apply
+     * @param lenient why an error is only a warning
+     */
+    private record Column(String name, Callable<Said> run, Map<String, String> exempt, Map<String, String> lenient) {
+        Column(String name, Callable<Said> run) {
+            this(name, run, new HashMap<>(), new HashMap<>());
+        }
+
+        Column without(String reason, String... rows) {
+            Stream.of(rows).forEach(row -> exempt.put(row, reason));
+            return this;
+        }
+
+        Column warning(String reason, String... rows) {
+            Stream.of(rows).forEach(row -> lenient.put(row, reason));
+            return this;
+        }
+
+        Column checking() {
+            return without("a checker honours everything", "not-honoured")
+                    .without("it is a result of the check, which a manifest may expect", "false-assumption")
+                    .without("TLC would run the class, so the model is refused", "ignored-file")
+                    .warning("a success holds of more behaviours; a violation is undecided", "ignored-conjunct");
+        }
+
+        Column proving() {
+            return without("a proof has no configuration, and holds for all constants that satisfy the assumptions", "cfg", "constants")
+                    .without("the prover takes the formula as it is written", "behaviour")
+                    .without("a proof is about the TLA+ definitions", "ignored-file");
+        }
+
+        Column ofAlgorithm() {
+            return without("an algorithm has no configuration", "cfg");
+        }
+    }
+
+    private static final List<Column> COLUMNS = List.of(
+            command("check " + MODULE + " --rerun").checking(),
+            command("check " + MODULE + " --rerun --engine synod").checking(),
+            command("replay " + DIR + "/run.txt --spec " + MODULE + " --cfg " + CFG),
+            command("linearize " + DIR + "/history.json --spec " + MODULE).without(NO_PROPERTY, "initial-property", "tautology"),
+            command("prove " + DIR + "/Gate_proof.tla").proving(),
+            command("prove " + DIR + "/Written_proof.tla").proving(),
+            command("eval inside " + MODULE)
+                    .without("it checks no property", "constant-property", "initial-property", "tautology", "not-honoured"),
+            new Column("step", EveryEntryPointTest::step).without(NO_PROPERTY, "initial-property", "tautology"),
+            new Column("explore", () -> withAlgorithm(
+                    command("explore chang-roberts --nodes 2 --option identities=1,2 --no-tlc --specs " + SPECS).run())).ofAlgorithm(),
+            new Column("audit", EveryEntryPointTest::audit).checking()
+                    .without("it gives its models to the checker of the first column", "cfg", "constants", "behaviour"),
+            new Column("grade", EveryEntryPointTest::grade).without("a student hands in no configuration", "cfg"),
+            new Column("@Conforms", () -> junit("conforms", TraceRecorder.class.getName())),
+            new Column("@ModelBasedTest", () -> junit("walks", "")),
+            new Column("@ModelCheck", () -> junit("checks", "")).checking(),
+            new Column("@MutantCheck", () -> withAlgorithm(() -> junit("mutants", ""))).ofAlgorithm()
+                    .without("it passes on rejected traces, so no warning qualifies an ok", "parser-warning", "ignored-file",
+                            "incomplete-subscript"));
+
+    /** The entry points without a column, by the reason. */
+    private static final Map<String, String> OTHERS = Map.of(
+            "it loads no specification", "list run worker generate-completion",
+            "it gives the answer of a stock tool", "tlc parse translate typeset",
+            "it writes files for another entry point, and gives no verdict", "draft convert new",
+            "it loads by the code of replay, check or explore", "cluster kv record report mutate bench",
+            "it loads by the code of grade", "course watch",
+            "it only configures another annotation", "@Runs @Topologies @Blocking @Caller @From @FromSpec @ToSpec @Refuses @Weight");
+
+    @Test
+    void everyCommandAndAnnotationHasAColumnOrAReason() throws IOException {
+        Set<String> entryPoints = new TreeSet<>(Main.commandLine().getSubcommands().keySet());
+        for (String module : List.of("junit", "threads")) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    Pattern.compile("public @interface (\\w+)").matcher(Files.readString(file)).results()
+                            .forEach(found -> entryPoints.add("@" + found.group(1)));
+                }
+            }
+        }
+        assertThat(Stream.concat(COLUMNS.stream().map(column -> column.name().split(" ")[0]).distinct(),
+                OTHERS.values().stream().flatMap(names -> Stream.of(names.split(" "))))).containsExactlyInAnyOrderElementsOf(entryPoints);
+    }
+
+    @Test
+    void everyFindingOfLoadingHasARow() throws IOException {
+        Set<FindingKind> kinds = EnumSet.range(FindingKind.STALE_TRANSLATION, FindingKind.NOT_HONOURED);
+        // It matters only for liveness; StaleSourcesTest has it.
+        kinds.remove(FindingKind.LOST_FAIRNESS);
+        assertThat(Fault.all()).extracting(Fault::id).containsAll(kinds.stream().map(FindingKind::id).toList());
+    }
+
+    @Test
+    void theManualListsEveryFindingWithItsSeverity() throws IOException {
+        String page = Files.readString(Path.of("../docs/findings.md"));
+        assertThat(Pattern.compile("(?m)^\\| `([a-z-]+)` \\| (error|warning|note) \\|").matcher(page)
+                .results().map(row -> row.group(1) + " " + row.group(2))).containsExactlyInAnyOrderElementsOf(
+                        Stream.of(FindingKind.values()).map(kind -> kind.id() + " " + kind.severity().label()).toList());
+    }
+
+    @TestFactory
+    @Tag("sweep")
+    Stream<DynamicTest> cells() throws IOException {
+        return Fault.all().stream().flatMap(fault -> COLUMNS.stream()
+                .filter(column -> !column.exempt().containsKey(fault.id()) && !column.exempt().containsKey(fault.where()))
+                .map(column -> dynamicTest(fault.id() + " in " + column.name(), () -> check(fault, column))));
+    }
+
+    private static void check(Fault fault, Column column) throws Exception {
+        fault.write(Path.of(DIR));
+        Said said;
+        try {
+            said = column.run().call();
+        } catch (SpecException | RefusedException | ResolutionException e) {
+            said = new Said(false, e.getMessage());
+        }
+        String cell = fault.id() + " in " + column.name() + ":\n" + said.text();
+        assertThat(Stream.of(FindingKind.values()).map(FindingKind::id).filter(id -> cell.contains("[" + id + "]"))).as(cell)
+                .containsExactlyElementsOf(fault.id().equals("none") ? List.of() : List.of(fault.id()));
+        assertThat(said.passed()).as(cell).isEqualTo(!fault.error() || column.lenient().containsKey(fault.id()));
+    }
+
+    private static Column command(String line) {
+        return new Column(line, () -> {
+            CommandRun run = CommandRun.of(line.split(" "));
+            return new Said(run.status() == 0, run.all());
+        });
+    }
+
+    /** The command serves this session until it is stopped. */
+    private static Said step() {
+        Session session = new Session(StepTarget.of(MODULE, new StepTarget.Options(null, null, null,
+                new SpecFolders(List.of(Path.of(SPECS))), List.of(), List.of(), null, Map.of(), null)));
+        return new Said(true, session.execute(JsonNodeFactory.instance.objectNode().put("command", "view")).at("/view/notes").toString());
+    }
+
+    /** The command runs this comparison in a process of its own. */
+    private static Said grade() {
+        Comparison.Outcome outcome = new Comparison(ModuleSource.of(Path.of(MODULE), List.of()),
+                new Example("example", Map.of(), List.of(Map.of("inside", Value.of(0))))).example();
+        return new Said(outcome.right(), outcome.story().toString());
+    }
+
+    private static Said audit() throws Exception {
+        Files.writeString(Path.of(DIR, "manifest.json"), """
+                {"sources": [], "authors": [], "tags": [], "modules": [{"path": "gate/Gate.tla", "features": [], "models": [
+                  {"path": "gate/Gate.cfg", "runtime": "00:00:01", "mode": "exhaustive search", "result": "success"}]}]}""");
+        return command("audit gate --specs " + SPECS).run().call();
+    }
+
+    /** Gives a bundled specification the row's module Extra, and the end of its formula Spec. */
+    private static Said withAlgorithm(Callable<Said> run) throws Exception {
+        Path bundled = Path.of("../../specs/election/chang-roberts/ChangRoberts.tla");
+        String subscript = Files.readString(Path.of(MODULE)).replaceAll("(?s).*]_|\\s*====.*", "").replace("(inside < 2)", "(vars # <<>>)")
+                .replace("inside", "vars").replace("One", "<<>>");
+        for (Path file : ModuleScan.files(bundled, List.of())) {
+            String text = Files.readString(file);
+            Files.writeString(Path.of(DIR).resolve(file.getFileName()), !file.endsWith(bundled.getFileName()) ? text
+                    : text.replaceFirst("(?m)^EXTENDS ", "EXTENDS Extra, ").replace("[][Next]_vars", "[][Next]_" + subscript));
+        }
+        Path folder = Files.move(Path.of(DIR), Path.of(SPECS, "chang-roberts"));
+        try {
+            return run.call();
+        } finally {
+            Folders.delete(folder);
+        }
+    }
+
+    private static Said junit(String method, String parameters) {
+        PrintStream before = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
+                    .selectors(DiscoverySelectors.selectMethod(Annotated.class, method, parameters)).build(), listener);
+        } finally {
+            System.setOut(before);
+        }
+        List<String> failures = listener.getSummary().getFailures().stream().map(failure -> failure.getException().toString()).toList();
+        return new Said(failures.isEmpty() && listener.getSummary().getTestsSucceededCount() > 0,
+                printed.toString(StandardCharsets.UTF_8) + failures);
+    }
+
+    static class Annotated {
+        @Test
+        @Conforms(module = MODULE, cfg = CFG, unseen = "*")
+        void conforms(TraceRecorder recorder) throws IOException {
+            Files.write(recorder.file(), new Example("run", Map.of(),
+                    List.of(Map.of("inside", Value.of(0)), Map.of("inside", Value.of(1)))).written("Gate"));
+        }
+
+        @ModelBasedTest(spec = MODULE, driver = Gate.class, walks = 3)
+        void walks() {
+        }
+
+        @ModelCheck(value = MODULE, engine = "synod")
+        void checks() {
+        }
+
+        @MutantCheck(value = "chang-roberts", specs = SPECS)
+        void mutants() {
+        }
+    }
+
+    static class Gate implements ModelDriver {
+        private int inside;
+
+        synchronized void enter() {
+            inside++;
+        }
+
+        void leave() {
+            inside--;
+        }
+
+        @Override
+        public Map<String, ?> state() {
+            return Map.of("inside", inside);
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package dev.synod.maven;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.synod.tlc.ModuleScan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.maven.model.Build;
+import org.apache.maven.plugin.AbstractMojoExecutionException;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The goals' columns of the table in the command line's {@code EveryEntryPointTest}, which gives the reasons for the exempt rows. */
+class EveryGoalTest {
+    private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
+
+    /** Each goal with the ids, severities and places of the rows that do not apply. */
+    private static final Map<String, List<String>> EXEMPT = new TreeMap<>(Map.of(
+            "check", List.of("not-honoured", "false-assumption", "ignored-file"),
+            "replay", List.of(),
+            "prove", List.of("cfg", "constants", "behaviour", "ignored-file"),
+            // The other test also edits the algorithm's formula. The goal always counts states with TLC, which would run a class.
+            "explore", List.of("cfg", "behaviour", "ignored-file"),
+            // Without an error it serves the page of the command until it is stopped.
+            "step", List.of("none", "warning")));
+
+    private static final Map<String, List<String>> OTHERS = Map.of(
+            "it loads no specification", List.of("run"),
+            "it gives the answer of a stock tool", List.of("parse", "translate", "typeset"),
+            "it is the goal check with another option", List.of("coverage", "graph", "simulate"),
+            "it prints what the code of the command returns", List.of("audit", "report"));
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void everyGoalHasAColumnOrAReason() throws IOException {
+        List<String> goals = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Pattern.compile("@Mojo\\([^)]*name = \"([^\"]+)").matcher(Files.readString(file)).results()
+                        .forEach(goal -> goals.add(goal.group(1)));
+            }
+        }
+        assertThat(Stream.concat(EXEMPT.keySet().stream(), OTHERS.values().stream().flatMap(List::stream)))
+                .containsExactlyInAnyOrderElementsOf(goals);
+    }
+
+    @TestFactory
+    @Tag("sweep")
+    Stream<DynamicTest> cells() throws IOException {
+        String[] rows = Files.readString(Path.of("../cli/src/test/resources/faults.txt")).split("(?m)^== ");
+        return Stream.of(rows).skip(1).flatMap(row -> {
+            List<String> head = List.of(row.lines().findFirst().orElseThrow().split(" "));
+            return EXEMPT.keySet().stream().filter(goal -> Collections.disjoint(EXEMPT.get(goal), head))
+                    .map(goal -> dynamicTest(head.get(0) + " in " + goal,
+                            () -> check(goal, head.get(0), head.contains("error"), written(rows[1], row))));
+        });
+    }
+
+    private Path written(String... rows) throws IOException {
+        Path gate = Files.createDirectories(Files.createTempDirectory(folder, "project").resolve("specs/chang-roberts"));
+        for (String part : Stream.of(rows).flatMap(row -> Stream.of(row.split("(?m)^-- ")).skip(1)).toList()) {
+            String[] file = part.split("\\R", 2);
+            Files.writeString(gate.resolve(file[0]),
+                    file[0].endsWith(".tla") ? "---- MODULE %s ----\n%s====\n".formatted(file[0].replace(".tla", ""), file[1]) : file[1]);
+        }
+        return gate;
+    }
+
+    private static void check(String name, String id, boolean error, Path gate) throws Exception {
+        GoalKit.KeptLog log = new GoalKit.KeptLog();
+        AbstractSpecMojo goal = goal(name, gate);
+        goal.setLog(log);
+        boolean failed = false;
+        try {
+            goal.execute();
+        } catch (AbstractMojoExecutionException e) {
+            log.error(e.getMessage());
+            failed = true;
+        }
+        String said = id + " in " + name + ":\n" + String.join("\n", log.lines);
+        assertThat(said.contains("[" + id + "]")).as(said).isEqualTo(!id.equals("none"));
+        assertThat(failed).as(said).isEqualTo(error && !(name.equals("check") && id.equals("ignored-conjunct")));
+    }
+
+    private static AbstractSpecMojo goal(String name, Path gate) throws Exception {
+        Path module = gate.resolve("Gate.tla");
+        return switch (name) {
+            case "check" -> bound(new CheckMojo(), name, gate, Map.of("engine", "synod"));
+            case "replay" -> bound(new ReplayMojo(), name, gate, Map.of("spec", module.toFile(), "cfg", gate.resolve("Gate.cfg").toFile(),
+                    "trace", gate.resolve("run.txt").toFile()));
+            case "prove" -> bound(new ProveMojo(), name, gate, Map.of());
+            // The port is invalid, so that the goal fails and does not wait if it misses the error.
+            case "step" -> bound(new StepMojo(), name, gate, Map.of("target", module.toString(), "port", -1));
+            default -> {
+                for (Path file : ModuleScan.files(ROOT.resolve("specs/election/chang-roberts/ChangRoberts.tla"), List.of())) {
+                    Files.writeString(gate.resolve(file.getFileName()),
+                            Files.readString(file).replace("EXTENDS Election", "EXTENDS Extra, Election"));
+                }
+                yield bound(new ExploreMojo(), name, gate,
+                        Map.of("algorithm", "chang-roberts", "nodes", 2, "options", "identities=1,2",
+                                "workers", 1, "states", 10_000L, "time", 600L));
+            }
+        };
+    }
+
+    private static AbstractSpecMojo bound(AbstractSpecMojo goal, String name, Path gate, Map<String, Object> parameters) throws Exception {
+        Build build = GoalKit.bind(goal, name, gate.getParent().getParent()).getBuild();
+        build.setOutputDirectory(ROOT.resolve("impl/algorithms/target/classes").toString());
+        build.setTestOutputDirectory(ROOT.resolve("impl/algorithms/target/test-classes").toString());
+        GoalKit.set(goal, "specs", gate.getParent().toFile());
+        for (Map.Entry<String, Object> parameter : parameters.entrySet()) {
+            GoalKit.set(goal, parameter.getKey(), parameter.getValue());
+        }
+        return goal;
+    }
+}
