@@ -83,7 +83,7 @@ class HostileInputTest {
         assertThat(run("replay", trace, "--cfg", config)).isEqualTo(2);
         Files.writeString(config, "CONSTANT C = \"" + "x".repeat(200_000) + "\"");
         assertThat(run("replay", trace, "--cfg", config)).isZero();
-        assertThat(out.toString()).contains("gives a value for C").doesNotContain("\tat ");
+        assertThat(out.toString()).contains("the value for C has no effect").doesNotContain("\tat ");
         Files.writeString(config, "CONSTANT C = 1 .. 2000000000");
         assertThat(run("replay", trace, "--cfg", config)).isEqualTo(2);
         Files.writeString(specs.resolve("Count.tla"), Files.readString(specs.resolve("Count.tla"))

@@ -15,7 +15,7 @@
  *   <li>The header of a trace may name the argument that is the acting node ({@code "self":"p"}). Without it the action of
  *       one node could explain an event of another one, where no logged variable changes.
  *   <li>{@code SpecConfiguration} says which definitions of a module are the specification. For a replay
- *       {@code ConfigurationChecks.behaviour} obeys it, and for {@code convert --to tla} {@code SpecActions.nameParts}: change both or
+ *       {@code ModuleNames.behaviour} obeys it, and for {@code convert --to tla} {@code SpecActions.nameParts}: change both or
  *       none.
  *   <li>Invariants and properties are judged on the behaviours that explain the whole trace. If some keep a property and
  *       some violate it, the result is unknown.

@@ -85,7 +85,8 @@ public record ExpressionValue(List<Value> values, boolean certain, String place)
             throw new StepException("Only a trace has events. Name one, or leave the event's number out.");
         } else if (target == null || target instanceof StepTarget.Specification) {
             // A module that only defines operators has no behaviour to load.
-            Expressions.Parsed parsed = Limits.call(Limits.REQUEST, () -> inModule((StepTarget.Specification) target, warnings).parse(text));
+            Expressions.Parsed parsed = Limits.call(Limits.REQUEST,
+                    () -> inModule((StepTarget.Specification) target, warnings).parse(text));
             if (parsed.level() == Level.CONSTANT) {
                 return in(parsed, List.of(parsed.engine().unknown()), true, "", limit);
             } else if (target == null) {

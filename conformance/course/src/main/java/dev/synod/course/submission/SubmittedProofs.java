@@ -99,7 +99,8 @@ final class SubmittedProofs {
         List<ProofResult.Judged> failed = new ArrayList<>();
         try {
             List<ProofResult.Judged> open = prover.prove(module, List.of(), one -> {
-                if (one.verdict() != ProofVerdict.PROVED && !Obligations.isGivenUp(one) && (failed.isEmpty() || Obligations.isProperty(one))) {
+                if (one.verdict() != ProofVerdict.PROVED && !Obligations.isGivenUp(one)
+                        && (failed.isEmpty() || Obligations.isProperty(one))) {
                     failed.add(one);
                 }
                 if (!failed.isEmpty() && (!Obligations.isProperty(one) || one.goal().equals(LAST_PROPERTY))) {

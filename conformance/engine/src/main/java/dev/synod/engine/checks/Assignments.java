@@ -90,13 +90,17 @@ public final class Assignments {
         Set<String> models = modelValues(request.configuration());
         // A configuration may number more model values than it uses: s1 = 1, s2 = 2, s3 = 3, Server = {s1, s2}.
         if (models.contains(name) && inInstance(name).isEmpty()
-                || meant.isEmpty() && models.stream().anyMatch(other -> other.replaceAll("\\d+", "0").equals(name.replaceAll("\\d+", "0")))) {
+                || meant.isEmpty() && models.stream().map(Assignments::unnumbered).anyMatch(unnumbered(name)::equals)) {
             return report(FindingKind.UNUSED_VALUE, name, ignored + name + " is a model value in this configuration", "Remove the line");
         }
         // Other tools are often given the configuration of a model that extends their module, and has more constants.
         Severity severity = meant.isPresent() || request.tool() == Tool.MODEL_CHECKING ? Severity.ERROR : Severity.WARNING;
         return found.add(new Finding(FindingKind.IGNORED_VALUE, severity, request.placeOf(name), message,
                 meant.orElse("Correct the name, or remove the line; only the form a = a declares a model value")));
+    }
+
+    private static String unnumbered(String name) {
+        return name.replaceAll("\\d+", "0");
     }
 
     private Optional<String> inInstance(String name) {

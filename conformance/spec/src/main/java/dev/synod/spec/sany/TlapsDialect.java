@@ -67,7 +67,8 @@ final class TlapsDialect {
                 return SanyParser.parse(name, files, use);
             }
             result = SanyParser.parse(name, files, (spec, sink) -> pass(name, spec, sink),
-                    parsed -> unavailable || allowsMore(parsed.errors()) ? Optional.empty() : Optional.of(use.apply(withoutRepeats(parsed))));
+                    parsed -> unavailable || allowsMore(parsed.errors()) ? Optional.empty()
+                            : Optional.of(use.apply(withoutRepeats(parsed))));
         }
         return result.get();
     }

@@ -80,7 +80,8 @@ final class Reductions {
         }
         return new Plan(Set.of(), false, !plan.required() ? plan.warning() : plan.warning().map(Finding::toString).or(plan::note)
                 .map(why -> Finding.of(FindingKind.UNCONFIRMED_RESULT, "the result is not confirmed: " + why
-                        + ". The VIEW uses TLCGet, so the model cannot be searched without it; list all variables in it")), Optional.empty());
+                        + ". The VIEW uses TLCGet, so the model cannot be searched without it; list all variables in it")),
+                Optional.empty());
     }
 
     /** Nothing is known of the VIEW then, and the model may be another one without it. So only TLC's own warning is acted on. */
