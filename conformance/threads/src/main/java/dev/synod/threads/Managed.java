@@ -61,8 +61,10 @@ final class Managed {
     /** Returns the thread that the schedule runs after one, or -1 if there is none. */
     int choose(int thread) {
         // Lincheck explores nothing after a choice among no threads, such as at a sleep or in a loop of the only thread.
-        boolean none = ((List<?>) call("availableThreads", thread)).isEmpty() && !(boolean) call("shouldSwitch");
-        return none ? -1 : (int) call("chooseThread", thread);
+        boolean none = ((List<?>) call("availableThreads", thread)).isEmpty();
+        int next = none && !(boolean) call("shouldSwitch") ? -1 : (int) call("chooseThread", thread);
+        // If the program has left the planned schedule, Lincheck drops the plan and answers -1 once, which would be a deadlock.
+        return next < 0 && !none ? (int) call("chooseThread", thread) : next;
     }
 
     /** Lets other threads run until the current one is chosen again. */

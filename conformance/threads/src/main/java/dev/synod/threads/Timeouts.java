@@ -50,6 +50,10 @@ final class Timeouts {
         }
     }
 
+    boolean hasDeferredWait() {
+        return pending().anyMatch(Wait::deferred);
+    }
+
     /** Ends a thread's wait before its time, if it has one. */
     void cancel(int thread) {
         waits.remove(thread);

@@ -165,7 +165,8 @@ final class WakeUps {
             } else if (timeouts().expire(thread)) {
                 return all.waitUnpark(thread, true);
             }
-            boolean waits = spuriously && !unusual && all.isParked(thread) && hasNoTimeout();
+            // A thread that kept waking up would keep the time from passing.
+            boolean waits = spuriously && (!unusual || timeouts().hasDeferredWait()) && all.isParked(thread) && hasNoTimeout();
             if (waits) {
                 hadChoice = true;
             }
