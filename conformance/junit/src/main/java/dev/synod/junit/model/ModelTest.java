@@ -340,7 +340,8 @@ public final class ModelTest {
         List<String> lines = new ArrayList<>(List.of(title() + ": failed at call " + (failure.calls().size() - 1) + ", "
                 + failure.calls().get(failure.calls().size() - 1)));
         failure.details().forEach(line -> lines.add("  " + line));
-        model().position(failure.calls().get(failure.calls().size() - 1)).ifPresent(position -> lines.add("  at        " + position));
+        model().position(failure.calls().get(failure.calls().size() - 1)).map(position -> "  at        " + position)
+                .filter(line -> !lines.contains(line)).ifPresent(lines::add);
         lines.addAll(List.of("  found by  " + origin, "", "@Test", "void reproducesTheFailure() {",
                 "    " + printed(),
                 "            .run(" + Call.literals(calls) + ");", "}"));

@@ -70,7 +70,7 @@ public final class FailureFrames {
             if (in != null) {
                 new ClassReader(in).accept(line, ClassReader.SKIP_FRAMES);
             }
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException | UnsupportedOperationException e) {
             // The class file is newer than ASM. The frame still names the method.
         }
         frames.add(new StackTraceElement(declaring.getName(), line.name, line.file, line.number));
@@ -86,7 +86,8 @@ public final class FailureFrames {
         private int number = -1;
 
         FirstLine(@Nullable Method method) {
-            super(Opcodes.ASM9);
+            // The user's project may bring an ASM that knows no later version.
+            super(Opcodes.ASM7);
             name = method == null ? "<init>" : method.getName();
             descriptor = method == null ? null : Type.getMethodDescriptor(method);
         }
