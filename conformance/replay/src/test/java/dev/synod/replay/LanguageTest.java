@@ -296,7 +296,7 @@ class LanguageTest {
         spec(spec).constants("{'Low':-3,'F':{'#map':[['a-b',2],['c',3]]},'R':{'n':1}}").shared("x")
                 .event("n", null, null, "{'x':3}").isOk();
         assertThat(spec(spec).constants("{'Low':3,'F':{'#map':[['a-b',2]]},'R':{'n':1}}").shared("x")
-                .event("n", null, null, "{'x':3}").isMalformed()).contains("ASSUME").contains("Correct the constants");
+                .event("n", null, null, "{'x':3}").isMalformed()).contains("ASSUME").contains("Correct Low in the header");
     }
 
     @Test

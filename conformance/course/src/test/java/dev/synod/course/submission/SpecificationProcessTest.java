@@ -58,6 +58,22 @@ class SpecificationProcessTest {
     }
 
     @Test
+    void aStaleTranslationIsNotGraded(@TempDir Path folder) throws Exception {
+        String module = """
+                (* --algorithm Flag { variable flag = TRUE; { a: while (TRUE) { flag := ~flag } } } *)
+                \\* BEGIN TRANSLATION
+                VARIABLE flag
+                vars == << flag >>
+                Init == /\\ flag = TRUE
+                Next == flag' = ~flag
+                Spec == Init /\\ [][Next]_vars
+                \\* END TRANSLATION""";
+
+        assertThat(states(folder, module)).isEqualTo(2);
+        assertThatThrownBy(() -> states(folder, module.replace(":= ~flag", ":= flag"))).hasMessageContaining("[stale-translation]");
+    }
+
+    @Test
     void aSpecificationReadsNeitherFilesNorTheEnvironment(@TempDir Path folder) throws Exception {
         String secret = Files.writeString(folder.resolve("hidden.json"), "7101").toString().replace("\\", "\\\\");
         Files.writeString(folder.resolve("Helper.tla"), "---- MODULE Helper ----\nLOCAL INSTANCE CSV\n====\n");

@@ -114,6 +114,7 @@ public final class Constants {
                     : ", or under \"constants\" of a trace or a mapping; with Tracer, call constant or constantOfLogged");
         };
         return Finding.of(FindingKind.MISSING_CONSTANT, Place.of(constants.get(0).position()),
-                (request.supplier().isEmpty() || request.supplied().isEmpty() ? "there is " : request.supplier() + " gives ") + named, remedy);
+                (request.supplier().isEmpty() || request.supplied().isEmpty() ? "there is " : request.supplier() + " gives ") + named,
+                remedy);
     }
 }

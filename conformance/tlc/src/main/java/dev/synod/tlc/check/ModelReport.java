@@ -82,8 +82,8 @@ public record ModelReport(Model model, ModelVerdict verdict, List<String> reason
     @API(status = API.Status.INTERNAL)
     public List<Finding> findings() {
         Remarks warnings = Remarks.copyOf(outcome.map(Outcome::warnings).orElse(List.of()));
-        return Stream.concat(Remarks.copyOf(reasons).plus(notes).findings().stream(), warnings.findings(FindingKind.CHECKER_WARNING).stream())
-                .distinct().toList();
+        return Stream.concat(Remarks.copyOf(reasons).plus(notes).findings().stream(),
+                warnings.findings(FindingKind.CHECKER_WARNING).stream()).distinct().toList();
     }
 
     static ModelReport refused(Model model, ModelVerdict verdict, List<Finding> why) {

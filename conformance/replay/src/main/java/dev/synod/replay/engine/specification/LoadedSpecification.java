@@ -239,7 +239,8 @@ public final class LoadedSpecification {
                             + String.join(", ", unassigned(state))
                             + ". Give every variable a value in it");
                 } else if (found.add(state) && found.size() > MOST_INITIAL) {
-                    throw new LimitException("it has more than " + MOST_INITIAL + " states" + (formulas().request().tool() == Tool.TRACE_VALIDATION
+                    throw new LimitException("it has more than " + MOST_INITIAL + " states"
+                            + (formulas().request().tool() == Tool.TRACE_VALIDATION
                             ? ". Give initial values in " + formulas().request().supplier() : ""));
                 }
                 return false;
