@@ -53,7 +53,7 @@ public final class Report {
         formats = builder.formats;
         library = List.copyOf(builder.library);
         options = new TraceSection.Options(formats, builder.configuration, Set.copyOf(builder.java), builder.replayOptions, builder.first,
-                builder.most, builder.module);
+                builder.most, builder.module, builder.specFolders);
         page = new Page(specs);
     }
 
@@ -68,6 +68,7 @@ public final class Report {
         private TraceFormats formats = TraceFormats.OWN;
         private SpecConfiguration configuration = SpecConfiguration.NONE;
         private List<Path> library = List.of();
+        private List<Path> specFolders = List.of();
         private Set<String> java = Set.of();
         private String replayOptions = "";
         private long first = 1;
@@ -105,6 +106,12 @@ public final class Report {
         /** Sets the options of {@code synod replay} that say what {@link #formats} does, with a space before each. */
         public Builder replayOptions(String options) {
             replayOptions = options;
+            return this;
+        }
+
+        /** Sets further directories in which to look for the specification that a trace names. */
+        public Builder specFolders(List<Path> folders) {
+            specFolders = List.copyOf(folders);
             return this;
         }
 

@@ -22,6 +22,7 @@ import dev.synod.tlc.Words;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,9 +46,10 @@ final class TraceSection implements AutoCloseable {
      *
      * @param configuration the specification of the traces that are read in these formats
      * @param replayOptions the options of {@code synod replay} that say the same
+     * @param specFolders   where to look last for the specification that a trace names
      */
     record Options(TraceFormats formats, SpecConfiguration configuration, Set<String> java, String replayOptions, long first, long most,
-            @Nullable Path module) {}
+            @Nullable Path module, List<Path> specFolders) {}
 
     /** For traces that look for their specifications in the same folders; what they load they load once. */
     private record Replayers(Replayer plain, Replayer counting) {}
@@ -89,6 +91,11 @@ final class TraceSection implements AutoCloseable {
                 algorithm == null ? options.module() : null);
         try (TraceSource source = how.open(file)) {
             recorded = TraceRecord.of(source, replayers.plain(), options.first(), options.most());
+            if (recorded.result().exitCode() != 0 && LogFiles.hasIntervals(source.header())) {
+                // The rows follow the lines, but steps that overlap may have had another order.
+                recorded = new TraceRecord.Recorded(replayers.plain().replay(file, how), recorded.summary(), recorded.index(),
+                        recorded.events(), recorded.changes());
+            }
         } catch (TraceFormatException e) {
             recorded = TraceRecord.unusable(file.toString(), e.getMessage());
         } catch (UncheckedIOException e) {
@@ -118,6 +125,7 @@ final class TraceSection implements AutoCloseable {
             all.add(specs);
         }
         all.addAll(SpecFolders.near(trace).folders());
+        options.specFolders().stream().filter(folder -> !all.contains(folder)).forEach(all::add);
         return new SpecFolders(all);
     }
 
