@@ -86,6 +86,9 @@ class AgentIntervalsTest {
             assertThat(synod(command, wrong.toString(), "--spec", module.toString())).as(command).isOne();
             assertThat(synod(command, apart.toString(), "--spec", module.toString())).as(command).isOne();
         }
+        String page = folder.resolve("report").toString();
+        assertThat(synod("report", trace.toString(), "--spec", module.toString(), "--out", page)).isZero();
+        assertThat(synod("report", wrong.toString(), "--spec", module.toString(), "--out", page)).isOne();
     }
 
     /** Has values that need a converter and a spelling. */
@@ -112,5 +115,61 @@ class AgentIntervalsTest {
                   arg u 2
                 """.formatted(trace, Valued.class.getName())), Valued.class, "");
         assertThat(trace).content().contains("\"Time\":{\"#set\":[2000]}", "{\"t\":2000,\"u\":\"DAYS\"}");
+    }
+
+    /** Is cancelled between the check and the change of a payment. */
+    public static final class Order {
+        private volatile String status = "open";
+
+        void pay(Runnable meanwhile) throws InterruptedException {
+            if (status.equals("open")) {
+                Thread other = new Thread(meanwhile);
+                other.start();
+                other.join();
+                status = "paid";
+            }
+        }
+
+        void cancel() {
+            status = "cancelled";
+        }
+
+        void cancelLocked() {
+            synchronized (this) {
+                status = "cancelled";
+            }
+        }
+
+        public static void main(String[] args) throws InterruptedException {
+            Order order = new Order();
+            order.pay(args[0].equals("cancel") ? order::cancel : order::cancelLocked);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cancel", "cancelLocked"})
+    void overlappingStepsKeepTheOrderInWhichAFieldHadTheirValues(String cancel) throws Exception {
+        Path trace = folder.resolve("run.ndjson");
+        Path module = Files.writeString(folder.resolve("Order.tla"), """
+                ---- MODULE Order ----
+                VARIABLE status
+                Init == status = "open"
+                Pay == status = "open" /\\ status' = "paid"
+                Cancel == status # "cancelled" /\\ status' = "cancelled"
+                Next == Pay \\/ Cancel
+                ====
+                """);
+        AgentRun.run(Files.writeString(folder.resolve("steps.txt"), """
+                spec Order
+                trace %s
+                share status
+                step Pay %s.pay
+                  at "customer"
+                  set status this.status
+                step Cancel %<s.%s
+                  at "shop"
+                  set status this.status
+                """.formatted(trace, Order.class.getName(), cancel)), Order.class, cancel);
+        assertThat(synod("replay", trace.toString(), "--spec", module.toString())).as(Files.readString(trace)).isOne();
     }
 }

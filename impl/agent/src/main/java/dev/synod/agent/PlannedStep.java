@@ -113,8 +113,10 @@ final class PlannedStep {
      * Returns the step to log, or null if a condition is false.
      *
      * @param known the values that are not read again
+     * @param set   receives the values of the variables that the step sets
      */
-    Tracer.@Nullable Step describe(Tracer tracer, @Nullable Object self, Object[] given, @Nullable Object result, Snapshot known) {
+    Tracer.@Nullable Step describe(Tracer tracer, @Nullable Object self, Object[] given, @Nullable Object result, Snapshot known,
+            Map<ValuePath, Value> set) {
         for (Condition condition : conditions) {
             if (!Objects.requireNonNullElseGet(known.conditions().get(condition), () -> holds(condition, self, given, result))) {
                 return null;
@@ -130,7 +132,7 @@ final class PlannedStep {
         };
         Tracer.Step step = tracer.step(action).at(conversion.name(who));
         arguments.forEach((name, path) -> step.arg(name, read.apply(path)));
-        changes.forEach((name, path) -> step.set(name, read.apply(path)));
+        changes.forEach((name, path) -> step.set(name, set.computeIfAbsent(path, read)));
         checks.forEach((expression, path) -> step.check(expression, read.apply(path)));
         return step;
     }

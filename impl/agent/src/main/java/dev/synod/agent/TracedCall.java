@@ -5,7 +5,9 @@ import dev.synod.agent.PlannedStep.Snapshot;
 import dev.synod.trace.Tracer;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class TracedCall {
+    private static final SeenValues SEEN = new SeenValues();
+
     final PlannedStep step;
     final Object[] arguments;
     /** The logged state on entry; once the step is logged, that after the last inner step. Null where it is not known. */
@@ -114,17 +118,20 @@ final class TracedCall {
     /** Logs the step, if its conditions hold. */
     void log(Tracer tracer, Object[] given, @Nullable Object result) {
         Section last = section;
+        long end = StepClock.now(step);
         if (last == null) {
-            Tracer.Step described = step.describe(tracer, self, given, result, Snapshot.NONE);
+            Map<ValuePath, Value> read = new HashMap<>();
+            Tracer.Step described = step.describe(tracer, self, given, result, Snapshot.NONE, read);
             if (described != null) {
-                clock.stamp(step, described, locked && !step.changes.isEmpty() ? resumed : entered, StepClock.now(step));
+                stamp(described, read, locked && !step.changes.isEmpty() ? resumed : entered, end);
                 order.log(described);
             }
             return;
         }
         // The values are read first: they are this thread's own only if nobody has taken the lock by the end of reading.
         Snapshot values = snapshot(given);
-        if (order.settle(last.reservation())) {
+        boolean overtaken = order.settle(last.reservation());
+        if (overtaken) {
             if (!last.changed() && values != null && tookEffectAfter(last, values)) {
                 cancelReservation();
                 log(tracer, given, result);
@@ -134,14 +141,20 @@ final class TracedCall {
         } else if (!last.snapshot().equals(values)) {
             step.changesOutsideLocks = true;
         }
-        Tracer.Step described = step.describe(tracer, self, given, result, values != null ? values : Snapshot.NONE);
+        Map<ValuePath, Value> read = new HashMap<>();
+        Tracer.Step described = step.describe(tracer, self, given, result, values != null ? values : Snapshot.NONE, read);
         if (described != null) {
             // Only a change of a logged value shows that the step took effect under the lock, and not elsewhere in its method.
             boolean known = last.changed() && !step.changesOutsideLocks;
-            clock.stamp(step, described, known ? last.start() : entered, known ? last.end() : StepClock.now(step));
+            stamp(described, known || !overtaken ? read : Map.of(), known ? last.start() : entered, known ? last.end() : end);
         }
         order.complete(last.reservation(), described);
         section = null;
+    }
+
+    /** Gives a step its interval, given the values that it read at the end of that. */
+    private void stamp(Tracer.Step described, Map<ValuePath, Value> read, long start, long end) {
+        clock.stamp(step, described, Math.max(start, SEEN.note(step, self, read, end)), end);
     }
 
     void cancelReservation() {

@@ -56,6 +56,15 @@ final class ValuePath {
         return parts.indexOf("this") == 0 || operands.stream().anyMatch(ValuePath::readsThis);
     }
 
+    /** Returns whether the value comes from the receiver alone, so that every call finds it in the same place. */
+    boolean readsOnlyThis() {
+        return parts.indexOf("this") == 0 || !operands.isEmpty() && operands.stream().allMatch(ValuePath::readsOnlyThis);
+    }
+
+    String text() {
+        return text;
+    }
+
     boolean needsResult() {
         return parts.indexOf("result") == 0 || operands.stream().anyMatch(ValuePath::needsResult);
     }
