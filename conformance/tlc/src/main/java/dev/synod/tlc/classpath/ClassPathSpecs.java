@@ -7,6 +7,7 @@ import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -42,7 +44,8 @@ public final class ClassPathSpecs {
     private static final String MODULES = "synod-class-path";
 
     private final Path copies;
-    private final List<Path> roots = new ArrayList<>();
+    /** For each entry, the directory in which to look for a path; empty if the entry cannot have it. */
+    private final List<Function<Path, Optional<Path>>> roots = new ArrayList<>();
     private final List<Path> folders = new ArrayList<>();
     private final List<Path> library = new ArrayList<>();
     private final Map<String, byte[]> modules = new TreeMap<>();
@@ -68,12 +71,14 @@ public final class ClassPathSpecs {
         boolean inPlace = files.isUsableInPlace() && entry.prefix().isEmpty();
         if (files.modules().isEmpty()) {
             if (inPlace) {
-                roots.add(entry.path());
+                roots.add(path -> Optional.of(entry.path()));
+            } else {
+                addOnDemand(entry, files.inputs());
             }
             return;
         }
-        Path root = inPlace ? entry.path() : copy(String.valueOf(entry.path().getFileName()), entry.prefix(), files.read());
-        roots.add(root);
+        Path root = inPlace ? entry.path() : copy(entry, files);
+        roots.add(path -> Optional.of(root));
         Stream.of(root.resolve("specs"), root).filter(Files::isDirectory).forEach(folders::add);
         if (!files.hasOverrides()) {
             addModules(files.modules().stream().map(root.resolve(entry.prefix())::resolve).toList());
@@ -81,6 +86,19 @@ public final class ClassPathSpecs {
             library.add(entry.path());
             moduleNames.addAll(files.modules());
         }
+    }
+
+    /** Most jars have no module. Such a jar is copied only if one of its files is named. */
+    private void addOnDemand(Entry entry, List<String> inputs) {
+        Path prefix = Path.of(entry.prefix()).normalize();
+        roots.add(path -> {
+            try {
+                return !path.isAbsolute() && inputs.contains(prefix.relativize(path.normalize()).toString().replace(File.separator, "/"))
+                        ? Optional.of(copy(entry, new SpecFiles(entry.path()))) : Optional.empty();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     /** The first entry with a name decides. If it has different modules of that name, none of them is found by name alone. */
@@ -104,6 +122,10 @@ public final class ClassPathSpecs {
         return ClassPathSpecs.class.getResource("/tla2sany/StandardModules/" + file) != null;
     }
 
+    private Path copy(Entry entry, SpecFiles files) throws IOException {
+        return copy(String.valueOf(entry.path().getFileName()), entry.prefix(), files.read());
+    }
+
     private Path copy(String name, String prefix, Map<String, byte[]> files) throws IOException {
         ContentHash hash = new ContentHash().add("prefix", prefix);
         files.forEach(hash::add);
@@ -123,7 +145,7 @@ public final class ClassPathSpecs {
     /** Returns the first file with a relative path, or all directories with it. */
     public List<Path> findAll(Path path) {
         List<Path> found = new ArrayList<>();
-        for (Path root : roots) {
+        for (Path root : roots.stream().flatMap(entry -> entry.apply(path).stream()).toList()) {
             Path file = root.resolve(path).normalize();
             if (file.startsWith(root) && Files.exists(file) && (found.isEmpty() || Files.isDirectory(file))) {
                 found.add(file);

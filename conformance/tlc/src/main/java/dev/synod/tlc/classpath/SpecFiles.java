@@ -70,6 +70,11 @@ final class SpecFiles {
         return names.stream().filter(name -> name.endsWith(MODULE) && !OF_TOOLS.matcher(name).matches()).toList();
     }
 
+    /** Returns the paths of the modules, configurations, mappings and traces, with slashes. */
+    List<String> inputs() {
+        return names.stream().filter(INPUT.asMatchPredicate()).toList();
+    }
+
     /** Returns whether this is a jar whose modules have operators in Java. */
     boolean hasOverrides() {
         return Files.isRegularFile(entry) && (names.stream().anyMatch(name -> name.startsWith("tlc2/overrides/"))

@@ -89,4 +89,13 @@ class ClassPathSpecsTest {
         assertThat(copy).hasContent("text");
         assertThat(copy.resolveSibling("A.class")).doesNotExist();
     }
+
+    @Test
+    void aJarWithoutModulesIsCopiedWhenItsFileIsNamed() throws IOException {
+        ClassPathSpecs specs = of(jar("a.jar", Map.of("cfg/Strict.cfg", "INIT Init")));
+
+        assertThat(specs.find(Path.of("../Strict.cfg"))).isEmpty();
+        assertThat(folder.resolve("work")).doesNotExist();
+        assertThat(specs.find(Path.of("cfg/Strict.cfg")).orElseThrow()).hasContent("INIT Init");
+    }
 }
