@@ -54,6 +54,7 @@ final class ConformsScope {
     private final AtomicBoolean ended = new AtomicBoolean();
     private @Nullable TakenActions taken;
     private volatile boolean anyTestPassed;
+    private volatile boolean anyTrace;
 
     private ConformsScope(Run run, @Nullable ConformsScope parent, Class<?> type, @Nullable Method method, String name) {
         this.run = run;
@@ -135,14 +136,20 @@ final class ConformsScope {
 
     /** Validates the recorder's traces, counts their actions, and returns the diagnostics of those that fail. */
     List<String> validate() {
+        return validate(true);
+    }
+
+    /** A test that failed or was aborted may not have reached its first step. */
+    private List<String> validate(boolean passed) {
         List<Path> files = recorder.files();
         List<String> diagnostics = new ArrayList<>();
         if (files.isEmpty()) {
             return diagnostics;
         }
+        outwards().forEach(scope -> scope.anyTrace = true);
         String again = BuildTool.current().command(type, method == null ? null : method.getName());
         List<ConformsScope> counting = counting();
-        boolean mayBeEmpty = !hasOwnAnnotation() || isProperty();
+        boolean mayBeEmpty = !passed || !hasOwnAnnotation() || isProperty();
         for (List<Path> logs : conforms().merge() ? List.of(files) : files.stream().map(List::of).toList()) {
             for (TraceReplay.Judgement judgement : replay().judge(logs, conforms().merge(), conforms().incomplete(), mayBeEmpty, again)) {
                 ReplayResult result = judgement.result();
@@ -206,11 +213,14 @@ final class ConformsScope {
     private void checkTraces(boolean passed, boolean isTest) {
         recorder.end();
         watch.awaitThreads();
-        List<String> diagnostics = validate();
+        List<String> diagnostics = validate(passed);
         String failedSchedule = Objects.toString(schedule, "");
         if (passed && isTest) {
             outwards().forEach(scope -> scope.anyTestPassed = true);
             missingTrace().ifPresent(diagnostics::add);
+        } else if (method == null && anyTestPassed && !anyTrace && sharesTraceOfOtherSettings()) {
+            diagnostics.add("The class " + type.getSimpleName() + " has no trace of its own, and the attributes of its @Conforms do not "
+                    + "apply to the trace of the class around it. Move them to that class.");
         }
         if (passed && schedule == null && !recorder.isEmpty() && conforms().schedules() != 0) {
             diagnostics.add("@Conforms tried no schedules for these traces. It repeats only a Jupiter test method, not a factory, that "
@@ -235,13 +245,21 @@ final class ConformsScope {
                     + "its own log has to write it to the file that recorder.file() returns; record() and tracer() record other traces. "
                     + "Use one of them, or remove @Conforms.");
         }
-        ConformsScope sharing = outwards().filter(scope -> !scope.recorder.isEmpty()).findFirst().orElse(null);
-        if (sharing == null) {
+        if (sharing().isEmpty()) {
             return Optional.of("The test does not ask for a TraceRecorder, so there is nothing to validate. Declare a parameter of type "
                     + "TraceRecorder and record a trace with it, or remove @Conforms.");
         }
-        return InheritedSettings.areEqual(sharing.conforms(), conforms()) ? Optional.empty() : Optional.of("The test has no trace of its "
+        return !sharesTraceOfOtherSettings() ? Optional.empty() : Optional.of("The test has no trace of its "
                 + "own, and the attributes of its @Conforms do not apply to the trace of its class. Move them to the class.");
+    }
+
+    /** Returns the nearest scope that has a trace. */
+    private Optional<ConformsScope> sharing() {
+        return outwards().filter(scope -> !scope.recorder.isEmpty()).findFirst();
+    }
+
+    private boolean sharesTraceOfOtherSettings() {
+        return sharing().filter(scope -> !InheritedSettings.areEqual(scope.conforms(), conforms())).isPresent();
     }
 
     private void checkActions() {

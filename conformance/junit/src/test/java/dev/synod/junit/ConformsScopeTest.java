@@ -20,6 +20,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.BeforeTry;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -133,6 +134,46 @@ class ConformsScopeTest {
     void aTraceOfBeforeAllSpansTheTests() {
         assertThat(failures(Shared.class)).isEmpty();
         assertThat(failures(SharedTwice.class)).singleElement().asString().contains("leaves the specification");
+    }
+
+    static class Aborted {
+        @ParameterizedTest
+        @ValueSource(booleans = {false, true})
+        @Conforms(specs = SPECS)
+        void givesUp(boolean afterAWrongStep, TraceRecorder recorder) {
+            Tracer tracer = recorder.tracer(STOCK);
+            Assumptions.assumeTrue(afterAWrongStep);
+            add(tracer, 7);
+            Assumptions.abort();
+        }
+    }
+
+    @Test
+    void anAbortedTestFailsOnlyForAWrongStep() {
+        assertThat(failures(Aborted.class)).singleElement().asString().contains("leaves the specification");
+    }
+
+    static class SharedWithNested extends Shared {
+        @Nested
+        @Conforms(invariant = "Small")
+        class Stricter {
+            @Test
+            void addsTooMuch() {
+                add(kept, 2);
+            }
+        }
+
+        @Nested
+        class Plain {
+            @Test
+            void logsNothing() {
+            }
+        }
+    }
+
+    @Test
+    void theInvariantOfANestedClassIsNotIgnored() {
+        assertThat(failures(SharedWithNested.class)).singleElement().asString().contains("Stricter has no trace of its own");
     }
 
     @Conforms(specs = SPECS, invariant = "Small")
