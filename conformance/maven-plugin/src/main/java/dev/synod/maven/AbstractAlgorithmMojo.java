@@ -52,8 +52,8 @@ abstract class AbstractAlgorithmMojo extends AbstractWorkMojo {
     private String name() {
         List<String> known = Algorithms.all().stream().map(AlgorithmProvider::name).toList();
         if (known.isEmpty()) {
-            throw inputs().none("algorithm", new UnusableInputException("synod.algorithm", algorithm == null ? "no name" : algorithm,
-                    "an algorithm among the project's classes", "run mvn test-compile first"), "algorithm");
+            throw inputs().required("algorithm", new UnusableInputException("synod.algorithm", algorithm == null ? "no name" : algorithm,
+                    "an algorithm among the project's classes", "run mvn test-compile first"));
         }
         List<String> named = inputs().select("algorithm", List.of(algorithm != null ? algorithm : onlyAlgorithm("synod.algorithm")), known,
                 name -> {

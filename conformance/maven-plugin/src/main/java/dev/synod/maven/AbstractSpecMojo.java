@@ -166,15 +166,15 @@ abstract class AbstractSpecMojo extends AbstractMojo {
     }
 
     /**
-     * Returns the path whose models or modules the goal processes. A goal that is called in a single directory without any takes the
+     * Returns the path whose models or modules the goal processes. A goal that is called in a directory without any takes the
      * nearest directory named specs.
      */
     final Path sources() {
         if (specs != null) {
             return inputs().subject(SPECS, specs.toPath());
         }
-        boolean alone = isByHand() && reactor().all().size() == 1 && project.getModules().isEmpty();
-        return project.getBasedir() == null || alone && ModelFinder.modulesBelow(reactor().home(), path -> false).isEmpty() ? specs()
+        boolean calledHere = isByHand() && (project.isExecutionRoot() || reactor().all().size() == 1);
+        return project.getBasedir() == null || calledHere && ModelFinder.modulesBelow(reactor().home(), path -> false).isEmpty() ? specs()
                 : reactor().home();
     }
 

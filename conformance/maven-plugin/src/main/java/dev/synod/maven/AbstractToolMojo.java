@@ -43,8 +43,8 @@ abstract class AbstractToolMojo extends AbstractWorkMojo {
     private List<String> allow;
 
     /**
-     * Configurations, modules and directories to leave out, relative to the Maven module, with the wildcards {@code *} and {@code **}.
-     * None, if not set.
+     * Configurations, modules and directories to leave out, relative to the Maven module or to the POM that names them, with the
+     * wildcards {@code *} and {@code **}. None, if not set.
      */
     @Parameter(property = "synod.excludes")
     private List<String> excludes;
@@ -60,7 +60,7 @@ abstract class AbstractToolMojo extends AbstractWorkMojo {
     private RepositorySystem resolver;
 
     final Exclusions exclusions() {
-        return new Exclusions(reactor().home(), excludes);
+        return new Exclusions(reactor().home(), reactor().origins("excludes").toList(), excludes);
     }
 
     /** Returns the exception that ends the goal where it has found no inputs of a kind. */
@@ -68,7 +68,7 @@ abstract class AbstractToolMojo extends AbstractWorkMojo {
         UnusableInputException error = new UnusableInputException(sources().toString(), found, "at least one " + kind,
                 "add one, name another directory in <specs>, or set <failIfEmpty> to false");
         if (failIfEmpty != null && !reactor().isTyped(kind)) {
-            return failIfEmpty && project().getModules().isEmpty() ? error : new NothingToDo("it has no " + kind);
+            return failIfEmpty && reactor().isLeaf() ? error : new NothingToDo("it has no " + kind);
         }
         return specsAreSet() && !reactor().isShared(SPECS) ? error : inputs().none(kind, error, kind, SPECS);
     }

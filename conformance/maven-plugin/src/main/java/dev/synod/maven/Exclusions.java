@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Exclusions {
     private final Path home;
+    private final List<Path> origins;
     private final Map<String, PathMatcher> patterns = new LinkedHashMap<>();
     private final Set<String> used = new HashSet<>();
     private final Set<Path> excluded = new TreeSet<>();
 
-    Exclusions(Path home, @Nullable List<String> globs) {
+    Exclusions(Path home, List<Path> origins, @Nullable List<String> globs) {
         this.home = home;
+        this.origins = origins;
         Stream.ofNullable(globs).flatMap(List::stream).filter(Objects::nonNull).map(String::strip)
                 .forEach(glob -> patterns.put(glob, matcher(glob)));
     }
@@ -43,14 +45,20 @@ final class Exclusions {
     }
 
     boolean excludes(Path file) {
-        Path relative = Objects.equals(file.getRoot(), home.getRoot()) ? home.relativize(file) : file;
+        Path relative = relative(home, file);
+        List<Path> names = Stream.concat(Stream.of(relative), origins.stream().map(origin -> relative(origin, file)))
+                .flatMap(name -> Stream.iterate(name, Objects::nonNull, Path::getParent)).toList();
         patterns.forEach((glob, matcher) -> {
-            if (matcher.matches(file) || Stream.iterate(relative, Objects::nonNull, Path::getParent).anyMatch(matcher::matches)) {
+            if (matcher.matches(file) || names.stream().anyMatch(matcher::matches)) {
                 used.add(glob);
                 excluded.add(relative);
             }
         });
         return excluded.contains(relative);
+    }
+
+    private static Path relative(Path base, Path file) {
+        return Objects.equals(file.getRoot(), base.getRoot()) ? base.relativize(file) : file;
     }
 
     /** Logs what was excluded and, if every pattern should apply here, those that did not. */

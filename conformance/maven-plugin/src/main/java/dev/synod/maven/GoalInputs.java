@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.NullMarked;
@@ -42,14 +41,7 @@ final class GoalInputs {
             return own;
         }
         Path relative = relative(own);
-        Stream<Path> bases = Stream.of();
-        if (reactor.isTyped(parameter)) {
-            bases = Stream.of(reactor.start());
-        } else if (reactor.isInherited(parameter)) {
-            bases = Stream.iterate(reactor.project().getParent(), Objects::nonNull, MavenProject::getParent)
-                    .filter(parent -> parent.getBasedir() != null).map(reactor::home);
-        }
-        return bases.map(base -> base.resolve(relative).normalize()).filter(Files::exists).findFirst()
+        return reactor.origins(parameter).map(base -> base.resolve(relative).normalize()).filter(Files::exists).findFirst()
                 .or(() -> classPath.get().find(relative)).orElse(own);
     }
 
@@ -78,7 +70,7 @@ final class GoalInputs {
      * @throws NothingToDo if it is missing here and may be in another module
      */
     Path subject(String parameter, Path path) {
-        boolean required = !reactor.isByHand() && !reactor.isTyped(parameter) && reactor.project().getModules().isEmpty();
+        boolean required = !reactor.isByHand() && !reactor.isTyped(parameter) && reactor.isLeaf();
         return locateIfHere(parameter, path).or(() -> Optional.of(path).filter(any -> required))
                 .orElseThrow(() -> new NothingToDo("it has no " + relative(path)));
     }
@@ -124,6 +116,14 @@ final class GoalInputs {
             progress.missing(GoalProgress.ANYTHING, error);
         }
         return new NothingToDo("it has no " + kind);
+    }
+
+    /** Is like {@link #none}, for an input that a direct call must find in one of the selected modules. */
+    RuntimeException required(String kind, UnusableInputException error) {
+        if (reactor.isByHand()) {
+            progress.missing(GoalProgress.ANYTHING, error);
+        }
+        return none(kind, error, kind);
     }
 
     /**

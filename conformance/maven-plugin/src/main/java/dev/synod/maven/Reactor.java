@@ -133,7 +133,12 @@ record Reactor(MavenSession session, MavenProject project, MojoExecution executi
 
     /** Returns whether this module's POM asks for the goal for this module alone. */
     boolean isBoundHereOnly() {
-        return !isByHand() && project.getModules().isEmpty() && binds(project);
+        return !isByHand() && isLeaf() && binds(project);
+    }
+
+    /** Returns whether this module neither lists submodules nor is the parent of another. */
+    boolean isLeaf() {
+        return project.getModules().isEmpty() && all().stream().map(MavenProject::getParent).noneMatch(project::equals);
     }
 
     private boolean binds(MavenProject module) {
@@ -180,6 +185,15 @@ record Reactor(MavenSession session, MavenProject project, MojoExecution executi
 
     /** Returns whether the value of a parameter reaches other modules too, and so may be meant for one of them. */
     boolean isShared(String parameter) {
-        return isTyped(parameter) || isInherited(parameter) || !project.getModules().isEmpty();
+        return isTyped(parameter) || isInherited(parameter) || !isLeaf();
+    }
+
+    /** Returns the directories, besides this module's own, to which a path in a parameter may be relative. */
+    Stream<Path> origins(String parameter) {
+        if (isTyped(parameter)) {
+            return Stream.of(start());
+        }
+        return !isInherited(parameter) ? Stream.of() : Stream.iterate(project.getParent(), Objects::nonNull, MavenProject::getParent)
+                .filter(parent -> parent.getBasedir() != null).map(this::home);
     }
 }

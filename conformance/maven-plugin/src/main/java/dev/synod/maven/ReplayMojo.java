@@ -209,7 +209,7 @@ public final class ReplayMojo extends AbstractWorkMojo {
 
     private Path traces() {
         if (trace == null) {
-            throw inputs().none("trace", new UnusableInputException("synod.trace", "no value", "a trace or a directory of traces",
+            throw inputs().required("trace", new UnusableInputException("synod.trace", "no value", "a trace or a directory of traces",
                     "set <trace> in the POM, or add -Dsynod.trace=FILE"));
         }
         return inputs().claim("trace", List.of(inputs().subject("trace", trace.toPath())), file -> file,

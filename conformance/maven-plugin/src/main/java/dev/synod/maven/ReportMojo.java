@@ -79,7 +79,7 @@ public final class ReportMojo extends AbstractWorkMojo {
         }
         Path recorded = traces != null ? inputs().locate("traces", traces.toPath()) : specs.resolveSibling("traces");
         Path page = Report.of(specs).recorded(recorded).traces(given).library(classPath().library(library()))
-                .java(Set.copyOf(names(allowJava))).algorithms(names(algorithms))
+                .specFolders(specFolders().folders()).java(Set.copyOf(names(allowJava))).algorithms(names(algorithms))
                 .work(work()).events(first, events).gather(getLog()::info).write(output(out, "report"));
         getLog().info("report: " + Words.path(page));
     }

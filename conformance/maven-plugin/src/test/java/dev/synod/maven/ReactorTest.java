@@ -136,12 +136,45 @@ class ReactorTest {
                 {"end":true,"events":1}
                 """);
         String[] goals = {"synod:replay", "synod:check", "-Dsynod.trace=run.ndjson", "-Dsynod.engine=tlc"};
-        assertThat(build(root, "synod:replay", "synod:check", "-Dsynod.trace=web/run.ndjson", "-pl", "!billing").failed())
+        assertThat(build(root, "synod:replay", "synod:report", "synod:check", "-Dsynod.trace=web/run.ndjson", "-pl", "!billing").failed())
                 .containsOnlyOnce("1 trace: 1 ok").contains(VIOLATION);
+        assertThat(root.resolve("web/target/synod/report/index.html")).content().contains("run.ndjson").doesNotContain("no Light.tla");
 
         build(root, "install", "-Dsynod.skip", "-pl", ".,orders").passed();
         assertThat(build(root.resolve("web"), goals).failed()).contains("1 trace: 1 ok", VIOLATION);
         module("web", plugin(dependency));
         assertThat(build(root.resolve("web"), goals).failed()).contains("1 trace: 1 ok", VIOLATION);
+    }
+
+    @Test
+    void theParentNeedNotBeTheAggregator() throws Exception {
+        String modules = "<modules><module>orders</module><module>billing</module><module>web</module></modules>";
+        write("pom.xml", Files.readString(root.resolve("pom.xml")).replace(modules, ""));
+        write("all/pom.xml", "<project><modelVersion>4.0.0</modelVersion>" + coordinates("all") + "<packaging>pom</packaging><modules>"
+                + "<module>..</module><module>../orders</module><module>../billing</module></modules></project>");
+        assertThat(build(root.resolve("all"), "verify").failed()).contains("it has no model", "1 model: 1 ok", VIOLATION);
+    }
+
+    @Test
+    void whatTheParentExcludesStaysExcludedInItsModules() throws Exception {
+        parent(CHECK + "<configuration><specs>specs</specs><excludes><exclude>billing/specs/Bad.cfg</exclude>"
+                + "<exclude>specs/drafts</exclude></excludes></configuration>");
+        model("specs/Top", "");
+        model("specs/drafts/Bad", "INVARIANT Dark");
+        assertThat(build(root, "verify").passed()).contains("Excluded: specs/Bad.cfg", "Excluded: ../specs/drafts", "specs/Good");
+    }
+
+    @Test
+    void aReactorWithoutSpecificationsTakesThoseAboveIt() throws Exception {
+        module("billing/java", "<modules><module>../../web</module></modules>");
+        Path pom = root.resolve("billing/java/pom.xml");
+        Files.writeString(pom, Files.readString(pom).replace("billing/java", "java")
+                .replace("</parent>", "<relativePath>../..</relativePath></parent>"));
+        assertThat(build(pom.getParent(), "synod:check").failed()).contains(VIOLATION);
+    }
+
+    @Test
+    void aDirectReplayNeedsATrace() throws Exception {
+        assertThat(build(root, "synod:replay", "-pl", "orders").failed()).contains("add -Dsynod.trace=FILE");
     }
 }
