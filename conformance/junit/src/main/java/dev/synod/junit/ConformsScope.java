@@ -222,6 +222,9 @@ final class ConformsScope {
             diagnostics.add("The class " + type.getSimpleName() + " has no trace of its own, and the attributes of its @Conforms do not "
                     + "apply to the trace of the class around it. Move them to that class.");
         }
+        if (anyTrace && parent != null && parent.sharing().isPresent() && !InheritedSettings.areEqual(parent.conforms(), conforms())) {
+            System.out.println(name(type, method) + ": the attributes of its @Conforms are not checked on the trace of its class");
+        }
         if (passed && schedule == null && !recorder.isEmpty() && conforms().schedules() != 0) {
             diagnostics.add("@Conforms tried no schedules for these traces. It repeats only a Jupiter test method, not a factory, that "
                     + "begins its traces with its own TraceRecorder parameter. Record there, or remove the attribute schedules.");
