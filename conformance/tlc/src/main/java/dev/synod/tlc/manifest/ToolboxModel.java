@@ -54,7 +54,10 @@ final class ToolboxModel {
 
     /** Returns whether a file is a model of the Toolbox, and none of its snapshots. */
     static boolean isCurrent(Path file) {
-        return String.valueOf(file.toAbsolutePath().normalize().getParent()).endsWith(".toolbox")
+        // Eclipse's other launch files are not named after a module.
+        String name = String.valueOf(file.getFileName());
+        boolean besideModule = name.contains("___") && Files.isRegularFile(file.resolveSibling(name.replaceFirst("___.*", ".tla")));
+        return (besideModule || String.valueOf(file.toAbsolutePath().normalize().getParent()).endsWith(".toolbox"))
                 && !file.toString().matches(".*_SnapShot_\\d+\\.launch");
     }
 

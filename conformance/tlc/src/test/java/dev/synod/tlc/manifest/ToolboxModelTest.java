@@ -74,6 +74,8 @@ class ToolboxModelTest {
 
         assertThat(read(LAUNCH).folder()).isEqualTo(folder);
         assertThat(ToolboxModel.read(Files.copy(launch, inner.resolve("Small.launch")), folder.resolve("cache")).folder()).isEqualTo(inner);
+        assertThat(ToolboxModel.isCurrent(inner.resolve("Lock___Small.launch"))).isTrue();
+        assertThat(ToolboxModel.isCurrent(inner.resolve("Server.launch"))).isFalse();
     }
 
     @Test
