@@ -88,9 +88,7 @@ final class ReplaySession implements SpecChecker.Session {
         try {
             return search.begin(initial) ? null : new Verdict.Diverged(initial.divergence());
         } catch (SpecException e) {
-            return new Verdict.Malformed(trace + ":1: "
-                    + (e.getMessage().startsWith(specification.module().toString()) ? "" : "the initial state has ")
-                    + e.getMessage());
+            return new Verdict.Malformed(trace + ":1: " + e.getMessage());
         } catch (RuntimeException e) {
             if (!Evaluation.isEvaluationError(e)) {
                 throw e;

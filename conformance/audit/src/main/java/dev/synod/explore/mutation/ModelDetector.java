@@ -1,6 +1,7 @@
 package dev.synod.explore.mutation;
 
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.UnusableInputException;
@@ -143,7 +144,7 @@ public final class ModelDetector implements Detector {
         } else if (search.endedEarly || tooMany(report)) {
             return Finding.noticed(name + ": more than the expected "
                     + model.expectation().distinctStates().getAsLong() + " distinct states");
-        } else if (report.reasons().stream().anyMatch(reason -> reason.contains("the stack overflowed"))) {
+        } else if (report.findings().stream().anyMatch(found -> found.kind() == FindingKind.STACK_OVERFLOW)) {
             // Like an evaluation error, this counts only if the unchanged specification is as expected.
             return Finding.noticed(name + ": the stack overflows");
         }

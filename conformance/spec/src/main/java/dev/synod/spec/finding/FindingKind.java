@@ -37,6 +37,7 @@ public enum FindingKind {
     UNCONFIRMED_RESULT(Severity.WARNING),
     LIMITED_CHECK(Severity.NOTE),
     LEFT_OUT(Severity.NOTE),
+    STACK_OVERFLOW(Severity.NOTE),
     UNCONFIRMED_SAFETY(Severity.NOTE),
 
     // Model checkers

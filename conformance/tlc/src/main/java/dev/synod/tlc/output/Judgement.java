@@ -1,5 +1,8 @@
 package dev.synod.tlc.output;
 
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
@@ -118,7 +121,10 @@ public final class Judgement {
     private CheckResult stack() {
         return new CheckResult.LimitReached(CheckResult.Limit.MEMORY,
                 "the stack overflowed: a recursive definition is too deep or does not terminate. Raise the limit with --stack"
-                        + " (in Maven, -Dsynod.stack)", details);
+                        + " (in Maven, -Dsynod.stack)",
+                new RunDetails(details.toolVersion(), details.exitCode(), details.statistics(), details.coverage(),
+                        Remarks.copyOf(details.warnings()).plus(Finding.of(FindingKind.STACK_OVERFLOW, "TLC ran out of stack")),
+                        details.modules(), details.log()));
     }
 
     private CheckResult memory() {

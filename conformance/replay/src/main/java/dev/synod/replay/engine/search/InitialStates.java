@@ -49,7 +49,7 @@ public final class InitialStates {
             return specification.initial().stream().map(state -> changed(state, given)).distinct().toList();
         } else if (header.options().midRun()) {
             if (!known.isComplete()) {
-                throw new SpecException("no whole value for " + String.join(", ", specification.unassigned(known))
+                throw unfit("no whole value for " + String.join(", ", specification.unassigned(known))
                         + ". A log that starts mid-run gives every variable under \"initial\", or has \"*\":\"init\" there");
             }
             return List.of(known);
@@ -64,13 +64,13 @@ public final class InitialStates {
         for (Given each : given) {
             int index = each.variable().index();
             if (each.value() instanceof Partial) {
-                throw new SpecException("no whole value for " + each.expression());
+                throw unfit("no whole value for " + each.expression());
             } else if (each.key() == null) {
                 values[index] = each.value();
             } else if (values[index] instanceof FunctionValue function && function.get(each.key()) != null) {
                 values[index] = function.with(each.key(), each.value());
             } else {
-                throw new SpecException("a value for " + each.expression() + ", which the specification's initial state does not have");
+                throw unfit("a value for " + each.expression() + ", which the specification's initial state does not have");
             }
         }
         return new State(values);
@@ -112,7 +112,15 @@ public final class InitialStates {
     }
 
     private Value decode(dev.synod.trace.Value value) {
-        return specification.values().pattern(value).settled();
+        try {
+            return specification.values().pattern(value).settled();
+        } catch (SpecException e) {
+            throw (SpecException) unfit(String.valueOf(e.getMessage())).initCause(e.getCause());
+        }
+    }
+
+    private static SpecException unfit(String what) {
+        return new SpecException("the initial state has " + what);
     }
 
     /** Explains that no initial state has these values: the closest one, and how it differs. */
