@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * Finds the modules that a module uses through EXTENDS and INSTANCE, and computes a hash over all of them.
@@ -87,6 +89,26 @@ public final class ModuleScan {
                     .filter(file -> !file.equals(own)).ifPresent(files::add);
         }
         return files;
+    }
+
+    /** Returns the texts of the same modules and of those in the library's jars, whose paths are only file names. */
+    @API(status = API.Status.INTERNAL)
+    public static Map<Path, String> texts(Path module, List<Path> library) throws IOException {
+        Path own = module.toAbsolutePath().normalize();
+        List<Path> places = new ArrayList<>(List.of(own.getParent()));
+        places.addAll(SharedModules.library(own, library));
+        ModuleScan scan = new ModuleScan(places.stream().filter(Files::isDirectory).toList(), places);
+        scan.scan(own.getFileName().toString().replaceFirst("\\.tla$", ""));
+        Map<Path, String> texts = new LinkedHashMap<>(Map.of(own, SourceText.read(own)));
+        for (String name : scan.names()) {
+            Optional<Path> file = scan.folders.stream().map(dir -> dir.resolve(name + ".tla")).filter(Files::isRegularFile).findFirst();
+            if (file.isPresent()) {
+                texts.put(file.get(), SourceText.read(file.get()));
+            } else {
+                scan.packed(name).ifPresent(text -> texts.put(Path.of(name + ".tla"), text));
+            }
+        }
+        return texts;
     }
 
     /** Scans from a root module on. */

@@ -3,7 +3,6 @@ package dev.synod.tlc.check;
 import dev.synod.spec.analysis.ModelAnalysis;
 import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.spec.checks.PlusCalTranslation;
-import dev.synod.spec.config.SourceText;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
@@ -18,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -73,8 +73,8 @@ final class Review {
     static List<Finding> translations(Model model, List<Path> library, TlaTools tools) throws IOException {
         boolean fairness = !ConfigFile.parse(model.config().text()).properties().isEmpty();
         List<Finding> found = new ArrayList<>();
-        for (Path module : ModuleScan.files(model.module(), library)) {
-            found.addAll(PlusCalTranslation.check(module, SourceText.read(module), fairness, tools.classPath().toUri().toURL()));
+        for (Map.Entry<Path, String> module : ModuleScan.texts(model.module(), library).entrySet()) {
+            found.addAll(PlusCalTranslation.check(module.getKey(), module.getValue(), fairness, tools.classPath().toUri().toURL()));
         }
         return found;
     }
