@@ -3,9 +3,12 @@ package dev.synod.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +77,35 @@ class TlcOptionsTest {
         Path trace = out.resolve(folder.getFileName() + "-plain.ndjson");
         assertThat(CommandRun.of(List.of("replay", trace, "--spec", module, "--cfg", config)).ending(0)).contains("2 events");
         CommandRun.of(List.of("report", trace, "--specs", folder, "--cfg", config, "--out", out.resolve("report"))).ending(0);
+    }
+
+    @Test
+    void theCauseIsInSarifAndInTheRunThatThePagesShow() throws IOException {
+        Files.writeString(config, "SPECIFICATION Spec INVARIANT Low");
+        check(1, "--engine", "synod", "--sarif", folder.resolve("out.sarif"));
+
+        assertThat(folder.resolve("out.sarif")).content().contains("2 < 2 is false");
+        try (Stream<Path> runs = Files.walk(folder.resolve("target/synod/runs"))) {
+            assertThat(runs.filter(Files::isRegularFile).findFirst().orElseThrow()).content().contains("2 < 2 is false");
+        }
+    }
+
+    @Test
+    void aStaleTranslationInAJarIsUndecided() throws IOException {
+        Path jar = folder.resolve("library.jar");
+        try (FileSystem zip = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
+            Files.writeString(zip.getPath("Old.tla"), """
+                    ---- MODULE Old ----
+                    (* --algorithm Old { variable n = 1; { a: skip } } *)
+                    \\* BEGIN TRANSLATION
+                    Start == 0
+                    \\* END TRANSLATION
+                    ====
+                    """);
+        }
+        assume("INSTANCE Old");
+
+        assertThat(check(3, "--library", jar)).contains("[stale-translation]");
     }
 
     @Test
@@ -177,7 +209,7 @@ class TlcOptionsTest {
     void theDefaultStackSurvivesADepthOfTenThousand() throws IOException {
         assume("RECURSIVE Sum(_)\nSum(k) == IF k = 0 THEN 0 ELSE k + Sum(k - 1)\nASSUME Sum(10000) = 50005000");
         check(0);
-        assertThat(check(3, "--stack", "1m")).contains("stack overflowed", "--stack");
+        assertThat(check(3, "--stack", "1m")).contains("stack overflowed", "--stack", "TLC ran out of stack");
     }
 
     @Test

@@ -164,7 +164,8 @@ function ModelPage({ model, algorithm, state }) {
       outcome ? fact("tool", outcome.toolVersion) : null,
       model.run ? fact("run", when(model.run.when)) : null,
       fact("module", h(Link, { to: "module/" + model.module }, DATA.modules[model.module].path))),
-    report ? report.notes.map((n) => h("p", { class: "note", key: n }, n)) : null,
+    report ? report.notes.map((n) => n.includes("\n") ? h("pre", { class: "scroll", tabIndex: 0, key: n }, n)
+      : h("p", { class: "note", key: n }, n)) : null,
     (report && report.findings || []).filter((f) => f.severity !== "note" && f.id !== "parser-warning").map((f, i) =>
       h("p", { class: "note", key: i }, f.severity + ": " + (f.file ? f.file.replace(/.*[\\/]/, "") + (f.line ? ":" + f.line : "") + ": " : "")
         + f.message + " [" + f.id + "]" + (f.remedy ? ". " + f.remedy : ""))),

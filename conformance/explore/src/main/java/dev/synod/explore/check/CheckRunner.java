@@ -58,7 +58,9 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
             CheckReport report = StepNames.named(secondOpinion ? new CheckOpinion(settings).of(checked) : checked, settings.library());
             List<ModelReport> reports = new ArrayList<>();
             for (int at = 0; at < models.size(); at++) {
-                ModelReport found = new Explanations(settings, engine).of(report.models().get(at)).of(models.get(at));
+                ModelReport explained = new Explanations(settings, engine).of(report.models().get(at));
+                checker.amendLastRun(explained);
+                ModelReport found = explained.of(models.get(at));
                 reports.add(counterexamples == null ? found : CounterexampleFile.write(found, counterexamples, settings.library()));
             }
             return presenter.present(new CheckReport(reports, report.duration()));

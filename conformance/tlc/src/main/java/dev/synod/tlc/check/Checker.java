@@ -49,6 +49,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apiguardian.api.API;
 
 /**
  * Checks models: those whose inputs have not changed since they came out as expected are not run again; the others run
@@ -81,6 +82,7 @@ public final class Checker {
     private ResultCache cache;
     private Optional<EngineRunner> engine = Optional.empty();
     private final Semaphore cores;
+    private final Map<Model, InputDigest> lastInputs = new ConcurrentHashMap<>();
     private final Map<Model, Progress> lastProgress = new ConcurrentHashMap<>();
     private volatile Optional<Path> classData = Optional.empty();
     private Optional<SharedMachines> lent = Optional.empty();
@@ -381,6 +383,7 @@ public final class Checker {
         }
         if (settings.options().search().isEmpty() && !optioned.options().changeResults()) {
             LastRun.record(lastRunFile(model), report, inputs);
+            lastInputs.put(model, inputs);
         }
         return run.graph().isPresent() ? report.with(draw(run.graph().get())) : report;
     }
@@ -440,6 +443,15 @@ public final class Checker {
             return LastRun.read(lastRunFile(model), inputs(OptionedModel.of(model, tlcOptions, settings)));
         } catch (UnusableInputException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Replaces the last run that this checker has recorded for a model, if any, by a report with later findings. */
+    @API(status = API.Status.INTERNAL)
+    public void amendLastRun(ModelReport report) throws IOException {
+        InputDigest inputs = lastInputs.get(report.model());
+        if (inputs != null) {
+            LastRun.record(lastRunFile(report.model()), report, inputs);
         }
     }
 
