@@ -423,6 +423,8 @@ public final class Evaluator extends Semantics {
             return truth(let.body(), defined(let, s));
         } else if (f instanceof Formula.Label label && label.body() instanceof Formula body) {
             return truth(body, s);
+        } else if (f instanceof Formula.Subexpression part && part.parts().isEmpty()) {
+            return truth(part.meaning(), s);
         } else if (f instanceof Formula.Case c) {
             return chosen(c, s, (value, inner) -> truth(value, inner), (a, b) -> Truth.of(a.open() == null && a == b), truths -> {
                 truths.forEach(Truth::known);
@@ -811,6 +813,8 @@ public final class Evaluator extends Semantics {
             return value(let.body(), defined(let, s));
         } else if (f instanceof Formula.Label label && label.body() instanceof Formula body) {
             return value(body, s);
+        } else if (f instanceof Formula.Subexpression part && part.parts().isEmpty()) {
+            return value(part.meaning(), s);
         }
         throw Undetermined.notFound("an expression of this kind (" + f.getClass().getSimpleName() + ")");
     }

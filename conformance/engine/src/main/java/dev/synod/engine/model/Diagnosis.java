@@ -212,7 +212,9 @@ public final class Diagnosis {
                         + (right instanceof SetValue set && ValueText.isShownWhole(set) ? shown(set) : source.text(args[1]))
                         + (right instanceof Value set ? wording.notMember(left, set) : "");
             } else if (right instanceof Value) {
-                return shown(left) + " " + source.operator(appl) + " " + shown(right) + " is false";
+                String operator = source.operator(appl);
+                return (operator.matches("\\w[\\w!]*") ? operator + "(" + shown(left) + ", " + shown(right) + ")"
+                        : shown(left) + " " + operator + " " + shown(right)) + " is false";
             }
         }
         return source.text(appl) + " is false";

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the innermost conjunct that makes a formula false, through definitions, implications and universal quantifiers. */
+/** Finds the innermost conjunct that makes a formula false, through definitions, implications, negations and quantifiers. */
 @NullMarked
 public final class FalseConjunct {
     private final Descent descent;
@@ -52,11 +52,32 @@ public final class FalseConjunct {
         Context context = formula.context();
         if (expr.is(Builtin.AND) || expr.is(Builtin.IMPLIES)) {
             return Descent.first(expr.parts(), context, this::of);
+        } else if (expr.is(Builtin.NOT)) {
+            return witness(new Item(expr.parts().get(0), context));
         } else if (expr.is(Builtin.BOX_ACTION)) {
             return of(new Item(expr.parts().get(0), context)).map(found -> found.where(changes(expr.parts().get(1), context)));
         }
         return expr instanceof Expr.Bind bind && bind.binder() == Binder.FOR_ALL ? descent.instances(bind, 0, context, this::of)
                 : descent.meaning(formula, this::of);
+    }
+
+    /** Finds the disjunct or the values that make a formula under a negation true. */
+    private Optional<Culprit> witness(Item formula) {
+        Expr expr = formula.expr();
+        Context context = formula.context();
+        if (expr.is(Builtin.NOT)) {
+            return of(new Item(expr.parts().get(0), context));
+        } else if (expr.is(Builtin.OR)) {
+            return Descent.first(expr.parts(), context, this::ofNegated);
+        }
+        return expr instanceof Expr.Bind bind && bind.binder() == Binder.EXISTS ? descent.instances(bind, 0, context, this::ofNegated)
+                : descent.meaning(formula, this::ofNegated);
+    }
+
+    private Optional<Culprit> ofNegated(Item formula) {
+        Expr expr = formula.expr();
+        return !BoolValue.TRUE.equals(descent.value(expr, formula.context())) ? Optional.empty()
+                : witness(formula).or(() -> Optional.of(new Culprit(descent.text(expr), expr.position(), "it is true, but must be false")));
     }
 
     /** Shows how a subscript changes, since the states do not show the variables of a refinement mapping. */
