@@ -42,8 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BothCheckersTest {
     private static final String MODULE = """
             ---- MODULE M ----
-            EXTENDS Integers, Sequences, TLC, Json, Combinatorics
-            CONSTANTS P, Q
+            EXTENDS Integers, Sequences, FiniteSets, TLC, Json, Combinatorics
+            CONSTANTS P, Q, One
             VARIABLES x, f
             vars == <<x, f>>
             Init == x = 0 /\\ f = [a |-> 0, b |-> 0]
@@ -74,6 +74,8 @@ class BothCheckersTest {
             INVARIANT F ALIAS Shown ; f \\in [a : 0..1, b : 0..1] ; SAFETY_FAILURE ; ; f.b = 2 is not in 0..1
             INVARIANT F ; ToString(x) # CASE x > 0 -> (CHOOSE s \\in {"1", "7"} : TRUE) [] TRUE -> "9" ; SAFETY_FAILURE ; ; "1" # "1"
             INVARIANT F ; LET All(T(_)) == T("a") /\\ T("b") IN All(LAMBDA k : f[k] < 1) ; SAFETY_FAILURE ; ; 1 < 1 is false & k = "b"
+            INVARIANT G ; x >= 0 /\\ Low G == F!2 ; SAFETY_FAILURE ; ; 2 < 2 is false
+            INVARIANT G ; 1 RECURSIVE Lt(_, _) Lt(a, b) == a < b G == Lt(x, 2) ; SAFETY_FAILURE ; ; Lt(2, 2) is false
             PROPERTY F ; A!Doubles ; SAFETY_FAILURE ; ; n' = 2 * n & changes from 2 to 3
             NEXT F ; \\E k \\in {"b"} : Add(k) /\\ Assert(x' < 2, "full") ; SAFETY_FAILURE ; ; Assert(x' < 2 & k = "b"
             NEXT F ; \\E j \\in {"b"} : Ratio(j) > 0 /\\ Add(j) ; EVALUATION_ERROR ; ; division by zero & in Ratio(k = "b") & in F
@@ -90,6 +92,15 @@ class BothCheckersTest {
             NEXT F ; x' = x /\\ f' = P \\cup {x} /\\ "none" \\in [a : {x}] \\cup {"none"} ; SUCCESS ; ;
             NEXT F ; Add("c") \\/ (x' = 2 /\\ UNCHANGED vars) ; SUCCESS ; changed-and-unchanged except-outside-domain ;
             INVARIANT F ; x > 0 \\/ choose(33, 16) = 1166803110 ; SUCCESS ; ;
+            INVARIANT F ; LET Bad == x < 0 \\/ \\E k \\in DOMAIN f : f[k] > 1 IN ~Bad ; SAFETY_FAILURE ; ; must be false & k = "b" & in Bad
+            INVARIANT F ; Cardinality({<<x>>, <<"a">>}) = 2 ; EVALUATION_ERROR ; ; cannot be compared
+            INVARIANT F ; <<3, "1">> \\notin {<<i, x>> : i \\in 1..20} ; EVALUATION_ERROR ; ; cannot be compared
+            INVARIANT F ; {<<i, x>> : i \\in 1..20} \\ {<<3, "1">>} # {} ; EVALUATION_ERROR ; ; cannot be compared
+            INVARIANT F ; <<{"a", "b"}>> # <<{x, 7}>> ; EVALUATION_ERROR ; ; cannot be compared
+            INVARIANT F ; f # (5 :> 0 @@ 6 :> 0) ; EVALUATION_ERROR ; ; cannot be compared
+            NEXT F ; x' = x /\\ f' = {<<i, 0>> : i \\in 1..20} \\cup {<<7, "a">>} ; EVALUATION_ERROR ; ;
+            NEXT F ; x' = x /\\ f' = {<<1, x>>, <<2, "a">>} /\\ <<2, "b">> \\notin f' /\\ Cardinality(f') = 2 ; SUCCESS ; ;
+            SYMMETRY F ; Permutations(One) ; SUCCESS ; trivial-symmetry ;
             CONSTRAINT F PROPERTY G ; x < 9 G == <>(x = 2) ; SUCCESS ; liveness-under-constraint ;
             """;
 
@@ -104,7 +115,7 @@ class BothCheckersTest {
         Path own = Files.createDirectories(folder.resolve(name));
         Files.writeString(own.resolve("Abstract.tla"), ABSTRACT);
         String behaviour = configuration.startsWith("INIT") ? "" : configuration.startsWith("NEXT") ? "INIT Init " : "SPECIFICATION Spec ";
-        Files.writeString(own.resolve("M.cfg"), "CONSTANTS P = {p1, p2} Q = {q1, q2, q3} " + behaviour + configuration);
+        Files.writeString(own.resolve("M.cfg"), "CONSTANTS P = {p1, p2} Q = {q1, q2, q3} One = {o} " + behaviour + configuration);
         return new Model(name + "/M", Files.writeString(own.resolve("M.tla"), MODULE.formatted(formula)), own.resolve("M.cfg"),
                 mode, Expectation.success(), Optional.of(Duration.ofSeconds(1)), Optional.empty(), false, Optional.empty());
     }

@@ -231,6 +231,11 @@ final class Names {
         }
 
         @Override
+        public boolean isStrict() {
+            return frame.watch.isStrict();
+        }
+
+        @Override
         public int count() {
             return terms.length;
         }

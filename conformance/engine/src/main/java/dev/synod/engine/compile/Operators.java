@@ -141,11 +141,7 @@ final class Operators {
     }
 
     private static boolean subset(Frame f, SetValue a, SetValue b) {
-        boolean holds = Comparisons.subset(a, b);
-        if (!holds && f.watch.isStrict()) {
-            StrictComparisons.requireAlike(a, b);
-        }
-        return holds;
+        return f.watch.isStrict() ? StrictComparisons.subset(a, b) : Comparisons.subset(a, b);
     }
 
     /** In a model check, an operand of a union that cannot be compared with the element matters only if the other does not have it. */
@@ -181,7 +177,7 @@ final class Operators {
             };
         }
         Term set = unit.term(op.operand(1), scope, mode);
-        return (Guard) f -> Comparisons.member(element.eval(f), SetValue.cast(set.eval(f)));
+        return (Guard) f -> f.watch.member(element.eval(f), SetValue.cast(set.eval(f)));
     }
 
     /** Returns whether a set depends on the state and is built from others in a way that a membership test need not follow through. */
@@ -198,7 +194,7 @@ final class Operators {
         unit.use(slot, 0);
         if (!isComposed(set, scope)) {
             Term whole = unit.term(set, scope, mode);
-            return strict ? (Guard) f -> Comparisons.member(f.slots[slot], SetValue.cast(whole.eval(f)))
+            return strict ? (Guard) f -> f.watch.member(f.slots[slot], SetValue.cast(whole.eval(f)))
                     : (Guard) f -> f.watch.isIn(f.slots[slot], SetValue.cast(whole.eval(f)));
         } else if (set instanceof Expr.Call call) {
             Unit.Entered entered = unit.enter(Objects.requireNonNull(unit.callee(call, scope)), call.arguments(), scope, mode, false);

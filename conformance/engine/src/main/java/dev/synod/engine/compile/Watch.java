@@ -89,6 +89,11 @@ public final class Watch {
         return isStrict() ? StrictComparisons.equal(a, b) : Comparisons.equal(a, b);
     }
 
+    /** Returns {@code value \in set}. */
+    boolean member(Value value, SetValue set) {
+        return isStrict() ? StrictComparisons.member(value, set) : Comparisons.member(value, set);
+    }
+
     /** Returns {@code a = b} where, outside of a model check, a value of another kind is simply different. */
     boolean matches(Value a, Value b) {
         return isStrict() ? StrictComparisons.equal(a, b) : a.equals(b);
@@ -96,7 +101,7 @@ public final class Watch {
 
     /** Returns {@code value \in set} in the same way. */
     boolean isIn(Value value, SetValue set) {
-        return isStrict() ? Comparisons.member(value, set) : set.contains(value);
+        return isStrict() ? StrictComparisons.member(value, set) : set.contains(value);
     }
 
     void noteChanged(Position unchanged, int variable) {

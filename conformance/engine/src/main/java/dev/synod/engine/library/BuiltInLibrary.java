@@ -4,6 +4,7 @@ import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Comparisons;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
+import dev.synod.engine.value.StrictComparisons;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.RandomChoices;
 import java.util.Set;
@@ -44,6 +45,9 @@ public final class BuiltInLibrary implements Library {
         return switch (name) {
             case "Cardinality" -> a -> {
                 SetValue set = a.set(0);
+                if (a.isStrict()) {
+                    StrictComparisons.requireDistinct(set);
+                }
                 return Comparisons.alike(set, set).cardinality();
             };
             case "IsFiniteSet" -> a -> {

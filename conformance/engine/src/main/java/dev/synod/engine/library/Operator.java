@@ -21,6 +21,11 @@ public interface Operator {
         /** Returns the number of arguments. */
         int count();
 
+        /** Returns whether values are compared as strictly as in a model check. */
+        default boolean isStrict() {
+            return false;
+        }
+
         /** Evaluates an ordinary argument, anew at each call. */
         Value get(int index);
 

@@ -28,17 +28,8 @@ final class FiniteStates {
     }
 
     private void requireElements(ArraySet set) {
-        Value previous = null;
-        for (int i = 0; i < set.size(); i++) {
-            Value element = set.get(i);
-            require(element);
-            if (element.kind() != Value.Kind.MODEL) {
-                if (previous != null) {
-                    StrictComparisons.requireDistinct(previous, element);
-                }
-                previous = element;
-            }
-        }
+        set.forEach(this::require);
+        StrictComparisons.requireDistinct(set);
     }
 
     private void require(Value value) {

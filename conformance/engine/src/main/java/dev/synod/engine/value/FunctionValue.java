@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** A function, which includes records and sequences. One whose domain is {@code 1..n} is a {@link TupleValue} unless it is lazy. */
 @NullMarked
 public abstract class FunctionValue extends Value {
+    /** Zero until {@link Shapes} computes it. */
+    int shape;
+
     FunctionValue() {
         super(Kind.FUNCTION);
     }

@@ -3,10 +3,15 @@ package dev.synod.engine.value;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A set. */
 @NullMarked
 public abstract class SetValue extends Value {
+    /** Kept for {@link Shapes} and {@link StrictComparisons}. Threads that race to set them write the same. */
+    volatile Value @Nullable [] samples;
+    boolean distinct;
+
     SetValue() {
         super(Kind.SET);
     }
