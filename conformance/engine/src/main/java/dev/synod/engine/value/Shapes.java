@@ -93,7 +93,7 @@ final class Shapes {
 
     /** Returns a hash of the shape. */
     private static int hash(Value value) {
-        long sum = value.kind().ordinal();
+        long sum = value.kind().name().hashCode();
         if (value instanceof SetValue set) {
             for (Value sample : samples(set)) {
                 sum += Value.mix(hash(sample));
