@@ -66,7 +66,10 @@ final class Timeouts {
             now = Math.max(now, wait.deadline());
             waited.merge(thread, wait.nanos(), Long::sum);
             spins = wait.deferred() ? 0 : spins;
-            threads.unblockThread(thread);
+            // Before the concurrent calls, this would mark the thread as started, and Lincheck could no longer start it.
+            if (threads.isBlocked(thread)) {
+                threads.unblockThread(thread);
+            }
         }
         return wait != null;
     }
