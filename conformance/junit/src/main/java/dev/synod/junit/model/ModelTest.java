@@ -31,7 +31,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.AssertionFailedError;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Tests a {@link ModelDriver} against a specification, in any test framework. One thread uses it at a time.
@@ -182,7 +181,7 @@ public final class ModelTest {
     /**
      * Runs a counterexample of TLC, or an ITF behaviour. If the object follows it into a violation, the test fails.
      *
-     * @throws TestAbortedException if the object takes other outcomes that the specification allows
+     * @throws AssertionFailedError also, as unknown, if the object takes other outcomes that the specification allows
      */
     public Summary counterexample(String file) {
         return evaluating(() -> {
@@ -192,7 +191,7 @@ public final class ModelTest {
             Set<State> end = tally.run(file, true, run -> run.calls().size() < calls.size()
                     && run.enabled(false).contains(calls.get(run.calls().size())) ? calls.get(run.calls().size()) : null);
             if (!end.contains(behaviour.end()) || model().transitions.violation(behaviour.end()) != null) {
-                throw new TestAbortedException(title() + ": unknown; the object conforms, but was not observed to follow " + file
+                throw Undecided.failure(title() + ": unknown; the object conforms, but was not observed to follow " + file
                         + ". Pass the choices to the driver with @From, or return more variables from state().");
             }
             return tally.summary(file);

@@ -17,7 +17,6 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
-import org.opentest4j.TestAbortedException;
 
 class ModelTestTest {
     private static final String DIRECTORY = "src/test/resources/model/";
@@ -169,7 +168,8 @@ class ModelTestTest {
                 .hasMessageContainingAll("a violation of NobodyHoldsAll", ".run(\"Init(2)\", \"Acquire(alice)\", \"Acquire(alice)\")");
         assertThat(test(Pool.class).counterexample(counterexample).calls()).containsEntry("Acquire", 2L);
         assertThatThrownBy(() -> test(Blind.class).skip("Release", "Clean").cfg(DIRECTORY + "PoolShared.cfg")
-                .counterexample(counterexample)).isInstanceOf(TestAbortedException.class).hasMessageContaining("not observed to follow");
+                .counterexample(counterexample)).isInstanceOf(AssertionFailedError.class)
+                .hasMessageContainingAll("not observed to follow", "synod.skipUnknown");
     }
 
     @Test
