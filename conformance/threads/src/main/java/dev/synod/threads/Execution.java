@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
 import org.jetbrains.kotlinx.lincheck.runner.ExecutionPart;
 import org.jetbrains.kotlinx.lincheck.strategy.BlockingReason;
 import org.jetbrains.kotlinx.lincheck.strategy.Strategy;
@@ -12,6 +13,7 @@ import org.jetbrains.kotlinx.lincheck.strategy.nativecalls.DeterministicMethodDe
 import org.jetbrains.kotlinx.lincheck.strategy.nativecalls.DeterministicMethodDescriptorKt;
 import org.jetbrains.kotlinx.lincheck.strategy.nativecalls.MethodCallInfo;
 import org.jetbrains.kotlinx.lincheck.strategy.nativecalls.PureDeterministicMethodDescriptor;
+import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
 import org.jetbrains.lincheck.util.AnalysisSectionsKt;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,16 @@ public final class Execution {
                 && arguments[0] instanceof Runnable task && managed.part() != ExecutionPart.POST) {
             others.startInsteadOfCommonPool(task);
             return () -> true;
+        }
+        if (receiver instanceof ForkJoinPool && method.equals("createWorker")) {
+            // Otherwise the worker would run freely, while the scheduler waits for it.
+            LincheckInstrumentation.INSTANCE.ensureClassHierarchyIsTransformed(ForkJoinWorkerThread.class);
+        }
+        // A ForkJoinPool catches the exception of a task itself. Depending on the JDK, it ends the worker or calls the handler.
+        if ((receiver instanceof ThreadGroup && method.equals("uncaughtException")
+                || receiver instanceof ForkJoinPool && method.equals("deregisterWorker"))
+                && arguments.length == 2 && arguments[1] instanceof Throwable thrown && !onUncaught(thrown) && thrown.equals(uncaught)) {
+            managed.abort();
         }
         String found = others.obstacle(receiver, arguments, call.getOwnerType().getClassName(), method);
         if (found != null) {

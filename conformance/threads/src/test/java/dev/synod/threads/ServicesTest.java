@@ -173,6 +173,15 @@ class ServicesTest {
         }
 
         @Test
+        void forkJoinTaskThrows(TraceRecorder recorder) throws Exception {
+            new Service(recorder).add();
+            ForkJoinPool pool = new ForkJoinPool(1);
+            pool.execute(new ArrayDeque<Integer>()::remove);
+            pool.shutdown();
+            pool.awaitTermination(5, TimeUnit.SECONDS);
+        }
+
+        @Test
         void executorInField(TraceRecorder recorder) throws Exception {
             Service service = new Service(recorder);
             field.submit(service::add).get();
@@ -224,6 +233,7 @@ class ServicesTest {
     @CsvSource({"raceInCommonPool, n = count + 1, found by", "raceOfThreads, n = count + 1, found by",
         "workerThrows, ended with java.util.NoSuchElementException, found by",
         "taskThrows, ended with java.util.NoSuchElementException, found by",
+        "forkJoinTaskThrows, ended with java.util.NoSuchElementException, found by",
         "executorInField, unknown, Create the executor in the test method",
         "forkJoinPoolInField, unknown, Create the executor in the test method", "parallelStream, unknown, the common pool"})
     void aFailureNamesItsCause(String method, String first, String second) {
