@@ -99,7 +99,7 @@ final class ScheduledTest {
                 }
             }
             deferred = schedules.hasDeferredTimeouts();
-            all = ending == Ending.EXHAUSTED && schedules.isComplete();
+            all = ending == Ending.EXHAUSTED && schedules.isComplete() && !deferred;
         }
         if (ending == Ending.SPINNING) {
             return explore(scheduler, name, limit, true);
