@@ -7,6 +7,8 @@ import dev.synod.cli.options.ClassPathOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.options.TargetOptions;
 import dev.synod.cli.terminal.ExitCode;
+import dev.synod.replay.source.SpecException;
+import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.finding.Finding;
 import dev.synod.step.ExpressionValue;
 import dev.synod.step.StepException;
@@ -83,6 +85,14 @@ final class EvalCommand implements Callable<Integer> {
             }
             out.println(result.put("verdict", e.isLimit() ? "unknown" : "malformed").put("error", e.getMessage()).toPrettyString());
             return (e.isLimit() ? ExitCode.UNDECIDED : ExitCode.UNUSABLE).status();
+        } catch (SpecException e) {
+            if (json) {
+                // The warnings so far may be these errors, which a constant expression tolerates.
+                result.remove("findings");
+                RefusedException.behind(e).forEach(error -> result.withArray("findings").addPOJO(error.fields()));
+                out.println(result.put("verdict", "malformed").put("error", e.getMessage()).toPrettyString());
+            }
+            throw e;
         }
         if (json) {
             result.put("verdict", value.isDecided() ? "ok" : "unknown").put("place", value.place().isEmpty() ? null : value.place());

@@ -10,13 +10,14 @@ import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.language.Outlines;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ModuleReport;
 import dev.synod.tlc.ModuleReport.Status;
 import dev.synod.tlc.process.ModuleTools;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -97,8 +98,9 @@ public final class ProveMojo extends AbstractModulesMojo {
     }
 
     /** Returns the parts of a proof that the kernel has not confirmed, as the end of a sentence. */
-    private static String unconfirmed(Collection<String> rests) {
-        List<String> parts = rests.stream().filter(rest -> rest.endsWith("(unconfirmed)")).toList();
+    private static String unconfirmed(List<String> rests) {
+        List<String> parts = Remarks.copyOf(rests).findings().stream().filter(rest -> rest.kind() == FindingKind.UNCONFIRMED_PROOF)
+                .map(Finding::message).toList();
         return parts.isEmpty() ? "" : "; relies on " + String.join(", ", parts);
     }
 

@@ -15,6 +15,9 @@ import dev.synod.prove.obligations.induction.KindFormula;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Proposal;
 import dev.synod.prove.search.Search;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,13 +86,13 @@ final class Confirmation {
             ProofResult.Judged impossible = new ProofResult.Judged("what is assumed is possible", "", "", ProofVerdict.UNKNOWN,
                     "The assumptions contradict each other, so anything would follow from them", Optional.empty());
             each.accept(impossible);
-            return new ProofResult(result.module(), List.of(impossible), rests(result, result.rests().stream(), assumptions(claim())),
+            return new ProofResult(result.module(), List.of(impossible), rests(result, result.rests(), assumptions(claim()).toList()),
                     List.of());
         }
         List<ProofResult.Judged> obligations = new ArrayList<>();
         for (ProofResult.Judged one : result.obligations()) {
             obligations.add(!proved ? one
-                    : new ProofResult.Judged(one.name(), one.step(), one.goal(), ProofVerdict.PROVED, "", Optional.empty()));
+                    : Obligations.proved(one.name(), one.step(), one.goal(), Obligations.isProperty(one)));
             if (Obligations.isUndecided(one)) {
                 each.accept(obligations.get(obligations.size() - 1));
             }
@@ -125,7 +128,7 @@ final class Confirmation {
             report.accept(lemma, proved);
             return true;
         }));
-        return new ProofResult(result.module(), obligations, rests(result, Stream.of(KERNEL), assumptions(claim)), result.notes());
+        return new ProofResult(result.module(), obligations, rests(result, List.of(KERNEL), assumptions(claim).toList()), result.notes());
     }
 
     /**
@@ -136,16 +139,17 @@ final class Confirmation {
         if (result.verdict() != ProofVerdict.PROVED) {
             return result;
         }
-        Stream<String> listed = result.rests().stream().skip(1);
+        Remarks listed = Remarks.copyOf(result.rests()).each().skip(1).reduce(Remarks.NONE, Remarks::plus);
         if (open().isEmpty()) {
             // The sorted encoding names an unnamed assumption by its line and column, and the kernel by its line.
             Stream<String> unlisted = assumptions(claim())
                     .filter(name -> result.rests().stream().noneMatch(known -> known.startsWith("ASSUME " + name + ":")));
             return new ProofResult(result.module(), result.obligations(),
-                    rests(result, Stream.of(KERNEL), Stream.concat(listed, unlisted)), result.notes());
+                    rests(result, List.of(KERNEL), listed.plus(unlisted.toList())), result.notes());
         }
         String unconfirmed = "The kernel found no proof that " + open().get(0);
-        List<String> rests = rests(result, Stream.of("the sorted encoding (unconfirmed)"), listed);
+        List<String> rests = rests(result,
+                Remarks.NONE.plus(Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding (unconfirmed)")), listed);
         AddedFacts.Result facts = AddedFacts.test(induction, module, library);
         if (facts instanceof AddedFacts.Satisfied satisfied) {
             String note = "Unconfirmed: " + unconfirmed + ". The facts that the sorted encoding adds were tested on " + satisfied.states()
@@ -212,7 +216,8 @@ final class Confirmation {
     }
 
     /** Returns what a proof relies on: the solver, which every result names first, then Synod's own part, then the assumptions. */
-    private static List<String> rests(ProofResult result, Stream<String> trusted, Stream<String> assumptions) {
-        return Stream.of(Stream.of(result.rests().get(0)), trusted, assumptions).flatMap(some -> some).distinct().toList();
+    private static List<String> rests(ProofResult result, List<String> trusted, List<String> assumptions) {
+        return Remarks.copyOf(result.rests().subList(0, 1)).plus(trusted).plus(assumptions).each().distinct()
+                .reduce(Remarks.NONE, Remarks::plus);
     }
 }

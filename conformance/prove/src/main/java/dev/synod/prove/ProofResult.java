@@ -17,7 +17,7 @@ public record ProofResult(String module, List<Judged> obligations, List<String> 
     /** Copies the lists. */
     public ProofResult {
         obligations = List.copyOf(obligations);
-        rests = List.copyOf(rests);
+        rests = Remarks.copyOf(rests);
         notes = Remarks.copyOf(notes);
     }
 

@@ -4,12 +4,12 @@ import dev.synod.prove.counterexamples.Examples;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.instance.Kinds;
+import dev.synod.prove.instance.ProofChecks;
 import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.reports.induction.Exporting;
-import dev.synod.spec.checks.ModuleChecks;
 import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.Remarks;
@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Proves invariants and properties of specifications by induction, for any number of processes.
@@ -148,7 +147,7 @@ public final class Prover {
 
     private ProofResult prove(Path module, List<Path> library, boolean refuting, Consumer<ProofResult.Judged> each) {
         FlatModule specification = FlatModule.read(module, library, replaced);
-        List<Finding> findings = ModuleChecks.of(specification.resolved(), module, library, false);
+        List<Finding> findings = ProofChecks.of(specification.resolved(), module, library, false);
         List<ProofResult.Judged> refused = findings.stream().filter(Finding::refuses).map(error -> new ProofResult.Judged(
                 "the module can be used as it is written", "", "", ProofVerdict.UNKNOWN, error.toString(), Optional.empty())).toList();
         if (!refused.isEmpty()) {
@@ -163,7 +162,7 @@ public final class Prover {
     private static FlatModule checked(Path module, List<Path> library, Map<String, String> replaced) {
         FlatModule specification = FlatModule.read(module, library, replaced);
         try {
-            RefusedException.unlessErrors(ModuleChecks.of(specification.resolved(), module, library, false));
+            RefusedException.unlessErrors(ProofChecks.of(specification.resolved(), module, library, false));
         } catch (RefusedException e) {
             throw e.unusable();
         }
@@ -196,8 +195,7 @@ public final class Prover {
                 result = confirmation.attempted(result, module, library, each);
             }
             List<String> ignored = IgnoredModules.of(specification.resolved(), module, library);
-            return new ProofResult(result.module(), result.obligations(), Stream.concat(result.rests().stream(), ignored.stream()).toList(),
-                    result.notes());
+            return new ProofResult(result.module(), result.obligations(), Remarks.copyOf(result.rests()).plus(ignored), result.notes());
         } catch (UntranslatableException e) {
             ProofResult.Judged judged = new ProofResult.Judged("the specification has a translation", "", "", ProofVerdict.UNKNOWN,
                     e.place() + " " + e.getMessage(), Optional.empty());
@@ -239,7 +237,7 @@ public final class Prover {
         return refuting(module, library, (refuting, induction) -> {
             ProofResult result = refuting.refute();
             return new ProofResult(result.module(), result.obligations(), result.rests(),
-                    Remarks.of(ModuleChecks.of(induction.specification().resolved(), module, library, false)).plus(result.notes()));
+                    Remarks.of(ProofChecks.of(induction.specification().resolved(), module, library, false)).plus(result.notes()));
         });
     }
 
@@ -383,7 +381,7 @@ public final class Prover {
     public Suggestion suggest(Path module, List<Path> library, Consumer<String> why) {
         try {
             FlatModule specification = checked(module, library, Map.of());
-            ModuleChecks.of(specification.resolved(), module, library, false).forEach(warning -> why.accept(warning.toString()));
+            ProofChecks.of(specification.resolved(), module, library, false).forEach(warning -> why.accept(warning.toString()));
             return new Suggesting(specification, module, library, limit, why).suggest(invariant, without);
         } catch (UntranslatableException e) {
             throw untranslatable(module, e);

@@ -1,5 +1,6 @@
 package dev.synod.prove;
 
+import dev.synod.prove.Obligations.Cause;
 import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.prove.counterexamples.Worlds;
 import dev.synod.prove.encoding.sorted.FlatModule;
@@ -168,17 +169,21 @@ final class Proving implements AutoCloseable {
     private ProofResult.Judged judged(Obligation obligation, List<Future<Boolean>> answers, int search) {
         String reason = obligation.obstacle() == null ? "" : obligation.obstacle();
         boolean isGoal = false;
+        boolean property = translation.isProperty(obligation);
+        Cause cause = Cause.OTHER;
         for (int i = 0; i < answers.size(); i++) {
             if (!isProved(answers.get(i))) {
                 String missing = obligation.tasks().get(i).missing();
                 isGoal |= missing == null;
-                reason = !reason.isEmpty() ? reason : missing == null ? Obligations.NO_PROOF : missing
+                if (reason.isEmpty()) {
+                    cause = missing == null ? Cause.SEARCH : obligation.tasks().get(i).finiteness() ? Cause.FINITENESS : Cause.OTHER;
+                }
+                reason = !reason.isEmpty() ? reason : missing == null ? "The solver found no proof" : missing
                         + ". TLC would stop there with an error. The invariant must say why that cannot happen";
             }
         }
         if (reason.isEmpty()) {
-            return new ProofResult.Judged(obligation.name(), obligation.step(), obligation.goal(), ProofVerdict.PROVED, "",
-                    Optional.empty());
+            return Obligations.proved(obligation.name(), obligation.step(), obligation.goal(), property);
         }
         Optional<Candidate> against = isGoal && refuting ? worlds.search(obligation, search) : Optional.empty();
         boolean refuted = against.isPresent() && against.get().confirmed().isEmpty();
@@ -191,8 +196,12 @@ final class Proving implements AutoCloseable {
         if (!refuted && isGoal && !worlds.unspoken().isEmpty()) {
             reason += ". It has no facts about " + String.join(", ", worlds.unspoken()) + ", which has no translation";
         }
-        return new ProofResult.Judged(obligation.name(), obligation.step(), obligation.goal(),
-                refuted ? ProofVerdict.REFUTED : ProofVerdict.UNKNOWN, reason, against.map(Counterexample::of));
+        if (cause == Cause.SEARCH && (against.isPresent() || !worlds.unspoken().isEmpty())) {
+            cause = Cause.SEARCH_WITH_DOUBT;
+        }
+        return Obligations.noted(new ProofResult.Judged(obligation.name(), obligation.step(), obligation.goal(),
+                refuted ? ProofVerdict.REFUTED : ProofVerdict.UNKNOWN, reason, against.map(Counterexample::of)),
+                property, refuted ? Cause.OTHER : cause, against);
     }
 
     /** Asks the solver; once only if that is for no obligation. */

@@ -54,8 +54,9 @@ final class Refuting implements AutoCloseable {
                 : c.before().isEmpty() ? "Init gives " + c.goal()
                 : c.action().isEmpty() ? Obligation.IMPLIES + c.goal()
                 : c.action() + " keeps " + c.goal();
-        return new ProofResult.Judged(name, c.before().isEmpty() ? "Init" : c.action(), c.goal(), ProofVerdict.REFUTED, REFUTED,
-                Optional.of(Counterexample.of(c)));
+        boolean property = !c.isWithoutMeaning() && !c.before().isEmpty() && c.action().isEmpty();
+        return Obligations.noted(new ProofResult.Judged(name, c.before().isEmpty() ? "Init" : c.action(), c.goal(), ProofVerdict.REFUTED,
+                REFUTED, Optional.of(Counterexample.of(c))), property, Obligations.Cause.OTHER, Optional.of(c));
     }
 
     /**

@@ -13,6 +13,9 @@ import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.search.Search;
 import dev.synod.prove.search.Solving;
 import dev.synod.spec.Origin;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
@@ -53,7 +56,7 @@ final class StepLemmas {
         ResolvedSpec spec = induction.specification().resolved();
         Leaf theorems = InvarianceClaim.of(spec, spec.definition(invariant).orElseThrow()).leaf();
         List<ProofResult.Judged> obligations = new ArrayList<>(result.obligations());
-        List<String> rests = new ArrayList<>(result.rests());
+        Remarks rests = Remarks.copyOf(result.rests());
         Search.warmUp();
         for (ProofModule.Theorem lemma : induction.proof().lemmas()) {
             Optional<Leaf> leaf = theorems.scope().facts().stream().filter(fact -> isAt(fact.position(), lemma.origin()))
@@ -61,7 +64,7 @@ final class StepLemmas {
             boolean proved = leaf.filter(this::byKernel).isPresent();
             if (!proved && !kernelOnly && leaf.filter(this::bySorts).isPresent()) {
                 proved = true;
-                rests.add("the sorted encoding for " + lemma.name() + " (unconfirmed)");
+                rests = rests.plus(Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding for " + lemma.name() + " (unconfirmed)"));
             }
             obligations.add(new ProofResult.Judged(lemma.name(), "", "", proved ? ProofVerdict.PROVED : ProofVerdict.UNKNOWN,
                     proved ? "" : OPEN, Optional.empty()));

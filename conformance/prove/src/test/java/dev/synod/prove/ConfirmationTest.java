@@ -10,6 +10,8 @@ import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Proposal;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.io.IOException;
@@ -157,6 +159,8 @@ class ConfirmationTest {
 
         assertThat(result.verdict()).isEqualTo(ProofVerdict.PROVED);
         assertThat(result.rests()).contains("the sorted encoding (unconfirmed)").doesNotContain("the kernel");
+        assertThat(Remarks.copyOf(result.rests()).first(FindingKind.UNCONFIRMED_PROOF)).isPresent();
+        assertThat(result.obligations()).filteredOn(Obligations::isProperty).hasSize(1);
         assertThat(result.notes()).singleElement().asString().matches("Unconfirmed: .* tested on [1-9]\\d* states and [1-9]\\d* steps .*");
     }
 

@@ -26,13 +26,13 @@ record MappedTrace(TraceSource events, TraceHeader header, SpecCache.Spec spec) 
         SpecConfiguration configuration = specs.settings().configuration;
         TraceHeader header = configuration.applied(given.header());
         boolean itf = LogFiles.isItf(given);
-        SpecCache.Spec spec = itf ? ofItf(given, header, specs, watchdog) : specs.get(header, watchdog);
+        SpecCache.Spec spec = itf ? ofItf(given, header, specs, watchdog) : specs.get(header, given.headerOrigin(), watchdog);
         TraceSource plain = itf ? LogFiles.inTermsOf(given, spec.engine().outline().variables(), spec.engine()::isFunctionVariant)
                 : AliasedStates.plain(given, spec.engine());
         if (!plain.equals(given)) {
             header = configuration.applied(plain.header());
             // Variants among the constants may have changed.
-            spec = specs.get(header, watchdog);
+            spec = specs.get(header, given.headerOrigin(), watchdog);
         }
         SpecEngine engine = spec.engine();
         engine.checkNames(given.names());
@@ -45,14 +45,14 @@ record MappedTrace(TraceSource events, TraceHeader header, SpecCache.Spec spec) 
     /** Loads the specification of an ITF file, whose ASSUMEs may hold only if the variants among the constants are functions. */
     private static SpecCache.Spec ofItf(TraceSource states, TraceHeader header, SpecCache specs, Watchdog watchdog) {
         try {
-            return specs.get(header, watchdog);
+            return specs.get(header, states.headerOrigin(), watchdog);
         } catch (SpecException e) {
             TraceHeader other = specs.settings().configuration.applied(LogFiles.inTermsOf(states, List.of(), tag -> true).header());
             if (other.constants().equals(header.constants())) {
                 throw e;
             }
             try {
-                return specs.get(header.withConstants(other.constants()), watchdog);
+                return specs.get(header.withConstants(other.constants()), states.headerOrigin(), watchdog);
             } catch (SpecException again) {
                 e.addSuppressed(again);
                 throw e;

@@ -1,5 +1,6 @@
 package dev.synod.replay;
 
+import dev.synod.replay.result.LoadErrors;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.result.Verdict;
@@ -26,10 +27,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Replays the logs of several processes of one run, ordered by their vector clocks or times.
@@ -59,7 +60,7 @@ final class MergedReplay {
     private static final int MAX_STOPS = 8;
 
     /** Loads the specification that a header names. */
-    private final Function<TraceHeader, Loaded> specifications;
+    private final BiFunction<TraceHeader, String, Loaded> specifications;
     /** Who else judges the logs; null for nobody. */
     private SecondOpinion opinion;
     private final ReplayLimits limits;
@@ -105,7 +106,7 @@ final class MergedReplay {
      */
     record Loaded(TraceHeader header, SpecChecker checker, SecondOpinion opinion) {}
 
-    MergedReplay(Function<TraceHeader, Loaded> specifications, ReplayLimits limits, long maxSteps, boolean judges) {
+    MergedReplay(BiFunction<TraceHeader, String, Loaded> specifications, ReplayLimits limits, long maxSteps, boolean judges) {
         this.judges = judges;
         this.specifications = specifications;
         this.limits = limits;
@@ -207,10 +208,10 @@ final class MergedReplay {
     /** @param logs opens the logs; more than once where all orders have to be tried */
     ReplayResult replay(String name, Supplier<CausalMerge> logs) {
         long start = System.nanoTime();
-        UnaryOperator<String> headerError = error -> name + ": " + error;
+        Function<SpecException, String> headerError = error -> name + ": " + error.getMessage();
         try (CausalMerge merge = logs.get()) {
-            headerError = merge::headerError;
-            Loaded loaded = specifications.apply(merge.header());
+            headerError = error -> merge.headerError(error.messageFor(merge.headerOrigin()));
+            Loaded loaded = specifications.apply(merge.header(), merge.headerOrigin());
             header = loaded.header();
             opinion = loaded.opinion();
             SpecChecker checker = loaded.checker();
@@ -265,7 +266,7 @@ final class MergedReplay {
         } catch (TraceFormatException e) {
             return ReplayResult.unusable(name, null, e.getMessage());
         } catch (SpecException e) {
-            return ReplayResult.unusable(name, null, headerError.apply(e.getMessage()));
+            return LoadErrors.noted(ReplayResult.unusable(name, null, headerError.apply(e)), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.synod.replay;
 
+import dev.synod.replay.engine.specification.LoadRequests;
 import dev.synod.replay.result.KnownDivergences;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
@@ -67,7 +68,7 @@ public final class Replayer implements Closeable {
 
     /** Returns a replayer that finds each trace's specification by the name in its header. */
     public static Replayer of(SpecFolders folders) {
-        return of(header -> folders.moduleFor(header), true);
+        return of(header -> folders.moduleFor(header), true).withLibrary(folders.library());
     }
 
     /** Returns a replayer that checks all traces against one module, whatever their headers name. */
@@ -378,12 +379,12 @@ public final class Replayer implements Closeable {
 
     /** Returns the specification of the header of logs, loaded. */
     MergedReplay.Loaded loaded(TraceHeader given) {
-        return specs.forMerging(given, new Watchdog(Duration.ZERO), spec -> { });
+        return specs.forMerging(given, LoadRequests.HEADER, new Watchdog(Duration.ZERO), spec -> { });
     }
 
     /** Returns the specification of a header, loaded. */
     SpecChecker checker(TraceHeader header) {
-        return specs.get(header, new Watchdog(Duration.ZERO)).engine();
+        return specs.get(header, LoadRequests.HEADER, new Watchdog(Duration.ZERO)).engine();
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.synod.replay;
 
+import dev.synod.engine.checks.Tool;
+import dev.synod.replay.engine.specification.LoadRequests;
+import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.SpecBounds;
@@ -36,7 +39,7 @@ final class SpecCache {
     }
 
     /** The order of the constants counts: it decides what CHOOSE takes. */
-    private record Key(Path module, List<Map.Entry<String, Value>> constants, @Nullable String nullConstant) {}
+    private record Key(Path module, List<Map.Entry<String, Value>> constants, @Nullable String nullConstant, String origin) {}
 
     private final Function<TraceHeader, Path> finder;
     private final boolean versioned;
@@ -62,14 +65,14 @@ final class SpecCache {
     }
 
     /** Returns the specification of a header, and lets the watchdog follow its progress. */
-    Spec get(TraceHeader header, Watchdog watchdog) {
+    Spec get(TraceHeader header, String origin, Watchdog watchdog) {
         Path file = modules.computeIfAbsent(Arrays.asList(header.spec(), header.constants().keySet(), header.nullConstant(),
                 header.observed(), header.shared(), header.initial().keySet()), names -> finder.apply(header));
         Key key = new Key(file, header.constants().entrySet().stream().map(e -> Map.entry(e.getKey(), e.getValue())).toList(),
-                header.nullConstant());
+                header.nullConstant(), origin);
         Spec spec = loaded.get(key);
         if (spec == null) {
-            spec = load(file, header, watchdog);
+            spec = load(file, header, origin, watchdog);
             loaded.put(key, spec);
             if (loaded.size() > MAX_LOADED) {
                 loaded.remove(loaded.keySet().iterator().next());
@@ -79,12 +82,14 @@ final class SpecCache {
         return spec;
     }
 
-    private Spec load(Path file, TraceHeader header, Watchdog watchdog) {
+    private Spec load(Path file, TraceHeader header, String origin, Watchdog watchdog) {
         Examination examination = settings.examination;
         TraceHeader release = header.withSource(settings.laterTlc ? Map.of(SpecChecker.LATER_TLC, Value.of(true)) : Map.of());
         watchdog.start();
-        SpecEngine engine = new SpecEngine(new SpecSource(file, new Library(file, settings.library, settings.java), release,
-                SpecBounds.NONE, settings.configuration), settings.limits, examination.properties(), examination.coverage());
+        SpecSource source = new SpecSource(file, new Library(file, settings.library, settings.java), release,
+                SpecBounds.NONE, settings.configuration);
+        SpecEngine engine = new SpecEngine(new LoadedSpecification(source, LoadRequests.of(Tool.TRACE_VALIDATION, source, origin),
+                examination.properties().module()), settings.limits, examination.properties(), examination.coverage());
         watchdog.stop();
         SecondOpinion opinion = examination.opinion()
                 ? new SecondOpinion(file, settings.library, engine.specification().withDefaults(header), settings.configuration,
@@ -94,9 +99,9 @@ final class SpecCache {
     }
 
     /** Returns the specification of logs that are to be merged, and starts the watchdog's clock. */
-    MergedReplay.Loaded forMerging(TraceHeader given, Watchdog watchdog, Consumer<Spec> used) {
+    MergedReplay.Loaded forMerging(TraceHeader given, String origin, Watchdog watchdog, Consumer<Spec> used) {
         TraceHeader header = settings.configuration.applied(given);
-        Spec spec = get(header, watchdog);
+        Spec spec = get(header, origin, watchdog);
         used.accept(spec);
         if (spec.opinion() != null) {
             spec.opinion().begin();

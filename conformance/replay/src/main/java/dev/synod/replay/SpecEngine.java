@@ -205,32 +205,32 @@ final class SpecEngine implements SpecChecker {
             checkVariable(variable, "initial");
             if (value instanceof dev.synod.trace.Value.Except e && !e.gone().isEmpty()
                     || value instanceof dev.synod.trace.Value.Updates) {
-                throw new SpecException("the header's initial value of " + variable + " is a change of a value. Give the "
+                throw SpecException.inHeader(origin -> origin + "'s initial value of " + variable + " is a change of a value. Give the "
                         + "whole value, or entries of it as {\"#except\":[[key,value],...]}");
             }
         });
         for (String action : header.optional()) {
             // One that is defined, and by now no disjunct of Next, never stays undone.
             if (specification.named(action) == null && specification.definition(action) == null) {
-                throw new SpecException("the header lists " + action + " as optional, which is not an action of "
+                throw SpecException.inHeader(origin -> origin + " lists " + action + " as optional, which is not an action of "
                         + specification.module() + ". Its actions are " + String.join(", ", specification.actions()));
             }
         }
         for (String action : header.hidden()) {
             if (specification.named(action) == null) {
-                throw new SpecException("the header lists " + action + " as hidden, which is not an action of "
+                throw SpecException.inHeader(origin -> origin + " lists " + action + " as hidden, which is not an action of "
                         + specification.module() + ". Its actions are " + String.join(", ", specification.actions()));
             }
         }
         if (header.self() != null && specification.plans().stream().allMatch(p -> p.target(null, header.self()) == null)) {
             Set<String> known = new TreeSet<>();
             specification.plans().forEach(p -> known.addAll(p.arguments(null)));
-            throw new SpecException("the header says that " + header.self() + " is the acting node (\"self\"), but no "
+            throw SpecException.inHeader(origin -> origin + " says that " + header.self() + " is the acting node (\"self\"), but no "
                     + "action of " + specification.module() + " has an argument of this name. Their arguments are "
                     + (known.isEmpty() ? "none" : String.join(", ", known)));
         }
         specification.plans().stream().filter(p -> header.self() != null && p.isAmbiguous(header.self())).findFirst().ifPresent(p -> {
-            throw new SpecException("the header says that " + header.self() + " is the acting node (\"self\"), but in "
+            throw SpecException.inHeader(origin -> origin + " says that " + header.self() + " is the acting node (\"self\"), but in "
                     + p.disjunct().name() + " of " + specification.module() + " two quantifiers bind that name, and one of them may be "
                     + "another node. Name the action's parameter, or rename one of the two in the specification");
         });
@@ -238,7 +238,7 @@ final class SpecEngine implements SpecChecker {
 
     private void checkVariable(String variable, String where) {
         if (!specification.variables().containsKey(variable)) {
-            throw new SpecException("the header lists " + variable + " as " + where + ", which is not a variable of "
+            throw SpecException.inHeader(origin -> origin + " lists " + variable + " as " + where + ", which is not a variable of "
                     + specification.module() + ". Its variables are " + String.join(", ", specification.variables().keySet()));
         }
     }

@@ -1,6 +1,7 @@
 package dev.synod.replay;
 
 import dev.synod.replay.result.KnownDivergences;
+import dev.synod.replay.result.LoadErrors;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
@@ -77,7 +78,8 @@ final class Validation {
     Outcome ofLogs(List<Path> logs, TraceFormats formats) {
         return watchdog.run(() -> {
             AtomicReference<SpecCache.Spec> used = new AtomicReference<>();
-            Supplier<ReplayResult> merge = () -> new MergedReplay(header -> specs.forMerging(header, watchdog, used::set), settings.limits,
+            Supplier<ReplayResult> merge = () -> new MergedReplay(
+                (header, origin) -> specs.forMerging(header, origin, watchdog, used::set), settings.limits,
                     settings.limits.mergeSteps(), !settings.examination.properties().isEmpty()).replay(logs, formats);
             ReplayResult result = merge.get();
             SpecCache.Spec spec = used.get();
@@ -110,7 +112,8 @@ final class Validation {
             SpecEngine engine = trace.spec().engine();
             session = Partition.of(engine.open(name, trace.header()), engine, settings, name, trace.header(), coming);
         } catch (SpecException e) {
-            return new Outcome(ReplayResult.unusable(given.name(), given.header(), given.headerError(e.getMessage())), false);
+            String error = given.headerError(e.messageFor(given.headerOrigin()));
+            return new Outcome(LoadErrors.noted(ReplayResult.unusable(given.name(), given.header(), error), e), false);
         } catch (TraceFormatException e) {
             return new Outcome(ReplayResult.unusable(given.name(), given.header(), e.getMessage()), false);
         }

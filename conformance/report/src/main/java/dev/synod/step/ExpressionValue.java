@@ -119,9 +119,9 @@ public record ExpressionValue(List<Value> values, boolean certain, String place)
             return new Expressions(loader.engine(request, warnings), definitions -> loader.extended(
                     source.resolve(List.of(), definitions, ModelLoader.overrides(configuration)), models::contains), models::contains);
         } catch (RefusedException e) {
-            throw new SpecException(String.valueOf(e.getMessage()));
+            throw new SpecException(String.valueOf(e.getMessage()), e);
         } catch (ResolutionException e) {
-            throw new SpecException(module + ": the module does not parse, or does not fit its configuration:\n" + e.getMessage());
+            throw new SpecException(module + ": the module does not parse, or does not fit its configuration:\n" + e.getMessage(), e);
         }
     }
 

@@ -101,4 +101,9 @@ public final class ModuleSource {
     public ModuleCache.Read root() {
         return read(name);
     }
+
+    /** Returns whether the libraries have a class for a module of a specification, or a list of overrides. */
+    public boolean hasJavaOverrides(ResolvedSpec spec) {
+        return libraries.hasOperators(spec.sources().keySet());
+    }
 }

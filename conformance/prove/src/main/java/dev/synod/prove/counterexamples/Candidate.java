@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** A counterexample to induction while it is being checked. The components are those of {@code dev.synod.prove.Counterexample}. */
+/** A counterexample to induction while it is being checked. Most components are those of {@code dev.synod.prove.Counterexample}. */
 @NullMarked
 public record Candidate(Map<String, Value> constants, Map<String, Value> before, String action, Map<String, Value> arguments,
-        Map<String, Value> after, String goal, String undefined, Optional<String> confirmed, String reached) {
-    /** Follows the name of a formula where {@code reached} describes a path to its violation. */
-    public static final String REACHABLY_FALSE = " is false in a reachable state";
+        Map<String, Value> after, String goal, String undefined, Optional<String> confirmed, String reached, boolean reachablyFalse) {
+    /** Creates a candidate for which no path to a violation is known. */
+    public Candidate(Map<String, Value> constants, Map<String, Value> before, String action, Map<String, Value> arguments,
+            Map<String, Value> after, String goal, String undefined, Optional<String> confirmed, String reached) {
+        this(constants, before, action, arguments, after, goal, undefined, confirmed, reached, false);
+    }
 
     /** Copies the maps. */
     public Candidate {
@@ -44,5 +47,10 @@ public record Candidate(Map<String, Value> constants, Map<String, Value> before,
     /** Returns this counterexample with what is known of whether its state can be reached. */
     Candidate reached(String words) {
         return new Candidate(constants, before, action, arguments, after, goal, undefined, confirmed, words);
+    }
+
+    /** Returns this candidate with the description of a path to a violation. */
+    Candidate violated(String path) {
+        return new Candidate(constants, before, action, arguments, after, goal, undefined, confirmed, path, true);
     }
 }

@@ -240,7 +240,7 @@ public final class Judge {
                 .mapToLong(Judge::highest).reduce(1, Math::max);
         try {
             BoundedInstance stepper = load(found, highest, asked(found).stream().map(ProofModule.Conjunct::name).toList());
-            return found.reached(reached(stepper, found, highest));
+            return reached(stepper, found, highest);
         } catch (NoAnswerException e) {
             return found.reached("It is unknown whether that state is reachable: " + e.getMessage());
         }
@@ -363,7 +363,7 @@ public final class Judge {
         return steps.isEmpty() ? ": it is an initial one" : ", by " + String.join(", ", steps);
     }
 
-    private String reached(BoundedInstance stepper, Candidate found, int highest) {
+    private Candidate reached(BoundedInstance stepper, Candidate found, int highest) {
         State wanted = stepper.state(found.before());
         Map<State, State> from = new HashMap<>();
         Deque<State> open = new ArrayDeque<>();
@@ -380,9 +380,9 @@ public final class Judge {
             State state = open.remove();
             Optional<ProofModule.Conjunct> wrong = asked.isEmpty() ? Optional.empty() : isFalse(stepper, found, asked, state);
             if (wrong.isPresent()) {
-                String there = wrong.get().name() + Candidate.REACHABLY_FALSE + way(stepper, from, state) + ". ";
+                String there = wrong.get().name() + " is false in a reachable state" + way(stepper, from, state) + ". ";
                 if (induction.proof().properties().contains(wrong.get())) {
-                    return there + "So the algorithm or the property is wrong, and no invariant can prove it";
+                    return found.violated(there + "So the algorithm or the property is wrong, and no invariant can prove it");
                 }
                 // Perhaps a property is false, too, further on, which is the graver fault.
                 noInvariant = there + "So it is not an invariant, whatever is added to it";
@@ -396,16 +396,16 @@ public final class Judge {
         }
         most = FEWER;
         if (noInvariant != null) {
-            return noInvariant;
+            return found.violated(noInvariant);
         } else if (from.containsKey(wanted)) {
-            return "The state " + (found.action().isEmpty() ? "" : "before the step ") + "can be reached" + way(stepper, from, wanted)
-                    + ". So " + found.goal() + " is no invariant";
+            return found.reached("The state " + (found.action().isEmpty() ? "" : "before the step ") + "can be reached" + way(stepper, from, wanted)
+                    + ". So " + found.goal() + " is no invariant");
         }
         boolean numbers = found.before().values().stream().mapToLong(Judge::highest).anyMatch(n -> n > NONE);
         String among = "with these constants" + (numbers ? " and numbers up to " + highest : "");
-        return !open.isEmpty() ? "It is unknown whether that state is reachable: it is not among the first " + from.size() + " " + among
+        return found.reached(!open.isEmpty() ? "It is unknown whether that state is reachable: it is not among the first " + from.size() + " " + among
                 : from.size() == 1 ? "It is unknown whether that state is reachable: " + among + " no step leads out of the initial state"
                 : "That state cannot be reached " + among + ": it is not among the " + from.size() + " states that can. Add a"
-                        + " conjunct to the invariant that excludes it";
+                        + " conjunct to the invariant that excludes it");
     }
 }

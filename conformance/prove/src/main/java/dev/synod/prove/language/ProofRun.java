@@ -8,6 +8,7 @@ import dev.synod.prove.instance.FalseInvariant;
 import dev.synod.prove.instance.InferredKinds;
 import dev.synod.prove.instance.Instances;
 import dev.synod.prove.instance.IntendedInvariants;
+import dev.synod.prove.instance.ProofChecks;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.SpotCheck;
 import dev.synod.prove.language.CheckedLeaf.Standing;
@@ -25,8 +26,8 @@ import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
-import dev.synod.spec.checks.ModuleChecks;
 import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
@@ -38,6 +39,7 @@ import dev.synod.tlc.UnusableInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -68,7 +70,7 @@ final class ProofRun {
     private final Map<String, ModuleProofs> modules = new HashMap<>();
     private final Map<Position, CheckedTheorem> checked = new HashMap<>();
     private final Map<String, Boolean> inductions = new HashMap<>();
-    private final Set<String> rests = new TreeSet<>();
+    private final Set<Remarks> rests = new TreeSet<>(Comparator.comparing(line -> line.get(0)));
     private final Map<ModuleProofs, Set<Fact>> assumptions = new LinkedHashMap<>();
     private final List<String> conflicts = new ArrayList<>();
     private final Specification syntax;
@@ -89,7 +91,7 @@ final class ProofRun {
         syntax = read.syntax();
         root = new ModuleProofs(read.resolved(), syntax, settings, pool, session);
         modules.put(syntax.root(), root);
-        findings = ModuleChecks.of(read.resolved(), module, library, mentionsLiveness(read.resolved()));
+        findings = ProofChecks.of(read.resolved(), module, library, mentionsLiveness(read.resolved()));
         if (session != null) {
             session.begin(Remarks.of(findings.stream().filter(finding -> !finding.refuses()).toList()).plus(read.warnings()));
         }
@@ -129,14 +131,14 @@ final class ProofRun {
             }
         });
         conflicts.forEach(why -> all.add(unchecked(CONSISTENCY, syntax.module().origin(), why)));
-        rests.addAll(IgnoredModules.of(root.spec(), rootFile, folders));
+        Remarks.copyOf(IgnoredModules.of(root.spec(), rootFile, folders)).each().forEach(rests::add);
         if (session != null) {
             List<Walk.Theorem> written = List.copyOf(root.theorems().values());
             session.end(IntStream.range(0, all.size())
                     .mapToObj(i -> i < written.size() ? root.withObligations(written.get(i), all.get(i)) : all.get(i))
                     .map(theorem -> Outlines.of(root.spec(), theorem)).toList());
         }
-        return new CheckedProof(syntax.root(), all, List.copyOf(rests));
+        return new CheckedProof(syntax.root(), all, rests.stream().reduce(Remarks.NONE, Remarks::plus));
     }
 
     private static String named(Fact assumption) {
@@ -200,16 +202,17 @@ final class ProofRun {
             }
         }
         theorem.leaves().stream().filter(module::isProvedBySorts)
-                .forEach(leaf -> rests.add("the sorted encoding at " + leaf.position() + " (unconfirmed)"));
+                .forEach(leaf -> rests.add(Remarks.NONE.plus(
+                        Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding at " + leaf.position() + " (unconfirmed)"))));
         Set<String> upTo = new TreeSet<>();
         for (Fact fact : theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream()).distinct().toList()) {
             Fact.Source source = fact.source();
             if (source != null && source.kind() == Fact.Kind.THEOREM) {
                 upTo.addAll(isProvedByInduction(fact, source, module) ? Set.of() : unproved(source, module));
             } else if (source != null && source.kind() == Fact.Kind.LIBRARY) {
-                rests.add(source.name() + " of " + source.position().module() + " (trusted)");
+                rests.add(Remarks.copyOf(List.of(source.name() + " of " + source.position().module() + " (trusted)")));
             } else if (source != null) {
-                rests.add(source.name());
+                rests.add(Remarks.copyOf(List.of(source.name())));
                 assumptions.computeIfAbsent(module, key -> new LinkedHashSet<>()).add(fact);
             }
         }
@@ -239,7 +242,7 @@ final class ProofRun {
         try {
             ProofResult result = (cache == null ? prover : prover.remembering(cache)).prove(file, folders, obligation -> { });
             // The solver comes first, and every report names it.
-            result.rests().stream().skip(1).forEach(rests::add);
+            Remarks.copyOf(result.rests()).each().skip(1).forEach(rests::add);
             if (result.verdict() == ProofVerdict.PROVED && settings.portfolio().sorted()) {
                 conflict(file).ifPresent(conflicts::add);
             }

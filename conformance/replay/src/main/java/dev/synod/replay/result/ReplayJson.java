@@ -57,7 +57,7 @@ public final class ReplayJson {
         node.put("eventsPerSecond", Math.round(result.eventsPerSecond()));
         node.set("actions", JSON.valueToTree(result.actions()));
         node.set("warnings", JSON.valueToTree(result.warnings()));
-        List<Finding> findings = Remarks.copyOf(result.warnings()).findings();
+        List<Finding> findings = Remarks.of(LoadErrors.of(result)).plus(result.warnings()).findings();
         if (!findings.isEmpty()) {
             node.set("findings", JSON.valueToTree(findings.stream().map(Finding::fields).toList()));
         }

@@ -28,20 +28,32 @@ public class SpecFolders {
 
     private final List<Path> folders;
     private final Supplier<Optional<Path>> last;
+    private final List<Path> library;
 
     /** @param folders the folders to look in, in this order */
     public SpecFolders(List<Path> folders) {
-        this(folders, Optional::empty);
+        this(folders, Optional::empty, List.of());
     }
 
-    private SpecFolders(List<Path> folders, Supplier<Optional<Path>> last) {
+    private SpecFolders(List<Path> folders, Supplier<Optional<Path>> last, List<Path> library) {
         this.folders = folders.stream().map(f -> f.toAbsolutePath().normalize()).toList();
         this.last = last;
+        this.library = library;
     }
 
     /** Returns these folders with a last one, in which is looked only for what the others lack. It need not exist. */
     public SpecFolders orElse(Supplier<Optional<Path>> folder) {
-        return new SpecFolders(folders, folder);
+        return new SpecFolders(folders, folder, library);
+    }
+
+    /** Returns these folders with a library: folders and jars with the modules that the specifications use, and their Java overrides. */
+    public SpecFolders withLibrary(List<Path> entries) {
+        return new SpecFolders(folders, last, entries.stream().map(entry -> entry.toAbsolutePath().normalize()).toList());
+    }
+
+    /** Returns the library; empty unless one was given. */
+    public List<Path> library() {
+        return library;
     }
 
     /**
@@ -79,7 +91,7 @@ public class SpecFolders {
      */
     public Path module(String spec) {
         String shown = Printable.line(spec, LONGEST);
-        return find(spec).orElseThrow(() -> new SpecException("the header names the specification \"" + shown
+        return find(spec).orElseThrow(() -> SpecException.inHeader(origin -> origin + " names the specification \"" + shown
                 + "\", but there is no " + shown + ".tla "
                 + (folders.isEmpty() ? "(no folder named specs was found)" : "in " + joined() + ", nor in a family's folder there")
                 + ". Name the module's file (--spec FILE) or the folder of specifications (--specs DIR)"));

@@ -37,4 +37,18 @@ public final class RefusedException extends IllegalArgumentException {
                 "a specification that can be used as it is written",
                 first.remedy() + errors.stream().skip(1).map(other -> System.lineSeparator() + other).collect(Collectors.joining()));
     }
+
+    /** Returns the errors of loading that have caused an exception; none if it has another cause. */
+    public static List<Finding> behind(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        return thrown instanceof RefusedException refused ? refused.errors : cause == null ? List.of() : behind(cause);
+    }
+
+    /** Gives an exception without a cause the findings that explain it, and returns it. */
+    public static <T extends RuntimeException> T explained(T exception, List<Finding> findings) {
+        if (!findings.isEmpty()) {
+            exception.initCause(new RefusedException(findings));
+        }
+        return exception;
+    }
 }

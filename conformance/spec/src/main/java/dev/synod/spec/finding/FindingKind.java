@@ -13,6 +13,7 @@ public enum FindingKind {
     LOST_FAIRNESS(Severity.WARNING),
     PARSER_WARNING(Severity.WARNING),
     IGNORED_FILE(Severity.WARNING),
+    UNUSED_JAVA_OVERRIDE(Severity.WARNING),
     IGNORED_CONJUNCT(Severity.ERROR),
     INCOMPLETE_SUBSCRIPT(Severity.WARNING),
 
@@ -39,6 +40,7 @@ public enum FindingKind {
     LEFT_OUT(Severity.NOTE),
     STACK_OVERFLOW(Severity.NOTE),
     UNCONFIRMED_SAFETY(Severity.NOTE),
+    UNCONFIRMED_PROOF(Severity.NOTE),
 
     // Model checkers
     VACUOUS_LIVENESS(Severity.WARNING),
@@ -50,6 +52,7 @@ public enum FindingKind {
     EXCEPT_OUTSIDE_DOMAIN(Severity.WARNING),
     LIVENESS_UNDER_CONSTRAINT(Severity.WARNING),
     TRIVIAL_SYMMETRY(Severity.WARNING),
+    FAILED_POSTCONDITION(Severity.NOTE),
     CAUSE(Severity.NOTE);
 
     private final Severity severity;

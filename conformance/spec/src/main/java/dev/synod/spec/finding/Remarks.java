@@ -70,4 +70,9 @@ public final class Remarks extends AbstractList<String> {
     public int size() {
         return lines.size();
     }
+
+    /** Returns each line with its finding, as a list of its own. */
+    public Stream<Remarks> each() {
+        return lines.stream().map(line -> new Remarks(List.of(line)));
+    }
 }

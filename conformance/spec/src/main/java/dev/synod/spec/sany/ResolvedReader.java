@@ -1,5 +1,6 @@
 package dev.synod.spec.sany;
 
+import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.resolved.Overrides;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -67,7 +68,7 @@ public final class ResolvedReader {
     private static Function<Overrides, ResolvedSpec> resolver(SanyParser.Parsed parsed, ModuleFiles files, boolean proofs) {
         ModuleNode root = parsed.root();
         if (root == null) {
-            throw new ResolutionException(parsed.errors(), true);
+            throw RefusedException.explained(new ResolutionException(parsed.errors(), true), SanyParser.translations(files));
         }
         Map<String, List<String>> sources = new LinkedHashMap<>();
         files.contents().forEach((file, content) -> sources.put(file.replaceFirst("\\.tla$", ""),

@@ -1,6 +1,7 @@
 package dev.synod.spec.sany;
 
 import dev.synod.spec.checks.ModuleChecks;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.source.UnicodeStrings;
@@ -161,13 +162,13 @@ public final class SanyParser {
             return new Parsed(spec.getRootModule(), List.of(spec.getExternalModuleTable().getModuleNodes()), "", ParserWarnings.of(spec));
         }
         return new Parsed(null, List.of(), story(name, errors, printed.toString(StandardCharsets.UTF_8))
-                + (files instanceof ModuleFiles ours ? translations(ours) : ""));
+                + (files instanceof ModuleFiles ours ? translations(ours).stream().map(finding -> "\n" + finding)
+                        .collect(Collectors.joining()) : ""));
     }
 
-    /** Returns a line for each missing or stale PlusCal translation, which is the likely cause of the errors. */
-    private static String translations(ModuleFiles files) {
-        return files.sources().stream().filter(Files::isReadable).flatMap(file -> ModuleChecks.translation(file, false).stream())
-                .map(finding -> "\n" + finding).collect(Collectors.joining());
+    /** Returns a finding for each missing or stale PlusCal translation, which is the likely cause of the errors. */
+    static List<Finding> translations(ModuleFiles files) {
+        return files.sources().stream().filter(Files::isReadable).flatMap(file -> ModuleChecks.translation(file, false).stream()).toList();
     }
 
     /** Returns the errors as a message. SANY only prints errors of syntax, and prints and returns those of semantics. */

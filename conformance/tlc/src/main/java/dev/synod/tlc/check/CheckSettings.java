@@ -80,4 +80,9 @@ public record CheckSettings(TlaTools tools, List<Path> library, boolean deep, bo
         return new CheckSettings(TlaTools.bundled(), List.of(), false, false, Optional.empty(), OptionalInt.empty(),
                 OptionalInt.empty(), Runtime.getRuntime().availableProcessors(), work);
     }
+
+    /** Returns these settings with other folders and jars of modules and Java overrides. */
+    public CheckSettings withLibrary(List<Path> entries) {
+        return new CheckSettings(tools, entries, deep, rerun, timeLimit, workers, heapMegabytes, cores, work, options);
+    }
 }

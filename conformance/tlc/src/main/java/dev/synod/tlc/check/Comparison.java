@@ -153,13 +153,8 @@ final class Comparison {
 
     /** TLC's exit status, and therefore a manifest, counts a false postcondition as a failed assumption. */
     private String found() {
-        String message = outcome.kind() == ResultKind.ASSUMPTION_FAILURE && outcome.message() != null ? outcome.message() : "";
-        if (message.startsWith("The _POSSIBLE")) {
-            return "a _POSSIBLE predicate that is never true";
-        } else if (message.startsWith("Postcondition")) {
-            return "a false postcondition";
-        }
-        return message.startsWith("Evaluating postcondition") ? "an error in a postcondition" : outcome.kind().label();
+        return Remarks.copyOf(outcome.warnings()).first(FindingKind.FAILED_POSTCONDITION).map(note -> note.message())
+                .orElse(outcome.kind().label());
     }
 
     private boolean fits() {

@@ -2,6 +2,7 @@ package dev.synod.tlc.output;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ModelRun;
@@ -226,7 +227,7 @@ public final class Judgement {
         if (MessageCode.isAssumption(code)) {
             // A postcondition may be false only because the search was cut short.
             return unfinished().orElseGet(() -> fitting(Set.of(VIOLATION_ASSUMPTION),
-                    new CheckResult.AssumptionFailed(MessageBodies.location(body), body.strip(), details)));
+                    new CheckResult.AssumptionFailed(MessageBodies.location(body), body.strip(), withPostcondition(details, code, body))));
         }
         if (MessageCode.isParsing(code)) {
             Optional<CheckResult> missing = transcript.parser().missingModule().flatMap(this::fromLibrary);
@@ -334,5 +335,17 @@ public final class Judgement {
         List<String> tail = transcript.tail();
         return newerClass(standardError + "\n" + String.join("\n", tail)).orElseGet(() -> new CheckResult.ToolCrash(reason,
                 standardError.isBlank() ? tail : standardError.strip().lines().limit(40).toList(), details));
+    }
+
+    /** Notes that a failed assumption is a postcondition. TLC's output has one code for a false one and for _POSSIBLE. */
+    private static RunDetails withPostcondition(RunDetails run, int code, String body) {
+        if (code != MessageCode.TLC_POSTCONDITION_FALSE && code != MessageCode.TLC_POSTCONDITION_EVALUATION_ERROR) {
+            return run;
+        }
+        String found = code == MessageCode.TLC_POSTCONDITION_EVALUATION_ERROR ? "an error in a postcondition"
+                : body.strip().startsWith("Postcondition") ? "a false postcondition" : "a _POSSIBLE predicate that is never true";
+        Finding note = Finding.of(FindingKind.FAILED_POSTCONDITION, Place.NONE, found, "A manifest counts it as an assumption failure");
+        return new RunDetails(run.toolVersion(), run.exitCode(), run.statistics(), run.coverage(),
+                Remarks.copyOf(run.warnings()).plus(note), run.modules(), run.log());
     }
 }

@@ -150,6 +150,11 @@ public class CausalMerge implements Closeable {
         return logs.get(0).source.headerError(error);
     }
 
+    /** Returns what messages call the source of the header: "the header", or "the mapping". */
+    public String headerOrigin() {
+        return logs.get(0).source.headerOrigin();
+    }
+
     /**
      * Returns how the run ended: with a failure if one of the logs has one, quietly if all of them say so. Null if they do not
      * tell, or where a log has not been read to its end.

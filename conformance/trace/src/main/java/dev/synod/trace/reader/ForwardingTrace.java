@@ -84,6 +84,11 @@ public abstract class ForwardingTrace implements TraceSource {
     }
 
     @Override
+    public String headerOrigin() {
+        return source.headerOrigin();
+    }
+
+    @Override
     public List<String> notes() {
         return source.notes();
     }

@@ -272,6 +272,11 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
     }
 
     @Override
+    public String headerOrigin() {
+        return given == null ? dev.synod.trace.ItfReader.super.headerOrigin() : LoadedMapping.ORIGIN;
+    }
+
+    @Override
     public TraceHeader header() {
         return header;
     }

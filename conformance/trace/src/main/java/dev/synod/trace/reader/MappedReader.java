@@ -277,6 +277,11 @@ public final class MappedReader extends MappedLog implements TraceSource {
     }
 
     @Override
+    public String headerOrigin() {
+        return LoadedMapping.ORIGIN;
+    }
+
+    @Override
     public long line() {
         return records.line();
     }

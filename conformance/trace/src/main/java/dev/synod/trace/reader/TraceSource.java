@@ -78,6 +78,11 @@ public interface TraceSource extends Closeable {
         return name() + ":1: " + error;
     }
 
+    /** Returns what messages call the source of the header: "the header", or "the mapping". */
+    default String headerOrigin() {
+        return "the header";
+    }
+
     /** Returns what the user should know about how the trace was read, a sentence each. Final once {@link #next} is null. */
     default List<String> notes() {
         return List.of();

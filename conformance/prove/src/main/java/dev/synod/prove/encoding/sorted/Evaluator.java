@@ -95,19 +95,24 @@ public final class Evaluator implements StandardModules.Operands {
     /** Notes what must be true here, unless it plainly is. */
     @Override
     public void need(BoolExpr is, Origin at, String what) {
+        need(is, at, what, false);
+    }
+
+    @Override
+    public void need(BoolExpr is, Origin at, String what, boolean finiteness) {
         if (needs == null || is.isTrue()) {
             return;
         }
         List<BoolExpr> open = Logic.parts(is).stream().filter(p -> facts.stream().noneMatch(f -> f.contains(p))).toList();
         if (!open.isEmpty()) {
-            needs.add(new Need(logic.and(open), at, what));
+            needs.add(new Need(logic.and(open), at, what, finiteness));
             // It will be shown here, so that nobody has to ask again as long as this is known.
             facts.element().addAll(open);
         }
     }
 
     private void need(Need need) {
-        need(need.is(), need.at(), need.what());
+        need(need.is(), need.at(), need.what(), need.finiteness());
     }
 
     /** Evaluates something under a condition; what it needs, it needs only then. */

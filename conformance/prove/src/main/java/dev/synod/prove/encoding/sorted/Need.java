@@ -10,8 +10,11 @@ import dev.synod.spec.Origin;
  * @param is   the condition
  * @param at   where it is needed
  * @param what what would be wrong, as the end of a sentence that begins with the place
+ * @param finiteness whether the condition is that a set is finite
  */
-public record Need(BoolExpr is, Origin at, String what) {
-    /** The {@code what} of the condition that a set is finite. */
-    public static final String FINITE = "may ask for the cardinality of an infinite set";
+public record Need(BoolExpr is, Origin at, String what, boolean finiteness) {
+    /** Creates a condition other than that a set is finite. */
+    public Need(BoolExpr is, Origin at, String what) {
+        this(is, at, what, false);
+    }
 }

@@ -31,6 +31,8 @@ final class StandardModules {
         Expr<IntSort> number(Val value, Origin at);
 
         void need(BoolExpr is, Origin at, String what);
+
+        void need(BoolExpr is, Origin at, String what, boolean finiteness);
     }
 
     private final Operands operands;
@@ -66,7 +68,7 @@ final class StandardModules {
                 if (name.equals("IsFiniteSet")) {
                     return new Val.Truth(finite);
                 }
-                operands.need(finite, at, Need.FINITE);
+                operands.need(finite, at, "may ask for the cardinality of an infinite set", true);
                 return new Val.Number(size);
             case "TLC":
                 if (name.equals("Assert")) {

@@ -124,6 +124,7 @@ public final class Induction {
 
     /** A translation, which lasts as long as the solver's context. */
     public final class Translation {
+        private final Set<Obligation> implied = new HashSet<>();
         public final Logic logic;
         public final Values values;
         public final Evaluator evaluator;
@@ -264,7 +265,7 @@ public final class Induction {
                 }
                 List<Need> open = new ArrayList<>();
                 for (Need need : found.needs()) {
-                    if (need.what().equals(Need.FINITE)) {
+                    if (need.finiteness()) {
                         counted.add(name);
                         assumptions.add(known(name, need.is()));
                         whereDefined.add(known(name, need.is()));
@@ -419,7 +420,7 @@ public final class Induction {
             for (Need need : asked) {
                 if (!need.is().isTrue() && !settled.contains(need.is())) {
                     // What is about constants alone follows from what is assumed of them, if at all.
-                    tasks.add(task(guarded && !need.what().equals(Need.FINITE) || dependsOnState(need.is()) ? all : assumptions, need));
+                    tasks.add(task(guarded && !need.finiteness() || dependsOnState(need.is()) ? all : assumptions, need));
                     // What is needed later may rely on this, which is shown by itself.
                     all.add(new Obligation.Known("", need.is()));
                 }
@@ -434,7 +435,17 @@ public final class Induction {
             Logic.Opened opened = logic.opened(need.is());
             List<Obligation.Known> known = new ArrayList<>(given);
             opened.given().forEach(g -> known.add(new Obligation.Known("", g)));
-            return new Obligation.Task(known, opened.goal(), need.at() + " " + need.what());
+            return new Obligation.Task(known, opened.goal(), need.at() + " " + need.what(), need.finiteness());
+        }
+
+        private void addProperty(List<Obligation> all, Obligation property) {
+            all.add(property);
+            implied.add(property);
+        }
+
+        /** Returns whether an obligation says that the invariant implies a property. */
+        public boolean isProperty(Obligation obligation) {
+            return implied.contains(obligation);
         }
 
         private boolean isChoice(BoolExpr need) {
@@ -546,7 +557,7 @@ public final class Induction {
             evaluator.next = Map.of();
             List<Obligation.Known> implied = new ArrayList<>(invariant);
             for (ProofModule.Conjunct property : proof.properties()) {
-                all.add(obligation(Obligation.IMPLIES + property.name(), "", property.name(),
+                addProperty(all, obligation(Obligation.IMPLIES + property.name(), "", property.name(),
                         property.formula().origin(), () -> {
                             if (property.formula().origin().level() == Origin.Level.ACTION) {
                                 throw new UntranslatableException("is about steps, and only what is true of states is proved",

@@ -47,8 +47,14 @@ public record Obligation(String name, String step, int way, String goal, Origin 
      * @param given   what is known
      * @param goal    what must follow
      * @param missing what would be wrong if it did not, with its place; null if it is the goal of the obligation
+     * @param finiteness whether the goal is that a set is finite
      */
-    public record Task(List<Known> given, BoolExpr goal, String missing) {
+    public record Task(List<Known> given, BoolExpr goal, String missing, boolean finiteness) {
+        /** Creates a task whose goal is not that a set is finite. */
+        public Task(List<Known> given, BoolExpr goal, String missing) {
+            this(given, goal, missing, false);
+        }
+
         /** Copies what is known. */
         public Task {
             given = List.copyOf(given);

@@ -114,7 +114,7 @@ public final class LoadedSpecification {
         try {
             loader = new SpecLoader(source, request, properties);
         } catch (RefusedException e) {
-            throw new SpecException(String.valueOf(e.getMessage()));
+            throw new SpecException(String.valueOf(e.getMessage()), e);
         }
         engine = loader.engine();
         evaluator = new Evaluator(engine);

@@ -116,8 +116,9 @@ public final class TraceValues {
             return IntValue.of(number.value());
         } else if (value instanceof Null) {
             if (nullValue == null) {
-                SpecException error = new SpecException("a null value, but the header does not say which constant it stands for. "
-                        + "Add \"null\":\"NAME\" to the header, with a constant of the specification");
+                SpecException error = SpecException.inHeader(origin -> "a null value, but " + origin
+                    + " does not say which constant it stands for. "
+                        + "Add \"null\":\"NAME\" to " + origin + ", with a constant of the specification");
                 error.initCause(new UndeclaredNull());
                 throw error;
             }

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 /** A mapping that is loaded: says which rule and places apply to a line, and what the header of its trace is. */
 @NullMarked
 public final class LoadedMapping {
+    /** What messages call a header that a mapping gives. */
+    public static final String ORIGIN = "the mapping";
     private static final String OTHERS = MappingKeys.OTHERS;
 
     private final MappingKeys keys;
@@ -88,7 +90,7 @@ public final class LoadedMapping {
 
     /** Returns an error in the header, which is that of this mapping. */
     public String headerError(String error) {
-        return keys.text.name() + ": " + error.replace("the header", "the mapping");
+        return keys.text.name() + ": " + error;
     }
 
     // -- what readers ask --------------------------------------------------------------------------------------------
