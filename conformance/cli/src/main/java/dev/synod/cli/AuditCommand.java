@@ -64,6 +64,10 @@ final class AuditCommand implements Callable<Integer> {
     @Mixin
     private SpecsOption specs;
 
+    @Option(names = "--library", paramLabel = "DIR|JAR",
+            description = "A folder or jar with more modules and their Java operator overrides. Repeatable.")
+    private List<Path> library = new ArrayList<>();
+
     @Mixin
     private ClassPathOption classPath;
 
@@ -85,7 +89,7 @@ final class AuditCommand implements Callable<Integer> {
             return tryMutants(out).status();
         }
         PrintWriter err = spec.commandLine().getErr();
-        CheckSettings settings = CheckSettings.defaults(WorkFiles.defaultFolder(specs.folder(names)));
+        CheckSettings settings = CheckSettings.defaults(WorkFiles.defaultFolder(specs.folder(names))).withLibrary(library);
         Audit audit = new Audit(specs.folder(names), traces.folder(specs.folder(names)), settings, failures)
                 .explored(explore);
         List<Audit.Standing> standings = new ArrayList<>();
@@ -127,7 +131,7 @@ final class AuditCommand implements Callable<Integer> {
         }
         boolean good = true;
         for (Mutant mutant : chosen) {
-            Mutants.Outcome outcome = Mutants.check(mutant, new SpecFolders(List.of(specs.folder(names))));
+            Mutants.Outcome outcome = Mutants.check(mutant, new SpecFolders(List.of(specs.folder(names))).withLibrary(library));
             good &= outcome.killed();
             outcome.rejected().stream().findFirst()
                     .ifPresent(failure -> ReplayStory.of(failure.result(), "synod run " + algorithm + " --mutant " + mutant.name()

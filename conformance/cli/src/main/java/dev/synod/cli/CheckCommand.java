@@ -255,7 +255,7 @@ final class CheckCommand implements Callable<Integer> {
         Set<Path> manifests = listed.stream().flatMap(model -> model.manifest().stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         try {
-            return wanted ? ExplorerModel.of(manifests, work) : List.of();
+            return wanted ? ExplorerModel.of(manifests, library, work) : List.of();
         } catch (UnusableInputException | SpecException e) {
             // What TLC says of the listed models is of more use than that.
             spec.commandLine().getErr().println("the explorer's model is left out: " + e.getMessage());

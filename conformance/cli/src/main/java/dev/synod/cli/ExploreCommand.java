@@ -31,6 +31,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +109,10 @@ final class ExploreCommand implements Callable<Integer> {
     @Mixin
     private SpecsOption specs;
 
+    @Option(names = "--library", paramLabel = "DIR|JAR",
+            description = "A folder or jar with more modules and their Java operator overrides. Repeatable.")
+    private List<Path> library = new ArrayList<>();
+
     @Mixin
     private ClassPathOption classPath;
 
@@ -129,7 +134,7 @@ final class ExploreCommand implements Callable<Integer> {
         }
         PrintWriter err = spec.commandLine().getErr();
         SmallModel explored = model.model(provider, larger != null ? larger(provider) : valence ? provider.valenceModel() : provider.smallModel());
-        Explorer explorer = Explorer.of(provider, new SpecFolders(List.of(specs.folder(List.of(algorithm)))))
+        Explorer explorer = Explorer.of(provider, new SpecFolders(List.of(specs.folder(List.of(algorithm)))).withLibrary(library))
                 .model(explored)
                 .workers(workers)
                 .states(states)

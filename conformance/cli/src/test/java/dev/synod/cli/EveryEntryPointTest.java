@@ -3,6 +3,7 @@ package dev.synod.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.synod.course.refinement.Comparison;
 import dev.synod.course.refinement.Example;
@@ -37,6 +38,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +56,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 class EveryEntryPointTest {
     /** A constant, because annotations name it. */
     private static final String SPECS = "target/entry-points";
+    private static final String LIBRARY = "target/entry-points-library";
     private static final String DIR = SPECS + "/gate";
     private static final String MODULE = DIR + "/Gate.tla";
     private static final String CFG = DIR + "/Gate.cfg";
@@ -91,8 +94,11 @@ class EveryEntryPointTest {
         }
 
         Column proving() {
-            return without("a proof has no configuration, and holds for all constants that satisfy the assumptions", "cfg", "constants")
-                    .without("the prover takes the formula as it is written", "behaviour")
+            return without("a proof has no configuration, and holds for all constants that satisfy the assumptions", "cfg",
+                    "missing-constant")
+                    .without("contradictory assumptions leave the proof unknown", "false-assumption")
+                    .without("what is proved without a conjunct also holds with it", "ignored-conjunct")
+                    .without("automatic induction refuses it, and a written proof takes it as it is", "incomplete-subscript")
                     .without("a proof is about the TLA+ definitions", "ignored-file");
         }
 
@@ -114,8 +120,9 @@ class EveryEntryPointTest {
             new Column("explore", () -> withAlgorithm(
                     command("explore chang-roberts --nodes 2 --option identities=1,2 --no-tlc --specs " + SPECS).run())).ofAlgorithm(),
             new Column("audit", EveryEntryPointTest::audit).checking()
-                    .without("it gives its models to the checker of the first column", "cfg", "constants", "behaviour"),
-            new Column("grade", EveryEntryPointTest::grade).without("a student hands in no configuration", "cfg"),
+                    .warning("its manifest pins the result", "ignored-value", "lost-override"),
+            new Column("grade", EveryEntryPointTest::grade).without("a student hands in no configuration", "cfg")
+                    .without("a submission may use only the modules that its lab allows", "library", "override"),
             new Column("@Conforms", () -> junit("conforms", TraceRecorder.class.getName())),
             new Column("@ModelBasedTest", () -> junit("walks", "")),
             new Column("@ModelCheck", () -> junit("checks", "")).checking(),
@@ -152,6 +159,8 @@ class EveryEntryPointTest {
         Set<FindingKind> kinds = EnumSet.range(FindingKind.STALE_TRANSLATION, FindingKind.NOT_HONOURED);
         // It matters only for liveness; StaleSourcesTest has it.
         kinds.remove(FindingKind.LOST_FAIRNESS);
+        // The provers give it in the row "override".
+        kinds.remove(FindingKind.UNUSED_JAVA_OVERRIDE);
         assertThat(Fault.all()).extracting(Fault::id).containsAll(kinds.stream().map(FindingKind::id).toList());
     }
 
@@ -168,26 +177,40 @@ class EveryEntryPointTest {
     Stream<DynamicTest> cells() throws IOException {
         return Fault.all().stream().flatMap(fault -> COLUMNS.stream()
                 .filter(column -> !column.exempt().containsKey(fault.id()) && !column.exempt().containsKey(fault.where()))
-                .map(column -> dynamicTest(fault.id() + " in " + column.name(), () -> check(fault, column))));
+                .map(column -> dynamicTest(fault.id() + " (" + fault.where() + ") in " + column.name(), () -> check(fault, column))));
+    }
+
+    @Test
+    void theJsonOfReplayAndEvalListsTheErrorsOfLoading() throws IOException {
+        for (Fault fault : Fault.all().stream().filter(Fault::error).toList()) {
+            fault.write(Path.of(DIR), Path.of(LIBRARY));
+            for (String line : List.of("replay " + DIR + "/run.txt --spec " + MODULE + " --cfg " + CFG, "eval inside " + MODULE)) {
+                CommandRun run = CommandRun.of((line + " --json").split(" "));
+                assertThat(run.status()).as(run.all()).isEqualTo(2);
+                assertThat(new ObjectMapper().readTree(run.out()).findPath("findings").findValuesAsText("id")).as(run.all())
+                        .containsOnlyOnce(fault.id());
+            }
+        }
     }
 
     private static void check(Fault fault, Column column) throws Exception {
-        fault.write(Path.of(DIR));
+        fault.write(Path.of(DIR), Path.of(LIBRARY));
         Said said;
         try {
             said = column.run().call();
         } catch (SpecException | RefusedException | ResolutionException e) {
             said = new Said(false, e.getMessage());
         }
-        String cell = fault.id() + " in " + column.name() + ":\n" + said.text();
+        String expected = fault.where().equals("override") && column.name().startsWith("prove") ? "unused-java-override" : fault.id();
+        String cell = fault.id() + " (" + fault.where() + ") in " + column.name() + ":\n" + said.text();
         assertThat(Stream.of(FindingKind.values()).map(FindingKind::id).filter(id -> cell.contains("[" + id + "]"))).as(cell)
-                .containsExactlyElementsOf(fault.id().equals("none") ? List.of() : List.of(fault.id()));
+                .containsExactlyElementsOf(expected.equals("none") ? List.of() : List.of(expected));
         assertThat(said.passed()).as(cell).isEqualTo(!fault.error() || column.lenient().containsKey(fault.id()));
     }
 
     private static Column command(String line) {
         return new Column(line, () -> {
-            CommandRun run = CommandRun.of(line.split(" "));
+            CommandRun run = CommandRun.of((line + " --library " + LIBRARY).split(" "));
             return new Said(run.status() == 0, run.all());
         });
     }
@@ -195,7 +218,7 @@ class EveryEntryPointTest {
     /** The command serves this session until it is stopped. */
     private static Said step() {
         Session session = new Session(StepTarget.of(MODULE, new StepTarget.Options(null, null, null,
-                new SpecFolders(List.of(Path.of(SPECS))), List.of(), List.of(), null, Map.of(), null)));
+                new SpecFolders(List.of(Path.of(SPECS))), List.of(), List.of(Path.of(LIBRARY)), null, Map.of(), null)));
         return new Said(true, session.execute(JsonNodeFactory.instance.objectNode().put("command", "view")).at("/view/notes").toString());
     }
 
@@ -210,6 +233,9 @@ class EveryEntryPointTest {
         Files.writeString(Path.of(DIR, "manifest.json"), """
                 {"sources": [], "authors": [], "tags": [], "modules": [{"path": "gate/Gate.tla", "features": [], "models": [
                   {"path": "gate/Gate.cfg", "runtime": "00:00:01", "mode": "exhaustive search", "result": "success"}]}]}""");
+        Files.writeString(Path.of(DIR, "siblings.json"), Pattern.compile("(?:INVARIANT|PROPERTY) (\\w+)")
+                .matcher(Files.readString(Path.of(CFG))).results().map(named -> "\"" + named.group(1) + "\": \"It is the row's fault\"")
+                .collect(Collectors.joining(", ", "{\"siblings\": [], \"unviolated\": {", "}}")));
         return command("audit gate --specs " + SPECS).run().call();
     }
 
@@ -249,21 +275,21 @@ class EveryEntryPointTest {
 
     static class Annotated {
         @Test
-        @Conforms(module = MODULE, cfg = CFG, unseen = "*")
+        @Conforms(module = MODULE, cfg = CFG, unseen = "*", library = LIBRARY)
         void conforms(TraceRecorder recorder) throws IOException {
             Files.write(recorder.file(), new Example("run", Map.of(),
                     List.of(Map.of("inside", Value.of(0)), Map.of("inside", Value.of(1)))).written("Gate"));
         }
 
-        @ModelBasedTest(spec = MODULE, driver = Gate.class, walks = 3)
+        @ModelBasedTest(spec = MODULE, driver = Gate.class, walks = 3, library = LIBRARY)
         void walks() {
         }
 
-        @ModelCheck(value = MODULE, engine = "synod")
+        @ModelCheck(value = MODULE, engine = "synod", library = LIBRARY)
         void checks() {
         }
 
-        @MutantCheck(value = "chang-roberts", specs = SPECS)
+        @MutantCheck(value = "chang-roberts", specs = SPECS, library = LIBRARY)
         void mutants() {
         }
     }

@@ -1,5 +1,7 @@
 package dev.synod.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.synod.tlc.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import javax.tools.ToolProvider;
 
 /** A row of {@code faults.txt}. */
 record Fault(String id, boolean error, String where, Map<String, String> files) {
@@ -24,14 +27,21 @@ record Fault(String id, boolean error, String where, Map<String, String> files) 
         return all;
     }
 
-    /** Makes a folder hold this row's files and no others. */
-    void write(Path folder) throws IOException {
+    /** Makes a folder and a library hold this row's files and no others. */
+    void write(Path folder, Path library) throws IOException {
+        Folders.delete(library);
+        Files.createDirectories(library);
         Folders.delete(folder);
         Files.createDirectories(folder);
         for (Map.Entry<String, String> file : files.entrySet()) {
             String name = file.getKey();
-            Files.writeString(folder.resolve(name), !name.endsWith(".tla") ? file.getValue()
+            Path path = (name.startsWith("Lent.") ? library : folder).resolve(name);
+            Files.writeString(path, !name.endsWith(".tla") ? file.getValue()
                     : "---- MODULE " + name.replace(".tla", "") + " ----\n" + file.getValue() + "====\n");
+            if (name.endsWith(".java")) {
+                assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "--release", "17", "-cp",
+                        System.getProperty("java.class.path"), path.toString())).isZero();
+            }
         }
     }
 }

@@ -78,4 +78,7 @@ public @interface ModelCheck {
 
     /** Returns the folder to write counterexamples to, as traces. By default they are not written. */
     String counterexamples() default "";
+
+    /** Folders and jars with more modules and their Java overrides. */
+    String[] library() default {};
 }

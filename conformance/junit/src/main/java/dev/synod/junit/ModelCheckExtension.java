@@ -109,7 +109,8 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         String allowed = System.getProperty("synod.allow", "");
         TlaTools tools = ToolsSetting.usual(WorkFiles.cache()).tools(System.getProperty(ToolsSetting.PROPERTY), Path.of(""))
                 .allowing(allowed.isEmpty() ? List.of() : List.of(allowed.split(",")));
-        CheckSettings settings = new CheckSettings(tools, SpecPaths.library(model.module(), List.of()), one.deep(), defaults.rerun(),
+        CheckSettings settings = new CheckSettings(tools, SpecPaths.library(model.module(), List.of(one.check().library())),
+                one.deep(), defaults.rerun(),
                 defaults.timeLimit(), defaults.workers(), defaults.heapMegabytes(), defaults.cores(),
                 defaults.work());
         ModelCheck check = one.check();

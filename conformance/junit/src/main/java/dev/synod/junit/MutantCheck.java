@@ -34,4 +34,7 @@ public @interface MutantCheck {
 
     /** The folder of specifications; the folders named specs in the working folder and above it, if none is given. */
     String specs() default "";
+
+    /** Folders and jars with more modules and their Java overrides. */
+    String[] library() default {};
 }

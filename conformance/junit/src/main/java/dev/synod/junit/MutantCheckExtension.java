@@ -35,7 +35,7 @@ final class MutantCheckExtension implements TestTemplateInvocationContextProvide
                     "a " + MutantProvider.class.getSimpleName() + " whose algorithm() is \"" + check.value() + "\"",
                     "write one, and name its class in META-INF/services/" + MutantProvider.class.getName());
         }
-        SpecFolders specs = SpecPaths.folders(check.specs());
+        SpecFolders specs = SpecPaths.folders(check.specs(), List.of(check.library()));
         return mutants.stream().map(mutant -> new OneMutant(mutant, specs));
     }
 

@@ -34,9 +34,6 @@ abstract class AbstractAlgorithmMojo extends AbstractWorkMojo {
 
     @Override
     final void run() throws IOException, InterruptedException, MojoFailureException {
-        if (!library().isEmpty()) {
-            getLog().warn(goal() + " does not use synod.libraryPath; it finds modules beside the specification and in lib directories.");
-        }
         ProjectClasses classes = new ProjectClasses(project());
         try (classes) {
             String name = name();

@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
@@ -191,9 +190,7 @@ abstract class AbstractSpecMojo extends AbstractMojo {
     }
 
     final List<Path> library() {
-        return libraryPath == null || libraryPath.isBlank() ? List.of()
-                : Arrays.stream(libraryPath.split(Pattern.quote(File.pathSeparator)))
-                        .map(entry -> inputs().locate("libraryPath", Path.of(entry))).toList();
+        return inputs().library(libraryPath);
     }
 
     /** Returns the named library, and the modules of the class path if one of these modules needs them. */

@@ -11,6 +11,8 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.RunOptions;
+import dev.synod.tlc.classpath.ClassPathSpecs;
+import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.report.ProgressLines;
 import java.io.File;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecution;
@@ -30,6 +33,7 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectDependenciesResolver;
 
 /**
  * Audits every algorithm among the plugin's dependencies and fails the build if a check fails. TLC checks the models, simulated
@@ -51,6 +55,13 @@ public final class AuditMojo extends AbstractMojo {
     /** The folder of recorded traces. */
     @Parameter(property = "synod.traces", defaultValue = "${project.basedir}/traces", required = true)
     private File traces;
+
+    /** Directories and jars with more modules and their Java overrides, separated as on a class path. */
+    @Parameter(property = "synod.libraryPath")
+    private String libraryPath;
+
+    @Inject
+    private ProjectDependenciesResolver dependencies;
 
     /** How many simulated schedules of each algorithm. If not set: 1000, or 200 where the build skips its tests. */
     @Parameter(property = "synod.schedules")
@@ -168,7 +179,7 @@ public final class AuditMojo extends AbstractMojo {
         List<Audit.Report> reports = new ArrayList<>();
         Consumer<String> progress = brief ? getLog()::debug : getLog()::info;
         try {
-            Audit audit = new Audit(specs.toPath(), traces.toPath(), settings, failures.toPath())
+            Audit audit = new Audit(specs.toPath(), traces.toPath(), settings.withLibrary(library()), failures.toPath())
                     .explored(explore).brief(shorter).oneModel(oneModel);
             Audits audits = new Audits(audit, new ProgressLines(progress));
             for (AlgorithmProvider<?, ?> algorithm : algorithms) {
@@ -222,5 +233,13 @@ public final class AuditMojo extends AbstractMojo {
         if (report.standing() != Audit.Standing.GOOD) {
             bad.add(report.algorithm());
         }
+    }
+
+    /** Returns the named library, and the modules of the class path if a specification needs them. */
+    private List<Path> library() {
+        Reactor reactor = new Reactor(session, project, execution);
+        ClassPathSpecs classPath = ProjectClassPath.of(reactor, dependencies, getLog());
+        return classPath.library(new GoalInputs(reactor, () -> classPath, getLog()).library(libraryPath),
+                specs.isDirectory() ? ModelFinder.modulesBelow(specs.toPath(), path -> false) : List.of());
     }
 }

@@ -9,6 +9,7 @@ import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.system.SmallModel;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,8 @@ public final class ExploreMojo extends AbstractAlgorithmMojo {
     @Override
     void run(AlgorithmProvider<?, ?> provider) throws IOException, InterruptedException, MojoFailureException {
         SmallModel model = model(provider.smallModel());
-        Explorer explorer = Explorer.of(provider, specFolders()).model(model).workers(workers).states(states)
+        List<Path> library = library(specFolders().find(provider.spec()).stream().toList());
+        Explorer explorer = Explorer.of(provider, specFolders().withLibrary(library)).model(model).workers(workers).states(states)
                 .time(Duration.ofSeconds(time))
                 .pinned(model.equals(provider.smallModel()) ? PinnedCount.of(provider, specs()) : OptionalLong.empty());
         if (depth != null) {

@@ -3,6 +3,7 @@ package dev.synod.maven;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.classpath.ClassPathSpecs;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,9 +16,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.maven.plugin.logging.Log;
 import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the inputs of a goal in one Maven module, and decides whether a missing one is an error or is left to the other modules. */
 @NullMarked
@@ -154,5 +158,11 @@ final class GoalInputs {
         String typed = reactor.session().getUserProperties().getProperty("synod." + parameter);
         Path its = reactor.home(owner).resolve(typed).normalize();
         return file.startsWith(Files.exists(its) ? its : reactor.start().resolve(typed).normalize());
+    }
+
+    /** Returns the folders and jars that the parameter libraryPath names. */
+    List<Path> library(@Nullable String path) {
+        return path == null || path.isBlank() ? List.of()
+                : Stream.of(path.split(Pattern.quote(File.pathSeparator))).map(entry -> locate("libraryPath", Path.of(entry))).toList();
     }
 }

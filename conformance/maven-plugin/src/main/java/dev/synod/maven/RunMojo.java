@@ -47,6 +47,9 @@ public final class RunMojo extends AbstractAlgorithmMojo {
 
     @Override
     void run(AlgorithmProvider<?, ?> provider) throws IOException, MojoFailureException {
+        if (!library().isEmpty()) {
+            getLog().warn(goal() + " does not use synod.libraryPath: it loads no specification.");
+        }
         long used = seed == null ? System.nanoTime() : seed;
         Simulation<?, ?> simulation = Simulation.of(provider).nodes(nodes).seed(used).steps(steps);
         if (policy != null) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.apache.maven.model.Build;
 import org.apache.maven.plugin.AbstractMojoExecutionException;
 import org.junit.jupiter.api.DynamicTest;
@@ -26,9 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 class EveryGoalTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
+    private static final List<String> CHECKING = List.of("not-honoured", "false-assumption", "ignored-file");
+
     /** Each goal with the ids, severities and places of the rows that do not apply. */
     private static final Map<String, List<String>> EXEMPT = new TreeMap<>(Map.of(
-            "check", List.of("not-honoured", "false-assumption", "ignored-file"),
+            "check", CHECKING, "coverage", CHECKING, "graph", CHECKING, "simulate", CHECKING,
             "replay", List.of(),
             "prove", List.of("cfg", "constants", "behaviour", "ignored-file"),
             // The other test also edits the algorithm's formula. The goal always counts states with TLC, which would run a class.
@@ -39,8 +42,8 @@ class EveryGoalTest {
     private static final Map<String, List<String>> OTHERS = Map.of(
             "it loads no specification", List.of("run"),
             "it gives the answer of a stock tool", List.of("parse", "translate", "typeset"),
-            "it is the goal check with another option", List.of("coverage", "graph", "simulate"),
-            "it prints what the code of the command returns", List.of("audit", "report"));
+            "it runs the command's Audit on every algorithm of the plugin, which is too slow for each row", List.of("audit"),
+            "it shows recorded results, and validates traces by the code of replay", List.of("report"));
 
     @TempDir
     private Path folder;
@@ -61,21 +64,39 @@ class EveryGoalTest {
     @TestFactory
     @Tag("sweep")
     Stream<DynamicTest> cells() throws IOException {
+        return table(false);
+    }
+
+    /** The variants of check on the rows with a warning, each of which takes a whole search. */
+    @TestFactory
+    @Tag("deep")
+    Stream<DynamicTest> slowCells() throws IOException {
+        return table(true);
+    }
+
+    private Stream<DynamicTest> table(boolean slow) throws IOException {
         String[] rows = Files.readString(Path.of("../cli/src/test/resources/faults.txt")).split("(?m)^== ");
         return Stream.of(rows).skip(1).flatMap(row -> {
             List<String> head = List.of(row.lines().findFirst().orElseThrow().split(" "));
             return EXEMPT.keySet().stream().filter(goal -> Collections.disjoint(EXEMPT.get(goal), head))
-                    .map(goal -> dynamicTest(head.get(0) + " in " + goal,
+                    .filter(goal -> slow == (head.contains("warning") && List.of("coverage", "graph", "simulate").contains(goal)))
+                    .map(goal -> dynamicTest(head.get(0) + " (" + head.get(2) + ") in " + goal,
                             () -> check(goal, head.get(0), head.contains("error"), written(rows[1], row))));
         });
     }
 
     private Path written(String... rows) throws IOException {
         Path gate = Files.createDirectories(Files.createTempDirectory(folder, "project").resolve("specs/chang-roberts"));
+        Files.createDirectories(library(gate));
         for (String part : Stream.of(rows).flatMap(row -> Stream.of(row.split("(?m)^-- ")).skip(1)).toList()) {
             String[] file = part.split("\\R", 2);
-            Files.writeString(gate.resolve(file[0]),
+            Path path = (file[0].startsWith("Lent.") ? library(gate) : gate).resolve(file[0]);
+            Files.writeString(path,
                     file[0].endsWith(".tla") ? "---- MODULE %s ----\n%s====\n".formatted(file[0].replace(".tla", ""), file[1]) : file[1]);
+            if (file[0].endsWith(".java")) {
+                assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "--release", "17", "-cp",
+                        System.getProperty("java.class.path"), path.toString())).isZero();
+            }
         }
         return gate;
     }
@@ -93,13 +114,18 @@ class EveryGoalTest {
         }
         String said = id + " in " + name + ":\n" + String.join("\n", log.lines);
         assertThat(said.contains("[" + id + "]")).as(said).isEqualTo(!id.equals("none"));
-        assertThat(failed).as(said).isEqualTo(error && !(name.equals("check") && id.equals("ignored-conjunct")));
+        assertThat(said.contains("[unused-java-override]")).as(said)
+                .isEqualTo(name.equals("prove") && Files.exists(library(gate).resolve("Lent.class")));
+        assertThat(failed).as(said).isEqualTo(error && !(EXEMPT.get(name).equals(CHECKING) && id.equals("ignored-conjunct")));
     }
 
     private static AbstractSpecMojo goal(String name, Path gate) throws Exception {
         Path module = gate.resolve("Gate.tla");
         return switch (name) {
             case "check" -> bound(new CheckMojo(), name, gate, Map.of("engine", "synod"));
+            case "coverage" -> bound(new CoverageMojo(), name, gate, Map.of("engine", "synod"));
+            case "graph" -> bound(new GraphMojo(), name, gate, Map.of("engine", "synod"));
+            case "simulate" -> bound(new SimulateMojo(), name, gate, Map.of("engine", "synod", "behaviours", 3L, "depth", 5, "seed", 1L));
             case "replay" -> bound(new ReplayMojo(), name, gate, Map.of("spec", module.toFile(), "cfg", gate.resolve("Gate.cfg").toFile(),
                     "trace", gate.resolve("run.txt").toFile()));
             case "prove" -> bound(new ProveMojo(), name, gate, Map.of());
@@ -122,9 +148,14 @@ class EveryGoalTest {
         build.setOutputDirectory(ROOT.resolve("impl/algorithms/target/classes").toString());
         build.setTestOutputDirectory(ROOT.resolve("impl/algorithms/target/test-classes").toString());
         GoalKit.set(goal, "specs", gate.getParent().toFile());
+        GoalKit.set(goal, "libraryPath", library(gate).toString());
         for (Map.Entry<String, Object> parameter : parameters.entrySet()) {
             GoalKit.set(goal, parameter.getKey(), parameter.getValue());
         }
         return goal;
+    }
+
+    private static Path library(Path gate) {
+        return gate.getParent().resolveSibling("library");
     }
 }

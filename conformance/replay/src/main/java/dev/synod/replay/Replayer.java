@@ -378,8 +378,8 @@ public final class Replayer implements Closeable {
     }
 
     /** Returns the specification of the header of logs, loaded. */
-    MergedReplay.Loaded loaded(TraceHeader given) {
-        return specs.forMerging(given, LoadRequests.HEADER, new Watchdog(Duration.ZERO), spec -> { });
+    MergedReplay.Loaded loaded(TraceHeader given, String origin) {
+        return specs.forMerging(given, origin, new Watchdog(Duration.ZERO), spec -> { });
     }
 
     /** Returns the specification of a header, loaded. */

@@ -218,10 +218,10 @@ public class Audit {
         Findings findings = new Findings();
         List<Model> models = ModelChecks.found(folder, oneModel, findings);
         if (!brief) {
-            findings.check("the explorer's model", () -> ExplorerModel.of(algorithm, specs, settings.work(),
+            findings.check("the explorer's model", () -> ExplorerModel.of(algorithm, specs, settings.library(), settings.work(),
                     loaded).ifPresent(models::add));
         }
-        Duration modelling = ModelChecks.checked(check(models, listener), findings);
+        Duration modelling = ModelChecks.checked(check(models, listener), settings.library(), findings);
         findings.check("names and properties", () -> ModelChecks.passedOver(Mistakes.passedOver(algorithm, specs), findings));
         ModelChecks.liveness(folder, algorithm.name(), findings);
         Duration before = Costs.threadTime();
@@ -232,20 +232,22 @@ public class Audit {
                     () -> replays.schedules(algorithm, Sizes.schedules(algorithm, schedules, seed, steps), progress));
             if (explored || schedules >= Sizes.FULL) {
                 findings.check("adversarial schedules",
-                        () -> new SearchCheck(algorithm, specs, failures, findings).run(replayer, seed, explored));
+                        () -> new SearchCheck(algorithm, specs, settings.library(), failures, findings).run(replayer, seed, explored));
             }
             findings.check("mutants", () -> replays.mutants(algorithm, mutants == null ? Mutants.of(algorithm.name()) : mutants, progress));
             replays.recordedIn(RecordedTraces.folder(traces, specs, folder), brief).stream().filter(StepChecks::isFollowed)
                     .forEach(outcome -> valid.put(outcome.trace(), outcome.result().events()));
         }
         if (explored || schedules >= Sizes.FULL) {
-            findings.check("enabled steps", () -> StepChecks.enabledSteps(algorithm, folders().module(algorithm.spec()), valid,
+            findings.check("enabled steps", () -> StepChecks.enabledSteps(algorithm, folders().module(algorithm.spec()),
+                    settings.library(), valid,
                     StepChecks.compared(algorithm, Math.max(schedules, Sizes.FULL), seed, steps, explored), seed, explored, findings));
             findings.check("progress", () -> StepChecks.progress(algorithm, seed, explored, failures, findings));
         }
         costs().record(algorithm.name(), modelling, Costs.threadTime().minus(before));
         findings.check("explorer",
-                () -> new ExplorerChecks(specs, failures, machine, findings).run(algorithm, explored, results(), progress, loaded));
+                () -> new ExplorerChecks(specs, settings.library(), failures, machine, findings)
+                        .run(algorithm, explored, results(), progress, loaded));
         Report report = report(algorithm.name(), findings);
         results().recordAudit(report.algorithm(), report.json());
         return report;
@@ -274,7 +276,8 @@ public class Audit {
         Path folder = folders().folder(name)
                 .orElseThrow(() -> new UnusableInputException(specs.toString(), "no folder " + name + " with modules",
                         "the folder of specifications", "name it (--specs DIR)"));
-        Duration modelling = ModelChecks.checked(check(ModelChecks.found(folder, oneModel, findings), listener), findings);
+        Duration modelling = ModelChecks.checked(check(ModelChecks.found(folder, oneModel, findings), listener), settings.library(),
+                findings);
         ModelChecks.passedOver(Mistakes.passedOver(ManifestReader.read(folder.resolve(ManifestReader.FILE_NAME))), findings);
         ModelChecks.liveness(folder, name, findings);
         findings.add(Finding.none("machine"));
@@ -291,7 +294,7 @@ public class Audit {
     }
 
     private SpecFolders folders() {
-        return new SpecFolders(List.of(specs));
+        return new SpecFolders(List.of(specs)).withLibrary(settings.library());
     }
 
     private CheckReport check(List<Model> models, CheckListener listener) throws InterruptedException {

@@ -22,13 +22,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ExplorerChecks {
     private final Path specs;
+    private final List<Path> library;
     private final Path failures;
     /** Held while the explorer runs, since it uses all cores and much memory. */
     private final Lock machine;
     private final Findings findings;
 
-    ExplorerChecks(Path specs, Path failures, Lock machine, Findings findings) {
+    ExplorerChecks(Path specs, List<Path> library, Path failures, Lock machine, Findings findings) {
         this.specs = specs;
+        this.library = library;
         this.failures = failures;
         this.machine = machine;
         this.findings = findings;
@@ -36,7 +38,7 @@ final class ExplorerChecks {
 
     void run(AlgorithmProvider<?, ?> algorithm, boolean explored, LastResults results,
             Consumer<String> progress, LoadedSpecs loaded) throws InterruptedException {
-        SpecFolders folders = new SpecFolders(List.of(specs));
+        SpecFolders folders = new SpecFolders(List.of(specs)).withLibrary(library);
         OptionalLong pinned = PinnedCount.of(algorithm, specs);
         Long states = pinned.isPresent() ? pinned.getAsLong() : null;
         if (!explored) {

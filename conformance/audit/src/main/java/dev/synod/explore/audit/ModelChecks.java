@@ -44,8 +44,8 @@ final class ModelChecks {
     }
 
     /** Adds the results of models, and returns the processor time that they took, now or when they were last run. */
-    static Duration checked(CheckReport checked, Findings findings) {
-        CheckReport report = StepNames.named(checked, List.of());
+    static Duration checked(CheckReport checked, List<Path> library, Findings findings) {
+        CheckReport report = StepNames.named(checked, library);
         long leftOut = report.models().stream().filter(ModelReport::leftOut).count();
         if (leftOut > 0) {
             findings.add(new Finding(leftOut + " models that are expected to fail", "not run: " + report.models().stream()
@@ -67,7 +67,8 @@ final class ModelChecks {
                 .forEach(each -> findings.explain(each.labelled()));
         for (ModelReport failure : report.failures()) {
             findings.explain(ModelStory.lines(failure,
-                    "synod check " + failure.model().manifest().map(Words::shell).orElse("") + " --rerun"));
+                    "synod check " + failure.model().manifest().map(Words::shell).orElse("") + " --rerun"
+                            + String.join("", library.stream().map(entry -> " --library " + Words.shell(entry)).toList())));
         }
         return Duration.ofMillis(report.models().stream().flatMap(model -> model.outcome().stream())
                 .mapToLong(Outcome::processorMillis).sum());

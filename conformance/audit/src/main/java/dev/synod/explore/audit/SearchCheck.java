@@ -38,18 +38,20 @@ final class SearchCheck {
 
     private final AlgorithmProvider<?, ?> algorithm;
     private final Path specs;
+    private final List<Path> library;
     private final Path failures;
     private final Findings findings;
 
-    SearchCheck(AlgorithmProvider<?, ?> algorithm, Path specs, Path failures, Findings findings) {
+    SearchCheck(AlgorithmProvider<?, ?> algorithm, Path specs, List<Path> library, Path failures, Findings findings) {
         this.algorithm = algorithm;
         this.specs = specs;
+        this.library = library;
         this.failures = failures;
         this.findings = findings;
     }
 
     void run(Replayer replayer, long seed, boolean thorough) throws InterruptedException {
-        Optional<SpecMistakes> mistakes = ExplorerModel.manifest(algorithm, specs).map(SpecMistakes::new);
+        Optional<SpecMistakes> mistakes = ExplorerModel.manifest(algorithm, specs).map(manifest -> new SpecMistakes(manifest, library));
         List<Script> scripts = thorough && mistakes.isPresent() ? mistakes.get().counterexamples(algorithm, MOST_STATES) : List.of();
         List<Ensemble<?, ?>> instances = ScheduleSearch.instances(algorithm, thorough ? SIZES : List.of(3, 4), Map.of(), seed).stream()
                 .filter(instance -> thorough || instance.algorithm().options().stream()
@@ -82,7 +84,7 @@ final class SearchCheck {
             return;
         }
         SearchResult result = search.goal(instance -> {
-            try (BoundedSpec spec = new BoundedSpec(module, List.of(), TraceSink.header(instance, Map.of()).withInitial(Map.of()),
+            try (BoundedSpec spec = new BoundedSpec(module, library, TraceSink.header(instance, Map.of()).withInitial(Map.of()),
                     new SpecBounds(Map.of(), List.of(), Map.of(), null, List.of(), invariants))) {
                 return Goal.invariants(new StatePredicates(spec.stepper(), instance, invariants));
             }

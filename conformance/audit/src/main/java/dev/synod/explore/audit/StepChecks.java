@@ -44,9 +44,9 @@ final class StepChecks {
     }
 
     /** Compares the steps of code and specification. */
-    static StepCheck<?, ?> stepCheck(AlgorithmProvider<?, ?> algorithm, Path module, Map<Path, Long> recorded, List<Schedule> schedules,
-            long seed, boolean explored) {
-        StepCheck<?, ?> check = new StepCheck<>(algorithm, new StepCheck.Specification(module), explored);
+    static StepCheck<?, ?> stepCheck(AlgorithmProvider<?, ?> algorithm, Path module, List<Path> library, Map<Path, Long> recorded,
+            List<Schedule> schedules, long seed, boolean explored) {
+        StepCheck<?, ?> check = new StepCheck<>(algorithm, new StepCheck.Specification(module, library), explored);
         recorded.forEach((trace, events) -> check.recorded(trace, events, explored ? 1 : 0));
         schedules.forEach(schedule -> check.simulated(schedule, explored ? 1 : 0));
         if (explored) {
@@ -63,9 +63,9 @@ final class StepChecks {
         return check;
     }
 
-    static void enabledSteps(AlgorithmProvider<?, ?> algorithm, Path module, Map<Path, Long> recorded, List<Schedule> schedules,
-            long seed, boolean explored, Findings findings) {
-        StepCheck<?, ?> check = stepCheck(algorithm, module, recorded, schedules, seed, explored);
+    static void enabledSteps(AlgorithmProvider<?, ?> algorithm, Path module, List<Path> library, Map<Path, Long> recorded,
+            List<Schedule> schedules, long seed, boolean explored, Findings findings) {
+        StepCheck<?, ?> check = stepCheck(algorithm, module, library, recorded, schedules, seed, explored);
         StepCheck.Result result = check.result();
         findings.explain(result.difference());
         if (result.unsupported().isPresent()) {

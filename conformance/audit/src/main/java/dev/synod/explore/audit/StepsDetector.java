@@ -37,8 +37,13 @@ public final class StepsDetector implements Detector {
      * @param traces the folder of recorded traces; it need not exist
      */
     public StepsDetector(AlgorithmProvider<?, ?> algorithm, Path specs, Path traces, long seed) {
+        this(algorithm, specs, List.of(), traces, seed);
+    }
+
+    /** Creates the detector for a specification that uses a library. */
+    public StepsDetector(AlgorithmProvider<?, ?> algorithm, Path specs, List<Path> library, Path traces, long seed) {
         this.algorithm = algorithm;
-        this.folders = new SpecFolders(List.of(specs));
+        this.folders = new SpecFolders(List.of(specs)).withLibrary(library);
         this.traces = RecordedTraces.folder(traces, specs, folders.module(algorithm.spec()).getParent());
         this.seed = seed;
     }
@@ -83,7 +88,7 @@ public final class StepsDetector implements Detector {
     }
 
     private StepCheck.Result compared(Path module, boolean thorough) {
-        return StepChecks.stepCheck(algorithm, module, recorded, StepChecks.compared(algorithm, Sizes.FULL, seed, STEPS, thorough), seed,
-                thorough).result();
+        return StepChecks.stepCheck(algorithm, module, folders.library(), recorded,
+                StepChecks.compared(algorithm, Sizes.FULL, seed, STEPS, thorough), seed, thorough).result();
     }
 }

@@ -25,15 +25,17 @@ public final class ExplorerDetector implements Detector {
 
     private final AlgorithmProvider<?, ?> algorithm;
     private final Path specs;
+    private final List<Path> library;
     private final SmallModel model;
     private final int workers;
     private final Duration limit;
     private final long states;
 
-    private ExplorerDetector(AlgorithmProvider<?, ?> algorithm, Path specs, SmallModel model, int workers, Duration limit)
-            throws InterruptedException {
+    private ExplorerDetector(AlgorithmProvider<?, ?> algorithm, Path specs, List<Path> library, SmallModel model, int workers,
+            Duration limit) throws InterruptedException {
         this.algorithm = algorithm;
         this.specs = specs;
+        this.library = library;
         this.model = model;
         this.workers = workers;
         this.limit = limit;
@@ -56,11 +58,17 @@ public final class ExplorerDetector implements Detector {
      */
     public static ExplorerDetector of(AlgorithmProvider<?, ?> algorithm, Path specs, SmallModel model, int workers,
             Duration limit) throws InterruptedException {
-        return new ExplorerDetector(algorithm, specs, model, workers, limit);
+        return of(algorithm, specs, List.of(), model, workers, limit);
+    }
+
+    /** Returns the detector for a specification that uses a library. */
+    public static ExplorerDetector of(AlgorithmProvider<?, ?> algorithm, Path specs, List<Path> library, SmallModel model, int workers,
+            Duration limit) throws InterruptedException {
+        return new ExplorerDetector(algorithm, specs, library, model, workers, limit);
     }
 
     private Explorer explorer(AlgorithmProvider<?, ?> explored, Path folder) {
-        return Explorer.of(explored, new SpecFolders(List.of(folder.toAbsolutePath())))
+        return Explorer.of(explored, new SpecFolders(List.of(folder.toAbsolutePath())).withLibrary(library))
                 .model(model).workers(workers).time(limit).tlc(false);
     }
 

@@ -63,7 +63,7 @@ public final class Liveness {
      * @param chosen by their keys, which mutants
      */
     public List<MutationReport.Row> rows(Predicate<String> chosen) throws InterruptedException {
-        List<LivenessMutant> mutants = LivenessMutants.of(folder).stream().filter(m -> chosen.test(m.key())).toList();
+        List<LivenessMutant> mutants = LivenessMutants.of(folder, settings.library()).stream().filter(m -> chosen.test(m.key())).toList();
         Map<String, Explanation> explanations = Explanation.read(folder);
         Map<LivenessMutant, Path> copies = new LinkedHashMap<>();
         Map<LivenessMutant, MutationReport.Row> rows = new LinkedHashMap<>();

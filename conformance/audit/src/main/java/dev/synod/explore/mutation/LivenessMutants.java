@@ -75,10 +75,10 @@ final class LivenessMutants {
 
     private record Goal(Own definition, Expr formula) {}
 
-    private LivenessMutants(Path folder) {
+    private LivenessMutants(Path folder, List<Path> foreign) {
         this.folder = folder.toAbsolutePath().normalize();
         this.library = SharedModules.library(this.folder.resolve("Any.tla"), List.of(this.folder));
-        this.modules = new WrittenModules(library);
+        this.modules = new WrittenModules(library, foreign);
     }
 
     /**
@@ -87,7 +87,11 @@ final class LivenessMutants {
      * @throws dev.synod.tlc.UnusableInputException if a module or a configuration cannot be read
      */
     static List<LivenessMutant> of(Path folder) {
-        return new LivenessMutants(folder).all();
+        return of(folder, List.of());
+    }
+
+    static List<LivenessMutant> of(Path folder, List<Path> foreign) {
+        return new LivenessMutants(folder, foreign).all();
     }
 
     private List<LivenessMutant> all() {
@@ -315,7 +319,7 @@ final class LivenessMutants {
                 int count = seen.merge(edit.what(), 1, Integer::sum);
                 Path copy = temporary.resolve(edit.module().file().getFileName());
                 OutputFile.writeString(copy, edit.text());
-                if (SpecificationReader.parses(copy, library)) {
+                if (SpecificationReader.parses(copy, modules.places())) {
                     mutants.add(new LivenessMutant(count == 1 ? edit.what() : edit.what() + " (" + count + ")",
                             edit.module().file(), edit.module().line(edit.from()), edit.module().column(edit.from()),
                             edit.text(), edit.specification(), order.stream().filter(edit.models()::contains).toList()));

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  */
 public final class Mutation {
     private final Path specs;
+    private final List<Path> library;
     private final String spec;
     private final Path module;
     private final Consumer<String> progress;
@@ -40,6 +41,12 @@ public final class Mutation {
      * @param progress receives a line now and then that says how far it has come
      */
     public Mutation(Path specs, String spec, Consumer<String> progress) {
+        this(specs, List.of(), spec, progress);
+    }
+
+    /** Takes a specification that uses a library, whose modules are not mutated. */
+    public Mutation(Path specs, List<Path> library, String spec, Consumer<String> progress) {
+        this.library = List.copyOf(library);
         this.specs = specs.toAbsolutePath().normalize();
         this.spec = spec;
         this.progress = progress;
@@ -58,7 +65,7 @@ public final class Mutation {
      * @param earlier which of them parsed before
      */
     public List<SpecMutant> specMutants(EarlierFindings earlier) {
-        return SpecMutants.of(module(specs), List.of(), earlier);
+        return SpecMutants.of(module(specs), List.of(), library, earlier);
     }
 
     /** Returns the folder of the specification. */
@@ -138,7 +145,7 @@ public final class Mutation {
         List<MutationReport.Row> rows = new ArrayList<>();
         List<Mutant> mutants = Mutants.of(algorithm.name());
         for (Mutant mutant : mutants) {
-            Mutants.Outcome outcome = Mutants.check(mutant, new SpecFolders(List.of(specs)));
+            Mutants.Outcome outcome = Mutants.check(mutant, new SpecFolders(List.of(specs)).withLibrary(library));
             String detail = outcome.killed()
                     && outcome.rejected().get(0).result().verdict() instanceof Verdict.Diverged diverged
                     ? diverged.divergence().closest().action() + ": " + mutant.expected()

@@ -53,6 +53,7 @@ public final class ReplayDetector implements Detector {
     /** What the answer depends on besides the changed specification: the trace, its verdict, and who judges. */
     private final Map<Evidence, String> digests = new IdentityHashMap<>();
     private final Map<Evidence, TraceTree.End> ends = new IdentityHashMap<>();
+    private List<Path> library = List.of();
 
     /** @param evidence the traces, with what the unchanged specification says of each */
     public ReplayDetector(List<Evidence> evidence) {
@@ -88,8 +89,14 @@ public final class ReplayDetector implements Detector {
      */
     public static ReplayDetector of(AlgorithmProvider<?, ?> algorithm, Path specs, Path traces, long seed,
             EarlierFindings earlier) {
+        return of(algorithm, specs, List.of(), traces, seed, earlier);
+    }
+
+    /** Returns the detector for a specification that uses a library. */
+    public static ReplayDetector of(AlgorithmProvider<?, ?> algorithm, Path specs, List<Path> library, Path traces, long seed,
+            EarlierFindings earlier) {
         List<Evidence> all = new ArrayList<>();
-        SpecFolders folders = new SpecFolders(List.of(specs));
+        SpecFolders folders = new SpecFolders(List.of(specs)).withLibrary(library);
         try (Replayer replayer = Replayer.of(folders)) {
             Path folder = RecordedTraces.folder(traces, specs, folders.module(algorithm.spec()).getParent());
             if (Files.isDirectory(folder)) {
@@ -104,7 +111,9 @@ public final class ReplayDetector implements Detector {
         }
         // A trace of which the specification itself is not sure shows nothing.
         all.removeIf(e -> e.outcome().word().equals(UNKNOWN));
-        return new ReplayDetector(all, earlier);
+        ReplayDetector detector = new ReplayDetector(all, earlier);
+        detector.library = library;
+        return detector;
     }
 
     /** Returns the traces, in the order in which they are replayed next. */
@@ -138,7 +147,7 @@ public final class ReplayDetector implements Detector {
                 return known.get();
             }
         }
-        try (Replayer replayer = Replayer.of(new SpecFolders(List.of(specs.toAbsolutePath())))) {
+        try (Replayer replayer = Replayer.of(new SpecFolders(List.of(specs.toAbsolutePath())).withLibrary(library))) {
             TraceTree.Verdicts verdicts = new TraceTree.Verdicts(replayer);
             for (Evidence trace : all) {
                 String question = changed + digests.get(trace);

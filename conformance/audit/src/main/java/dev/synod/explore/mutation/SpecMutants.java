@@ -88,10 +88,10 @@ public final class SpecMutants {
 
     private record Edit(String definition, String what, ModuleText module, int from, String text) {}
 
-    private SpecMutants(Path module, List<Path> library) {
+    private SpecMutants(Path module, List<Path> library, List<Path> foreign) {
         this.module = module.toAbsolutePath().normalize();
         this.library = Stream.concat(Stream.of(this.module.getParent()), library.stream()).toList();
-        modules = new WrittenModules(this.library);
+        modules = new WrittenModules(this.library, foreign);
         root = modules.of(this.module);
     }
 
@@ -104,8 +104,13 @@ public final class SpecMutants {
      * @throws UnusableInputException if the module cannot be read or does not parse, or has no such definitions
      */
     public static List<SpecMutant> of(Path module, List<Path> library, EarlierFindings earlier) {
+        return of(module, library, List.of(), earlier);
+    }
+
+    /** Returns the mutants of a module that also uses foreign modules, which are not mutated. */
+    static List<SpecMutant> of(Path module, List<Path> library, List<Path> foreign, EarlierFindings earlier) {
         List<Path> shared = SharedModules.library(module, library);
-        SpecMutants mutants = new SpecMutants(module, shared);
+        SpecMutants mutants = new SpecMutants(module, shared, foreign);
         mutants.collect();
         return mutants.parsing(earlier);
     }
@@ -363,7 +368,7 @@ public final class SpecMutants {
     private boolean parses(Path changed, EarlierFindings earlier) {
         String question = "parses " + EarlierFindings.digest(changed, library);
         if (earlier.of(question).isEmpty()) {
-            earlier.keep(question, SpecificationReader.parses(changed, library) ? Detector.Finding.NOTHING
+            earlier.keep(question, SpecificationReader.parses(changed, modules.places()) ? Detector.Finding.NOTHING
                     : Detector.Finding.noticed("does not parse"));
         }
         return earlier.of(question).orElseThrow().equals(Detector.Finding.NOTHING);

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Resolves each module as a root of its own. No substitution applies there, so every expression stands where its position says. */
 @NullMarked
 final class WrittenModules {
     private final List<Path> library;
+    private final List<Path> foreign;
     private final Map<Path, Written> read = new HashMap<>();
 
     /** A module with its text. */
@@ -31,9 +33,10 @@ final class WrittenModules {
         }
     }
 
-    /** Takes the places in which modules are looked for. */
-    WrittenModules(List<Path> library) {
+    /** Takes the places in which modules are looked for, and those with modules that are read but never changed. */
+    WrittenModules(List<Path> library, List<Path> foreign) {
         this.library = library;
+        this.foreign = foreign;
     }
 
     /** Reads a module, or throws an {@link UnusableInputException}. */
@@ -45,7 +48,7 @@ final class WrittenModules {
             }
             try {
                 ResolvedSpec spec = ResolvedReader.read(file,
-                        SharedModules.library(file, library).stream().filter(Files::isDirectory).toList(), Overrides.NONE, false);
+                        SharedModules.library(file, places()), Overrides.NONE, false);
                 return new Written(spec, ModuleText.of(file, Objects.requireNonNull(spec.sources().get(spec.name()))));
             } catch (ResolutionException e) {
                 throw new UnusableInputException(file.toString(), "a module that does not parse: " + e.getMessage(),
@@ -59,5 +62,10 @@ final class WrittenModules {
         return definition.isNested() || definition.source().builtIn() ? Optional.empty()
                 : library.stream().map(place -> place.resolve(definition.source().module() + ".tla")).filter(Files::isRegularFile)
                         .findFirst().map(this::of);
+    }
+
+    /** Returns all places in which modules are looked for. */
+    List<Path> places() {
+        return Stream.concat(library.stream(), foreign.stream()).toList();
     }
 }

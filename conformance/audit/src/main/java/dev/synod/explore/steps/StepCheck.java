@@ -85,7 +85,12 @@ public final class StepCheck<S extends Record, M> {
 
         /** Creates the specification in a file. */
         public Specification(Path module) {
-            this.source = ModuleSource.of(module, List.of());
+            this(module, List.of());
+        }
+
+        /** Creates a specification that uses a library. */
+        public Specification(Path module, List<Path> library) {
+            this.source = ModuleSource.of(module, library);
         }
 
         private ResolvedSpec withConstants(Set<String> constants) {

@@ -45,7 +45,8 @@ class EnabledStepsTest {
         Path module = folders.module(algorithm.spec());
         Findings findings = new Findings();
 
-        StepChecks.enabledSteps(algorithm, module, recorded(folders, module), StepChecks.compared(algorithm, 1_000, 1, 500, false), 1,
+        StepChecks.enabledSteps(algorithm, module, List.of(), recorded(folders, module),
+                StepChecks.compared(algorithm, 1_000, 1, 500, false), 1,
                 false,
                 findings);
         StepChecks.progress(algorithm, 1, false, failures, findings);

@@ -30,7 +30,7 @@ class EveryConjunctTest {
         SpecFolders folders = new SpecFolders(List.of(SPECS));
         Path module = folders.module(algorithm.spec());
         Map<Path, Long> recorded = EnabledStepsTest.recorded(folders, module);
-        StepCheck<?, ?> check = StepChecks.stepCheck(algorithm, module, recorded,
+        StepCheck<?, ?> check = StepChecks.stepCheck(algorithm, module, List.of(), recorded,
                 StepChecks.compared(algorithm, 1_000, 1, 500, true), 1, true);
         System.out.println(name + ": " + check.conjuncts().summary() + "; " + check.largeNumbers());
 

@@ -26,7 +26,7 @@ class SearchCheckTest {
     private Findings checked(AlgorithmProvider<?, ?> algorithm) throws InterruptedException {
         Findings findings = new Findings();
         try (Replayer replayer = Replayer.of(new SpecFolders(List.of(SPECS)))) {
-            new SearchCheck(algorithm, SPECS, failures, findings).run(replayer, 1, false);
+            new SearchCheck(algorithm, SPECS, List.of(), failures, findings).run(replayer, 1, false);
         }
         return findings;
     }

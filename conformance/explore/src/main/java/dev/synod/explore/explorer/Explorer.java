@@ -53,7 +53,7 @@ public final class Explorer {
     private Duration mostTime = Duration.ofHours(24);
     private boolean tlc = true;
     private OptionalLong pinned = OptionalLong.empty();
-    private TlcCounter counter = TlcCount::of;
+    private TlcCounter counter;
     private Progress progress = (depth, spec, code) -> { };
     /** Keeps the specification loaded for others; null if nobody else uses it. */
     private LoadedSpecs kept;
@@ -61,6 +61,7 @@ public final class Explorer {
     private Explorer(AlgorithmProvider<?, ?> algorithm, SpecFolders specs) {
         this.algorithm = algorithm;
         this.specs = specs;
+        this.counter = (counted, module, threads, limit, brief) -> TlcCount.of(counted, module, specs.library(), threads, limit, brief);
         this.model = algorithm.smallModel();
     }
 
@@ -180,7 +181,7 @@ public final class Explorer {
         String variable = load(loaded -> loaded.stepper().variables().get(0));
         // TLC takes no constraint that is constant.
         return Explorer.of(algorithm, specs).model(model.constrainedTo(variable + " # " + variable))
-                .load(loaded -> TlcCount.of(loaded.stepper().model(), loaded.module(), workers, mostTime,
+                .load(loaded -> TlcCount.of(loaded.stepper().model(), loaded.module(), specs.library(), workers, mostTime,
                         few).duration());
     }
 

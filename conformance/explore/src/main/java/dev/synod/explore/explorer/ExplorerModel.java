@@ -43,13 +43,18 @@ public final class ExplorerModel {
      * @return the models, in the order of the algorithms; never null
      */
     public static List<Model> of(Set<Path> manifests, Path work) throws InterruptedException {
+        return of(manifests, List.of(), work);
+    }
+
+    /** Returns these models for specifications that use a library. */
+    public static List<Model> of(Set<Path> manifests, List<Path> library, Path work) throws InterruptedException {
         List<Model> models = new ArrayList<>();
         for (Path file : manifests) {
             Path folder = file.toAbsolutePath().normalize().getParent();
             for (AlgorithmProvider<?, ?> algorithm : Algorithms.all()) {
                 Optional<Path> specs = specs(algorithm, folder);
                 if (specs.isPresent()) {
-                    of(algorithm, specs.get(), work).ifPresent(models::add);
+                    of(algorithm, specs.get(), library, work, new LoadedSpecs()).ifPresent(models::add);
                 }
             }
         }
@@ -99,6 +104,12 @@ public final class ExplorerModel {
     /** Returns a model as {@link #of(AlgorithmProvider, Path, Path)} does, and leaves the specification loaded for the explorer. */
     public static Optional<Model> of(AlgorithmProvider<?, ?> algorithm, Path specs, Path work, LoadedSpecs loaded)
             throws InterruptedException {
+        return of(algorithm, specs, List.of(), work, loaded);
+    }
+
+    /** Returns the model of a specification that uses a library, which its check needs too. */
+    public static Optional<Model> of(AlgorithmProvider<?, ?> algorithm, Path specs, List<Path> library, Path work, LoadedSpecs loaded)
+            throws InterruptedException {
         Optional<Manifest> found = manifest(algorithm, specs);
         if (found.isEmpty() || found.get().siblings().explorer().isEmpty()) {
             return Optional.empty();
@@ -106,7 +117,7 @@ public final class ExplorerModel {
         Manifest manifest = found.get();
         Path file = manifest.file();
         Siblings.Explorer pinned = manifest.siblings().explorer().get();
-        SpecFolders folders = new SpecFolders(List.of(specs.toAbsolutePath()));
+        SpecFolders folders = new SpecFolders(List.of(specs.toAbsolutePath())).withLibrary(library);
         SpecModel model = Explorer.of(algorithm, folders).sharing(loaded).forTlc();
         Path folder = work.resolve(NAME).resolve(algorithm.name());
         Path module = folder.resolve(model.name() + ".tla");

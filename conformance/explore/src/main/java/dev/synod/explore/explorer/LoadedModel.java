@@ -56,7 +56,7 @@ record LoadedModel<S extends Record, M>(SearchSettings settings, List<Instance<S
         Path module = settings.specs().module(provider.spec());
         SpecBounds bounds = new SpecBounds(model.bounds(), model.without(), model.atMost(), model.constraint(), model.symmetry(),
                 model.possible());
-        return new LoadedModel<>(settings, instances, module, loaded.stepper(module, header, bounds));
+        return new LoadedModel<>(settings, instances, module, loaded.stepper(module, settings.specs().library(), header, bounds));
     }
 
     /** Returns the variables in which an initial state differs from the others, if there are several. */

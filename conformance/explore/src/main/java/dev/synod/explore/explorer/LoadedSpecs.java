@@ -29,7 +29,7 @@ public final class LoadedSpecs implements Closeable {
     public LoadedSpecs(dev.synod.replay.ClassPool pool) {
     }
 
-    private record Key(Path module, TraceHeader header, SpecBounds bounds) {}
+    private record Key(Path module, List<Path> library, TraceHeader header, SpecBounds bounds) {}
 
     /**
      * Returns a stepper for a specification, which is loaded if necessary.
@@ -37,9 +37,10 @@ public final class LoadedSpecs implements Closeable {
      * @param header the constants, and the variables that an event gives; where a run begins is not the specification's
      * @throws SpecException if it does not parse, or does not fit the constants or the bounds
      */
-    synchronized SpecStepper stepper(Path module, TraceHeader header, SpecBounds bounds) {
+    synchronized SpecStepper stepper(Path module, List<Path> library, TraceHeader header, SpecBounds bounds) {
         TraceHeader own = header.withInitial(Map.of()).withSource(Map.of());
-        return loaded.computeIfAbsent(new Key(module, own, bounds), key -> new BoundedSpec(module, List.of(), own, bounds).stepper());
+        return loaded.computeIfAbsent(new Key(module, library, own, bounds),
+                key -> new BoundedSpec(module, library, own, bounds).stepper());
     }
 
     @Override

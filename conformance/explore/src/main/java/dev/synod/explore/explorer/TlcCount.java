@@ -35,7 +35,8 @@ final class TlcCount {
         Result count(SpecModel model, Path module, int workers, Duration limit, boolean brief) throws InterruptedException;
     }
 
-    static Result of(SpecModel model, Path module, int workers, Duration limit, boolean brief) throws InterruptedException {
+    static Result of(SpecModel model, Path module, List<Path> library, int workers, Duration limit, boolean brief)
+            throws InterruptedException {
         try {
             Path folder = TemporaryFiles.directory("synod-explore");
             try {
@@ -46,6 +47,7 @@ final class TlcCount {
                         .deadlock(false)
                         .brief(brief)
                         .timeLimit(limit)
+                        .library(library)
                         .modules(SharedModules.library(module, List.of(module.toAbsolutePath().getParent())))
                         .build();
                 CheckResult result = new Tlc(TlaTools.bundled())

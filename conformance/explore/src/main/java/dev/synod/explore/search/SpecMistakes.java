@@ -43,16 +43,23 @@ public final class SpecMistakes {
     private static final Duration LONGEST = Duration.ofSeconds(10);
 
     private final Manifest manifest;
+    private final List<Path> library;
     private final Map<Path, ModuleSource> sources = new HashMap<>();
 
     /** Takes the manifest beside a specification. */
     public SpecMistakes(Manifest manifest) {
+        this(manifest, List.of());
+    }
+
+    /** Takes the manifest of a specification that uses a library. */
+    public SpecMistakes(Manifest manifest, List<Path> library) {
         this.manifest = manifest;
+        this.library = library;
     }
 
     /** Returns a module of the manifest, which is parsed once. */
     public ModuleSource source(Path module) {
-        return sources.computeIfAbsent(module, file -> ModuleSource.of(file, SharedModules.library(file, List.of())));
+        return sources.computeIfAbsent(module, file -> ModuleSource.of(file, SharedModules.library(file, library)));
     }
 
     /** Returns the invariants of a module that a mutant violates, that hold in some model, and that read only these variables. */

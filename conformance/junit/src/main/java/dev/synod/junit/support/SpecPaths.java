@@ -148,4 +148,9 @@ public final class SpecPaths {
                 + ", above it, or on the class path", "a path relative to one of these",
                 "correct the path, or add the dependency that has it");
     }
+
+    /** Returns the directories of specifications with a library: the named one, and the modules of the class path. */
+    public static SpecFolders folders(String specs, List<String> library) {
+        return folders(specs).withLibrary(classPath().library(findAll(library)));
+    }
 }

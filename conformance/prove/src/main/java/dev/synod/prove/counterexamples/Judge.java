@@ -398,12 +398,14 @@ public final class Judge {
         if (noInvariant != null) {
             return found.violated(noInvariant);
         } else if (from.containsKey(wanted)) {
-            return found.reached("The state " + (found.action().isEmpty() ? "" : "before the step ") + "can be reached" + way(stepper, from, wanted)
+            return found.reached("The state " + (found.action().isEmpty() ? "" : "before the step ") + "can be reached"
+                    + way(stepper, from, wanted)
                     + ". So " + found.goal() + " is no invariant");
         }
         boolean numbers = found.before().values().stream().mapToLong(Judge::highest).anyMatch(n -> n > NONE);
         String among = "with these constants" + (numbers ? " and numbers up to " + highest : "");
-        return found.reached(!open.isEmpty() ? "It is unknown whether that state is reachable: it is not among the first " + from.size() + " " + among
+        return found.reached(!open.isEmpty() ? "It is unknown whether that state is reachable: it is not among the first "
+                + from.size() + " " + among
                 : from.size() == 1 ? "It is unknown whether that state is reachable: " + among + " no step leads out of the initial state"
                 : "That state cannot be reached " + among + ": it is not among the " + from.size() + " states that can. Add a"
                         + " conjunct to the invariant that excludes it");
