@@ -52,7 +52,7 @@ class SweepTest {
         int[] runs = {0};
         Exploration e = explorer(new Spread.Provider(), "Graph").workers(2).counter((model, module, workers, limit, brief) -> {
             runs[0]++;
-            return TlcCount.of(model, module, workers, limit, brief);
+            return TlcCount.of(model, module, List.of(), workers, limit, brief);
         }).run();
 
         assertThat(e.outcome()).as("%s", ExplorationStory.of(e, null)).isEqualTo(Outcome.EQUAL);
