@@ -150,6 +150,7 @@ final class SubmittedRuns {
 
     /** Returns the limit or the error for which nothing is known of a specification; it gets no points. */
     static Finding unusable(SpecificationProcess.NoAnswerException e) {
-        return Finding.wrong(List.of("It cannot be evaluated: " + e.getMessage().replaceFirst("\\.$", "") + "."));
+        String why = TextFolder.withRelativePaths(e.getMessage());
+        return Finding.wrong(List.of("It cannot be evaluated: " + why.replaceFirst("\\.$", "") + "."));
     }
 }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 
 /** A folder with texts, for those who read files; it is there until this is closed. */
 final class TextFolder implements Closeable {
+    private static final String PREFIX = "synod-judge-";
 
     private final Path folder;
 
@@ -24,7 +25,7 @@ final class TextFolder implements Closeable {
     /** Returns a folder with texts by their paths in it. */
     static TextFolder of(Map<String, String> texts) {
         try {
-            TextFolder made = new TextFolder(TemporaryFiles.directory("synod-judge-"));
+            TextFolder made = new TextFolder(TemporaryFiles.directory(PREFIX));
             for (Map.Entry<String, String> text : texts.entrySet()) {
                 Path target = made.resolve(text.getKey());
                 Files.createDirectories(target.getParent());
@@ -55,6 +56,11 @@ final class TextFolder implements Closeable {
     /** Returns the line without the folder's name, which means nothing to anybody. */
     String withoutItsName(String line) {
         return line.replace(folder + File.separator, "").replace(folder.getFileName() + File.separator, "");
+    }
+
+    /** Returns a message in which the paths into any such folder are relative to it. */
+    static String withRelativePaths(String message) {
+        return message.replaceAll("[^\\s'\"(]*" + PREFIX + "[\\w-]+[/\\\\]", "");
     }
 
     @Override
