@@ -171,8 +171,9 @@ public record Formulas(ResolvedSpec spec, LoadRequest request) {
     /** Returns the finding about parts of a property that a tool with finite runs cannot check. */
     public Finding unchecked(String property, boolean wholly, List<Expr> parts) {
         return Finding.of(FindingKind.NOT_HONOURED, request.placeOf(Keyword.PROPERTY, property),
-                (wholly ? "the property " : "a part of the property ") + property + " is not checked, because a finite trace cannot violate"
-                        + " it: " + parts.stream().map(part -> spec.text(part.position()).replaceAll("\\s+", " ")).distinct()
+                (wholly ? "the property " : "a part of the property ") + property + " is not checked, because only state predicates,"
+                        + " []P and [][A]_v are checked on a finite trace: "
+                        + parts.stream().map(part -> spec.text(part.position()).replaceAll("\\s+", " ")).distinct()
                                 .collect(Collectors.joining("; ")), "");
     }
 }
