@@ -27,7 +27,7 @@ final class Execution implements AutoCloseable {
     private final DrivenModel model;
     private final List<Call> calls = new ArrayList<>();
     private Set<State> states = Set.of();
-    /** The states that explain the run only by a step that violates a property. */
+    /** The states that explain the run only by way of a violation. */
     private Map<State, String> violated = Map.of();
     private @Nullable ModelDriver driver;
     private @Nullable Failure failure;
@@ -122,7 +122,7 @@ final class Execution implements AutoCloseable {
         }
         try {
             compared |= refused;
-            List<Outcome> outcomes = refused ? states.stream().map(state -> new Outcome(null, state, true, state)).toList()
+            List<Outcome> outcomes = refused ? states.stream().map(Outcome::refusal).toList()
                     : model.transitions.outcomes(states, call, () -> model.values.value(result));
             if (!compare(outcomes, result, observed)) {
                 return false;

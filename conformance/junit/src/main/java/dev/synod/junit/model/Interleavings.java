@@ -73,7 +73,7 @@ final class Interleavings {
                 Call call = scenario.parts().get(part).get(index);
                 Set<State> after = model.transitions.after(List.of(point.state()), call);
                 if (after.isEmpty() && model.guards.mustRefuse(point.state(), call)) {
-                    after = Set.of(point.state());
+                    after = model.transitions.withHiddenSteps(List.of(point.state()));
                 }
                 if (strict && after.isEmpty() && (part == Scenario.BEFORE || !model.driver.blocks(call.action()))) {
                     return call + " can be made while its action is disabled";

@@ -186,7 +186,9 @@ final class ScenarioJudge {
         /** Returns the outcomes of a call that agree with its result, if it has returned. */
         private List<Outcome> matching(State state, int number) {
             Call call = calls.get(made.get(number));
-            if (history.isPending(number) || run.thrown(made.get(number)) != null) {
+            if (isRefused(run, made.get(number))) {
+                return model.transitions.outcomes(List.of(state), call).isEmpty() ? List.of(Outcome.refusal(state)) : List.of();
+            } else if (history.isPending(number) || run.thrown(made.get(number)) != null) {
                 return model.transitions.outcomes(List.of(state), call);
             }
             Object result = run.result(made.get(number));
@@ -199,9 +201,6 @@ final class ScenarioJudge {
             Call call = calls.get(made.get(number));
             boolean mustBeEnabled = model.transitions.hasOpenResults() && !model.driver.blocks(call.action())
                     && !refusal(made.get(number)).isDeclared();
-            if (isRefused(run, made.get(number))) {
-                return model.transitions.outcomes(List.of(state), call).isEmpty() ? List.of(state) : List.of();
-            }
             List<Outcome> outcomes = matching(state, number);
             unforeseen |= outcomes.isEmpty() && mustBeEnabled && !history.isPending(number)
                     && model.transitions.outcomes(List.of(state), call).isEmpty();
@@ -227,7 +226,7 @@ final class ScenarioJudge {
             String found = null;
             for (Linearized<State> prefix : order.prefixes()) {
                 List<Outcome> outcomes = prefix.call() < 0 ? model.transitions.outcomes(List.of(), scenario.start())
-                        : isRefused(run, made.get(prefix.call())) ? List.of() : matching(bad.state(), prefix.call());
+                        : matching(bad.state(), prefix.call());
                 bad = prefix;
                 found = model.transitions.violations(Map.of(), outcomes).get(prefix.state());
                 found = found == null ? model.transitions.violation(prefix.state()) : found;

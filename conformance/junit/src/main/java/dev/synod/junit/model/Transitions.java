@@ -61,6 +61,9 @@ final class Transitions {
      * @param from    the state before the call; null for the call that creates the driver
      */
     record Outcome(@Nullable Value result, State state, boolean inModel, @Nullable State from) {
+        static Outcome refusal(State state) {
+            return new Outcome(null, state, true, state);
+        }
     }
 
     /**
@@ -82,6 +85,7 @@ final class Transitions {
     private final Map<Call, Set<Outcome>> starts = new LinkedHashMap<>();
     private final Set<State> initial = new LinkedHashSet<>();
     private final Map<State, Steps> cache = new HashMap<>();
+    private final Map<State, Optional<String>> invariants = new HashMap<>();
 
     /** Takes the arguments of the driver's constructor, which label the initial states. */
     Transitions(Model model, List<Action> actions, List<Expr> initialArguments) {
@@ -190,23 +194,22 @@ final class Transitions {
 
     /** Returns the invariant that a state violates, or a deadlock if the model checks for that; null if there is neither. */
     @Nullable String violation(State state) {
-        for (Model.Check check : model.checks()) {
-            if (check.part().when() == TemporalFormula.When.ALWAYS && !check.part().holds(evaluator, state, state, engine.unknown())) {
-                return "a violation of " + check.name();
-            }
+        Optional<String> invariant = violatedInvariant(state);
+        if (invariant.isPresent()) {
+            return invariant.get();
         }
         return model.deadlock() && from(state).calls().isEmpty()
                 && !questions.successors(state, next -> true) ? "a deadlock" : null;
     }
 
     /**
-     * Returns the states that some outcomes and hidden steps after them reach only by violating an action property or the initial predicate
-     * of a property, each with one such violation.
+     * Returns the states that some outcomes and hidden steps after them reach only by violating an action property, the initial predicate
+     * of a property, or an invariant in an earlier state, each with one such violation.
      *
      * @param before the same for the states from which the outcomes start
      */
     Map<State, String> violations(Map<State, String> before, Collection<Outcome> outcomes) {
-        if (model.checks().stream().allMatch(check -> check.part().when() == TemporalFormula.When.ALWAYS)) {
+        if (model.checks().isEmpty()) {
             return Map.of();
         }
         Map<State, String> violated = new HashMap<>();
@@ -229,10 +232,24 @@ final class Transitions {
     }
 
     private Optional<String> violationBy(Map<State, String> before, @Nullable State from, State to) {
-        TemporalFormula.When when = from == null ? TemporalFormula.When.INITIAL : TemporalFormula.When.STEP;
-        return Optional.ofNullable(from).map(before::get).or(() -> model.checks().stream().filter(check -> check.part().when() == when
-                        && !check.part().holds(evaluator, from == null ? to : from, to, engine.unknown()))
-                .findFirst().map(check -> "a violation of " + check.name()));
+        if (from == null) {
+            return violatedCheck(TemporalFormula.When.INITIAL, to, to);
+        }
+        return Optional.ofNullable(before.get(from)).or(() -> violatedInvariant(from))
+                .or(() -> violatedCheck(TemporalFormula.When.STEP, from, to));
+    }
+
+    private Optional<String> violatedInvariant(State state) {
+        if (invariants.size() == MAX_STATES) {
+            invariants.clear();
+        }
+        return invariants.computeIfAbsent(state, key -> violatedCheck(TemporalFormula.When.ALWAYS, key, key));
+    }
+
+    private Optional<String> violatedCheck(TemporalFormula.When when, State from, State to) {
+        return model.checks().stream()
+                .filter(check -> check.part().when() == when && !check.part().holds(evaluator, from, to, engine.unknown()))
+                .findFirst().map(check -> "a violation of " + check.name());
     }
 
     Steps from(State state) {
