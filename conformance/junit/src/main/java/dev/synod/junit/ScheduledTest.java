@@ -37,6 +37,8 @@ final class ScheduledTest {
     private int executions;
     private boolean all;
     private boolean deferred;
+    /** The number of executions that have ended during a timed wait. */
+    private int cutShort;
 
     /** Takes the receiver and the arguments of the method, and the validation of what the recorder holds. */
     ScheduledTest(Method method, List<@Nullable Object> arguments, TraceRecorder recorder, BooleanSupplier conforms) {
@@ -58,13 +60,16 @@ final class ScheduledTest {
         if (failure.isEmpty()) {
             System.out.println(name + ": ok, " + Words.of(executions, "schedule") + (all ? " (none left), " : ", ")
                     + Words.of(seen.size(), "different trace")
-                    + (deferred ? "; timeouts of a second or more expired only when no thread could run" : ""));
+                    + (deferred ? "; timeouts of a second or more expired only when no thread could run" : "")
+                    + (cutShort == 0 ? "" : "; in " + Words.of(cutShort, "schedule") + ", a delayed task or a thread was still waiting "
+                            + "for its time when the test ended, so its remaining work was not checked"));
         }
         return failure.isEmpty() ? null : failure;
     }
 
     private String explore(Scheduler scheduler, String name, int limit, boolean patient) {
         Ending ending = Ending.COMPLETED;
+        cutShort = 0;
         try (Schedules schedules = scheduler.of(block, this::prepare, patient)) {
             for (executions = 0; executions < limit; executions++) {
                 ending = schedules.next();
@@ -93,13 +98,14 @@ final class ScheduledTest {
                             + "or the test runs for longer than the scheduler follows it. Shorten the loop, or remove the attribute "
                             + "schedules");
                 }
+                cutShort += schedules.hasWaitingThread() ? 1 : 0;
                 recorder.close();
                 if (recorder.files().isEmpty() || seen.add(contents()) && !conforms.getAsBoolean()) {
                     return interleaving(schedules);
                 }
             }
             deferred = schedules.hasDeferredTimeouts();
-            all = ending == Ending.EXHAUSTED && schedules.isComplete() && !deferred;
+            all = ending == Ending.EXHAUSTED && schedules.isComplete() && !deferred && cutShort == 0;
         }
         if (ending == Ending.SPINNING) {
             return explore(scheduler, name, limit, true);

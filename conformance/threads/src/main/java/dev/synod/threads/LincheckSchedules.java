@@ -112,6 +112,11 @@ final class LincheckSchedules implements Schedules {
     }
 
     @Override
+    public boolean hasWaitingThread() {
+        return execution != null && execution.timed.timeouts.hasWait();
+    }
+
+    @Override
     public boolean isComplete() {
         return !first.wakeUps.hadChoice();
     }

@@ -50,6 +50,11 @@ final class Timeouts {
         }
     }
 
+    /** Returns whether some wait has neither expired nor been ended by another thread. */
+    boolean hasWait() {
+        return !waits.isEmpty();
+    }
+
     boolean hasDeferredWait() {
         return pending().anyMatch(Wait::deferred);
     }

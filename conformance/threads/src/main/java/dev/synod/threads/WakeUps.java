@@ -196,6 +196,7 @@ final class WakeUps {
 
         @Override
         public void interruptPark(int thread) {
+            timeouts().cancel(thread);
             all.interruptPark(thread);
         }
 

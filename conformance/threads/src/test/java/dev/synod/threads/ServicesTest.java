@@ -8,6 +8,9 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import dev.synod.junit.Conforms;
 import dev.synod.junit.TraceRecorder;
 import dev.synod.trace.Tracer;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,6 +90,27 @@ class ServicesTest {
             assertTrue(watchdog.cancel(false) && System.nanoTime() - start >= TimeUnit.HOURS.toNanos(1));
             timer.shutdown();
             assertTrue(timer.awaitTermination(5, TimeUnit.SECONDS));
+        }
+
+        @Test
+        void forgottenTask(TraceRecorder recorder) {
+            Service service = new Service(recorder);
+            service.add();
+            assertTrue(!Executors.newScheduledThreadPool(1).schedule(service::add, 5, TimeUnit.SECONDS).isDone());
+        }
+
+        @Test
+        void forgottenThread(TraceRecorder recorder) {
+            new Service(recorder).add();
+            start(() -> LockSupport.parkNanos(1000));
+        }
+
+        @Test
+        void interrupted(TraceRecorder recorder) throws Exception {
+            Thread thread = start(() -> LockSupport.parkNanos(TimeUnit.HOURS.toNanos(1)));
+            new Service(recorder).addAfter(1);
+            thread.interrupt();
+            thread.join();
         }
 
         @Test
@@ -223,10 +248,33 @@ class ServicesTest {
                 .testEvents().finished().map(event -> event.getRequiredPayload(TestExecutionResult.class)).findFirst().orElseThrow();
     }
 
+    private static String summaryOfPassing(String method) {
+        PrintStream original = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            assertThat(run(method).getThrowable()).as(method).isEmpty();
+        } finally {
+            System.setOut(original);
+        }
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"forgottenTask", "forgottenThread"})
+    void theSummaryNamesWorkThatNeverRan(String method) {
+        assertThat(summaryOfPassing(method)).contains("still waiting for its time").doesNotContain("none left");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"delayed", "periodic", "timedWaits", "sleeping", "ownForkJoinPool", "commonPool"})
     void correctCodePasses(String method) {
         assertThat(run(method).getThrowable()).as(method).isEmpty();
+    }
+
+    @Test
+    void anInterruptedWaitIsOver() {
+        assertThat(summaryOfPassing("interrupted")).contains(": ok, ").doesNotContain("still waiting");
     }
 
     @ParameterizedTest

@@ -45,6 +45,11 @@ public interface Schedules extends AutoCloseable {
         return false;
     }
 
+    /** Returns whether the last execution has ended while a thread was in a timed wait. That thread was stopped. */
+    default boolean hasWaitingThread() {
+        return false;
+    }
+
     /** Runs the last execution again, and returns the steps of its threads; none if it cannot be repeated. */
     List<Timeline.Step> repeat();
 
