@@ -56,7 +56,7 @@ public final class AuditMojo extends AbstractMojo {
     @Parameter(property = "synod.traces", defaultValue = "${project.basedir}/traces", required = true)
     private File traces;
 
-    /** Directories and jars with more modules and their Java overrides, separated as on a class path. */
+    /** Directories and jars with more modules and their Java overrides, separated as on a class path. None, if not set. */
     @Parameter(property = "synod.libraryPath")
     private String libraryPath;
 
