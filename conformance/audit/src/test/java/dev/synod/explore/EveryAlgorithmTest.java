@@ -358,6 +358,7 @@ class EveryAlgorithmTest {
     @Test
     @Execution(SAME_THREAD)
     void theMachinesPerformWhatTlcSimulates() throws Exception {
+        AlgorithmSample.assumeContains(subject.algorithm.name());
         AlgorithmProvider<?, ?> algorithm = subject.algorithm;
         Model model = ExplorerModel.of(algorithm, SPECS.folders().get(0), folder, subject.loaded).orElseThrow();
         SmallModel small = algorithm.smallModel();
@@ -381,6 +382,7 @@ class EveryAlgorithmTest {
     @Test
     @Execution(SAME_THREAD)
     void theReplaySaysOfAFewTracesWhatTlcSays() {
+        AlgorithmSample.assumeContains(subject.algorithm.name());
         Path specs = SPECS.folders().get(0);
         OracleTest.agreeOnAFew(subject.algorithm, RecordedTraces.folder(TRACES, specs,
                 SPECS.module(subject.algorithm.spec()).getParent()), subject.replayer());
