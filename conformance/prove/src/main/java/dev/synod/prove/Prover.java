@@ -149,7 +149,7 @@ public final class Prover {
         FlatModule specification = FlatModule.read(module, library, replaced);
         List<Finding> findings = ProofChecks.of(specification.resolved(), module, library, false);
         List<ProofResult.Judged> refused = findings.stream().filter(Finding::refuses).map(error -> new ProofResult.Judged(
-                "the module can be used as it is written", "", "", ProofVerdict.UNKNOWN, error.toString(), Optional.empty())).toList();
+                "the checks of the module", "", "", ProofVerdict.UNKNOWN, error.toString(), Optional.empty())).toList();
         if (!refused.isEmpty()) {
             refused.forEach(each);
             return new ProofResult(specification.root(), refused, List.of(), List.of());
