@@ -32,7 +32,7 @@ class LoadingTest {
 
     @BeforeEach
     void writeGate() throws IOException {
-        Fault.all().get(0).write(folder);
+        Fault.all().get(0).write(folder, folder.resolve("library"));
     }
 
     private void edit(String file, String old, String text) throws IOException {
@@ -145,7 +145,7 @@ class LoadingTest {
 
     @Test
     void aMutantOfATranslationIsNotStale() throws IOException {
-        Fault.all().get(1).write(folder);
+        Fault.all().get(1).write(folder, folder.resolve("library"));
         edit("Flag.tla", "flag = FALSE", "flag = TRUE");
         Path module = folder.resolve("Flag.tla");
         assertThat(ModuleChecks.translation(module, true)).isEmpty();
