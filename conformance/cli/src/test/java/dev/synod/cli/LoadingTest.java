@@ -145,7 +145,8 @@ class LoadingTest {
 
     @Test
     void aMutantOfATranslationIsNotStale() throws IOException {
-        Fault.all().get(1).write(folder, folder.resolve("library"));
+        Fault.all().stream().filter(fault -> fault.id().equals("stale-translation")).findFirst().orElseThrow()
+                .write(folder, folder.resolve("library"));
         edit("Flag.tla", "flag = FALSE", "flag = TRUE");
         Path module = folder.resolve("Flag.tla");
         assertThat(ModuleChecks.translation(module, true)).isEmpty();
