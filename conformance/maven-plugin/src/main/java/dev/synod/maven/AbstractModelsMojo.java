@@ -4,7 +4,6 @@ import dev.synod.explore.check.CheckRunner;
 import dev.synod.files.OutputFile;
 import dev.synod.tlc.Distribution;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
 import dev.synod.tlc.check.JsonReport;
@@ -14,7 +13,6 @@ import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.RunOptions;
 import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.manifest.Model;
-import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.report.JUnitReport;
 import dev.synod.tlc.report.ModelStory;
 import dev.synod.tlc.report.ProgressLines;
@@ -22,36 +20,16 @@ import dev.synod.tlc.report.SarifReport;
 import dev.synod.tlc.report.TextReport;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.Set;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /** What the goals that run TLC on models share. */
-abstract class AbstractModelsMojo extends AbstractToolMojo {
-
-    /**
-     * Models that no manifest lists. Each {@code <model>} has a {@code <module>} and optionally a {@code <config>} (by default named
-     * like the module), a {@code <result>} and {@code <violates>} as in manifests, and pinned {@code <distinctStates>} and {@code
-     * <totalStates>}. If any are given, other models are checked only if {@code specs} is also set, and are otherwise named in a
-     * warning. None, if not set.
-     */
-    @Parameter
-    private List<ModelConfiguration> models;
-
-    /** The models to check, separated by commas; {@code *} is a wildcard. All, if not set. */
-    @Parameter(property = "synod.model")
-    private String model;
-
-    /** A configuration of any name for the one module that {@code synod.specs} names. That of the module's name, if not set. */
-    @Parameter(property = "synod.config")
-    private File config;
+abstract class AbstractModelsMojo extends AbstractSelectionMojo {
 
     /** Whether to check for deadlock, where the configuration does. False is like TLC's {@code -deadlock}. */
     @Parameter(property = "synod.deadlock", defaultValue = "true")
@@ -188,58 +166,6 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
     /** Returns the name of the JSON report in the work folder. */
     abstract String reportName();
 
-    private List<Model> models() {
-        List<Model> found = new ArrayList<>();
-        if (models != null) {
-            models.forEach(configured -> configured.model(inputs()).ifPresent(found::add));
-        }
-        if (config != null) {
-            found.add(ModelFinder.model(sources(), inputs().locate("config", config.toPath())));
-        } else if (found.isEmpty() || specsAreSet()) {
-            // A manifest's expectations apply beside those of the POM.
-            found.addAll(discovered().stream().filter(other -> other.manifest().isPresent() || !isListed(other, found)).toList());
-        } else {
-            found.addAll(besideListed(found));
-        }
-        if (found.isEmpty()) {
-            throw none("model", "no manifest.json in or below it, and no configuration (.cfg)");
-        }
-        List<Model> named = inputs().select("model", names(model), found, name -> ModelFinder.filter(found, List.of(name)));
-        // Another module would not apply what this POM expects.
-        return inputs().claim(models == null || models.isEmpty() ? SPECS : "models", named, Model::module, each -> List.of(each.module(),
-                each.config().source(), each.name(), each.expectation(), library(List.of(each.module()))).toString());
-    }
-
-    private List<Model> discovered() {
-        Exclusions exclusions = exclusions();
-        Set<Path> others = notSources();
-        List<Model> found = (Files.isDirectory(sources())
-                ? ModelFinder.modelsBelow(sources(), path -> others.contains(path) || exclusions.excludes(path))
-                : ModelFinder.modelsAndStrays(sources())).stream()
-                .filter(each -> !exclusions.excludes(each.config().source()) && !exclusions.excludes(each.module())).toList();
-        exclusions.report(getLog(), !reactor().isShared("excludes"));
-        return found;
-    }
-
-    /** Warns of the models that the POM's list leaves out. A parent's list of its own models leaves out none of a submodule. */
-    private List<Model> besideListed(List<Model> listed) {
-        if (reactor().isInherited("models") && listed.stream().noneMatch(each -> each.config().source().startsWith(reactor().home()))) {
-            return discovered().stream().filter(other -> !isListed(other, listed)).toList();
-        }
-        try {
-            discovered().stream().filter(other -> !isListed(other, listed)).map(other -> Words.path(other.config().source())).distinct()
-                    .forEach(file -> getLog().warn(file + " is not checked, because <models> leaves it out. Add a <model> for it, set "
-                            + "<specs> to check all models of a directory, or name it in <excludes>."));
-        } catch (UnusableInputException | UncheckedIOException e) {
-            getLog().warn("<models> may leave out other models: " + e.getMessage());
-        }
-        return List.of();
-    }
-
-    private static boolean isListed(Model model, List<Model> listed) {
-        return listed.stream().anyMatch(other -> other.config().source().equals(model.config().source()));
-    }
-
     private CheckSettings settings(List<Path> library) {
         atLeast("synod.workers", workers, distributed ? 0 : 1);
         atLeast("synod.cores", cores, 1);
@@ -309,7 +235,7 @@ abstract class AbstractModelsMojo extends AbstractToolMojo {
         if (distributed) {
             command.append(" -Dsynod.distributed");
         }
-        property(command, "synod.config", config);
+        property(command, "synod.config", config());
         property(command, "synod.deadlock", deadlock ? null : "false");
         property(command, "synod.invariant", invariant);
         property(command, "synod.continue", continueAfterViolation ? "true" : null);

@@ -165,6 +165,11 @@ public final class ModelLoader {
         return new Engine(larger, all, atoms, operators);
     }
 
+    /** Returns the model of an edited copy of the loaded module. All such models share their values, so their states can be compared. */
+    public Model mutant(ResolvedSpec edited, Configuration configuration) {
+        return Model.of(new Engine(edited, constants, atoms, operators), configuration);
+    }
+
     /** Returns what a configuration changes in the meaning of names. */
     public static Overrides overrides(Configuration configuration) {
         return Assignments.overrides(configuration);

@@ -1,0 +1,94 @@
+package dev.synod.maven;
+
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelFinder;
+import java.io.File;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the models on which a goal works. */
+@NullMarked
+abstract class AbstractSelectionMojo extends AbstractToolMojo {
+
+    /**
+     * Models that no manifest lists. Each {@code <model>} has a {@code <module>} and optionally a {@code <config>} (by default named
+     * like the module), a {@code <result>} and {@code <violates>} as in manifests, and pinned {@code <distinctStates>} and {@code
+     * <totalStates>}. If any are given, other models are checked only if {@code specs} is also set, and are otherwise named in a
+     * warning. None, if not set.
+     */
+    @Parameter
+    private @Nullable List<ModelConfiguration> models;
+
+    /** The models to check, separated by commas; {@code *} is a wildcard. All, if not set. */
+    @Parameter(property = "synod.model")
+    private @Nullable String model;
+
+    /** A configuration of any name for the one module that {@code synod.specs} names. That of the module's name, if not set. */
+    @Parameter(property = "synod.config")
+    private @Nullable File config;
+
+    final @Nullable File config() {
+        return config;
+    }
+
+    final List<Model> models() {
+        List<Model> found = new ArrayList<>();
+        if (models != null) {
+            models.forEach(configured -> configured.model(inputs()).ifPresent(found::add));
+        }
+        if (config != null) {
+            found.add(ModelFinder.model(sources(), inputs().locate("config", config.toPath())));
+        } else if (found.isEmpty() || specsAreSet()) {
+            // A manifest's expectations apply beside those of the POM.
+            found.addAll(discovered().stream().filter(other -> other.manifest().isPresent() || !isListed(other, found)).toList());
+        } else {
+            found.addAll(besideListed(found));
+        }
+        if (found.isEmpty()) {
+            throw none("model", "no manifest.json in or below it, and no configuration (.cfg)");
+        }
+        List<Model> named = inputs().select("model", names(model), found, name -> ModelFinder.filter(found, List.of(name)));
+        // Another module would not apply what this POM expects.
+        return inputs().claim(models == null || models.isEmpty() ? SPECS : "models", named, Model::module, each -> List.of(each.module(),
+                each.config().source(), each.name(), each.expectation(), library(List.of(each.module()))).toString());
+    }
+
+    private List<Model> discovered() {
+        Exclusions exclusions = exclusions();
+        Set<Path> others = notSources();
+        List<Model> found = (Files.isDirectory(sources())
+                ? ModelFinder.modelsBelow(sources(), path -> others.contains(path) || exclusions.excludes(path))
+                : ModelFinder.modelsAndStrays(sources())).stream()
+                .filter(each -> !exclusions.excludes(each.config().source()) && !exclusions.excludes(each.module())).toList();
+        exclusions.report(getLog(), !reactor().isShared("excludes"));
+        return found;
+    }
+
+    /** Warns of the models that the POM's list leaves out. A parent's list of its own models leaves out none of a submodule. */
+    private List<Model> besideListed(List<Model> listed) {
+        if (reactor().isInherited("models") && listed.stream().noneMatch(each -> each.config().source().startsWith(reactor().home()))) {
+            return discovered().stream().filter(other -> !isListed(other, listed)).toList();
+        }
+        try {
+            discovered().stream().filter(other -> !isListed(other, listed)).map(other -> Words.path(other.config().source())).distinct()
+                    .forEach(file -> getLog().warn(file + " is not checked, because <models> leaves it out. Add a <model> for it, set "
+                            + "<specs> to check all models of a directory, or name it in <excludes>."));
+        } catch (UnusableInputException | UncheckedIOException e) {
+            getLog().warn("<models> may leave out other models: " + e.getMessage());
+        }
+        return List.of();
+    }
+
+    private static boolean isListed(Model model, List<Model> listed) {
+        return listed.stream().anyMatch(other -> other.config().source().equals(model.config().source()));
+    }
+}
