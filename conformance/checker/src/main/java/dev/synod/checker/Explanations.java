@@ -17,6 +17,7 @@ import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
@@ -37,9 +38,11 @@ public final class Explanations {
 
     private final CheckSettings settings;
     private final ModelChecker checker;
+    private final TlcOptions options;
 
     /** Takes what the models were checked with. */
-    public Explanations(CheckSettings settings, ModelChecker checker) {
+    public Explanations(CheckSettings settings, ModelChecker checker, TlcOptions options) {
+        this.options = options;
         this.settings = settings;
         this.checker = checker;
     }

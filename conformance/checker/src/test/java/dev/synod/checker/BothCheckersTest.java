@@ -16,6 +16,7 @@ import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.ResultKind;
+import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
@@ -124,7 +125,7 @@ class BothCheckersTest {
         CheckSettings settings = CheckSettings.defaults(folder.resolve("work"));
         List<ModelReport> reports = new ArrayList<>();
         for (ModelReport report : new Checker(settings, CheckListener.NONE).with(checker).check(models).models()) {
-            reports.add(new Explanations(settings, checker).of(report));
+            reports.add(new Explanations(settings, checker, TlcOptions.NONE).of(report));
         }
         return reports;
     }

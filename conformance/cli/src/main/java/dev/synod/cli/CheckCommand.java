@@ -116,7 +116,7 @@ final class CheckCommand implements Callable<Integer> {
     private boolean rerun;
 
     @Option(names = "--workers", paramLabel = "N",
-            description = "The number of TLC workers per model. Default: as the manifest says.")
+            description = "The number of workers per model. Default: as the manifest says, or the model's share of the cores")
     private Integer workers;
 
     @Option(names = "--tla2tools", paramLabel = "FILE",
@@ -234,8 +234,9 @@ final class CheckCommand implements Callable<Integer> {
             spec.commandLine().getErr().println("warning: --host has no effect without --distributed");
         }
         CheckListener listener = listener();
-        return new CheckRunner(settings(from.get(0)), checker, options().random(depth, seed), secondOpinion, counterexamples).run(found,
-                deferred ? explorers : List::of, listener, report -> {
+        CheckSettings settings = settings(from.get(0));
+        CheckRunner runner = new CheckRunner(settings, checker, options().random(depth, seed), secondOpinion, counterexamples);
+        return runner.run(new Checker(settings, listener).usingIdleCores(!pin), found, deferred ? explorers : List::of, report -> {
             if (listener instanceof ProgressBarListener bar) {
                 bar.close();
             }

@@ -6,8 +6,8 @@ import java.util.Objects;
 /**
  * Where a long run saves its state, so that it can go on after it was stopped.
  *
- * @param folder  the folder, the model's own; it is emptied when a run that does not resume begins, and removed when
- *                the search is complete
+ * @param folder  the folder, the model's own; the checkpoints of these inputs are removed when the search has
+ *                reached its result
  * @param inputs  a hash of everything that the search depends on: a checkpoint of other inputs is never gone on from,
  *                since what it has searched is another model
  * @param minutes how often TLC saves the search, in minutes, at least 1

@@ -27,6 +27,8 @@ public final class Launch {
     public static final String LIBRARY = "synod.tlc.library";
     /** The permitted effects, separated by commas. */
     public static final String ALLOWED = "synod.tlc.allowed";
+    /** True in a run of a check, which gets frequent progress reports and starts with one worker. */
+    public static final String SUPERVISED = "synod.tlc.supervised";
     /** The effect of writing files. */
     public static final String WRITE = "write";
     /** The effect of starting programs. */

@@ -25,7 +25,7 @@ public final class Postconditions {
     public static int modelCheck(AbstractChecker checker) throws Exception {
         Tool tool = (Tool) checker.tool;
         List<OpDefNode> conditions = prepare(tool);
-        return finish(tool, conditions, checker.modelCheck());
+        return finish(tool, conditions, ProgressReports.during(checker));
     }
 
     /** Replaces TLC's call of the simulation. */
@@ -37,7 +37,7 @@ public final class Postconditions {
             periodic.start();
         }
         try {
-            return finish(tool, conditions, simulator.simulate());
+            return finish(tool, conditions, ProgressReports.during(simulator));
         } finally {
             periodic.interrupt();
         }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +48,15 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
     /** Does the same, and also checks models that are made while the first are running. */
     public <T> T run(List<Model> first, Checker.Later later, CheckListener listener, Presenter<T> presenter)
             throws IOException, InterruptedException {
+        return run(new Checker(settings, listener).usingIdleCores(true), first, later, presenter);
+    }
+
+    /** Does the same with a checker that the caller has made from these settings. Figures to be pinned need one that uses no idle cores. */
+    @API(status = API.Status.INTERNAL)
+    public <T> T run(Checker checker, List<Model> first, Checker.Later later, Presenter<T> presenter)
+            throws IOException, InterruptedException {
         List<Model> models = new ArrayList<>(first);
-        Checker checker = new Checker(settings, listener).with(engine).with(options);
+        checker.with(engine).with(options);
         StopOnShutdown watch = StopOnShutdown.of(checker);
         try {
             CheckReport checked = checker.check(first, () -> {
@@ -58,7 +66,7 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
             CheckReport report = StepNames.named(secondOpinion ? new CheckOpinion(settings).of(checked) : checked, settings.library());
             List<ModelReport> reports = new ArrayList<>();
             for (int at = 0; at < models.size(); at++) {
-                ModelReport explained = new Explanations(settings, engine).of(report.models().get(at));
+                ModelReport explained = new Explanations(settings, engine, options).of(report.models().get(at));
                 checker.amendLastRun(explained);
                 ModelReport found = explained.of(models.get(at));
                 reports.add(counterexamples == null ? found : CounterexampleFile.write(found, counterexamples, settings.library()));

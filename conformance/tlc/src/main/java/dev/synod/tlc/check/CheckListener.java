@@ -39,6 +39,15 @@ public interface CheckListener {
     }
 
     /**
+     * Called with what the user should know before a long search ends, such as the checkpoint that it resumes from.
+     *
+     * @param model the model
+     * @param note  one line, which the model's report repeats
+     */
+    default void note(Model model, String note) {
+    }
+
+    /**
      * Called when a model is done, was up to date, or is skipped.
      *
      * @param report what came of it

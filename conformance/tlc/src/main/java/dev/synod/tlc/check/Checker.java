@@ -1,18 +1,15 @@
 package dev.synod.tlc.check;
 
-import com.sun.management.OperatingSystemMXBean;
-import dev.synod.files.OutputFile;
 import dev.synod.spec.analysis.ModelAnalysis;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
-import dev.synod.tlc.Checkpoints;
-import dev.synod.tlc.Distribution;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.check.ModelSearcher.Attempts;
 import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.graph.StateGraph;
 import dev.synod.tlc.graph.SvgDrawing;
@@ -23,13 +20,11 @@ import dev.synod.tlc.manifest.SearchMode;
 import dev.synod.tlc.manifest.Workers;
 import dev.synod.tlc.process.ClassDataArchive;
 import dev.synod.tlc.process.SharedMachines;
-import dev.synod.tlc.process.Tlc;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Progress;
 import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -38,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +42,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apiguardian.api.API;
@@ -59,8 +54,6 @@ public final class Checker {
 
     /** The launcher sets this property once, to get an archive of TLC's classes for all of the user's later checks. */
     private static final String MAKE_ARCHIVE = "synod.tlc.archive";
-    private static final long MIB = 1024 * 1024;
-    private static final int LEAST_HEAP = 256;
     private static final long DEFAULT_SEED = 1;
     private static final long STOP_MILLIS = 200;
     private static final int ENOUGH_FOR_AN_ARCHIVE = 6;
@@ -78,10 +71,10 @@ public final class Checker {
 
     private final CheckSettings settings;
     private final CheckListener listener;
-    private final Tlc tlc;
     private ResultCache cache;
     private Optional<EngineRunner> engine = Optional.empty();
-    private final Semaphore cores;
+    private final MachineShares shares;
+    private final Map<Model, List<String>> searchNotes = new ConcurrentHashMap<>();
     private final Map<Model, InputDigest> lastInputs = new ConcurrentHashMap<>();
     private final Map<Model, Progress> lastProgress = new ConcurrentHashMap<>();
     private volatile Optional<Path> classData = Optional.empty();
@@ -91,6 +84,7 @@ public final class Checker {
     private volatile boolean stopped;
     private volatile ModelAnalysis analysis;
     private boolean mutants;
+    private boolean parallel;
     private TlcOptions tlcOptions = TlcOptions.NONE;
 
     /**
@@ -102,9 +96,9 @@ public final class Checker {
     public Checker(CheckSettings settings, CheckListener listener) {
         this.settings = settings;
         this.listener = listener;
-        this.tlc = new Tlc(settings.tools());
         this.cache = new ResultCache(settings.work().resolve("results"));
-        this.cores = new Semaphore(settings.cores(), true);
+        this.shares = new MachineShares(settings, Checker::isBrief,
+                model -> model.refusal().isEmpty() && !isSkipped(model) && !isUpToDate(model));
     }
 
     /**
@@ -140,6 +134,13 @@ public final class Checker {
      */
     public Checker ofMutants() {
         mutants = true;
+        return this;
+    }
+
+    /** Sets whether a model gets a worker for each core of its share, where nothing depends on their number. */
+    @API(status = API.Status.INTERNAL)
+    public Checker usingIdleCores(boolean use) {
+        parallel = use;
         return this;
     }
 
@@ -184,6 +185,7 @@ public final class Checker {
         long start = System.nanoTime();
         tell(() -> listener.started(models.size()));
         analysis = ModelAnalysis.load();
+        shares.expect(models);
         machines = machines(models);
         classData = classData(models);
         threads = Executors.newFixedThreadPool(settings.cores());
@@ -195,7 +197,9 @@ public final class Checker {
             for (Model model : models) {
                 futures.add(submit(model));
             }
-            for (Model model : later.models()) {
+            List<Model> more = later.models();
+            shares.expect(more);
+            for (Model model : more) {
                 models.add(model);
                 tell(listener::added);
                 futures.add(submit(model));
@@ -289,6 +293,10 @@ public final class Checker {
             }
             report = stoppedReport(model);
         }
+        shares.finished(model);
+        for (String note : Objects.requireNonNullElse(searchNotes.remove(model), List.<String>of())) {
+            report = report.with(note);
+        }
         ModelReport finished = report;
         tell(() -> listener.finished(finished));
         return report;
@@ -363,7 +371,7 @@ public final class Checker {
         if (run.graph().isPresent()) {
             Files.createDirectories(run.graph().get().getParent());
         }
-        Attempts attempts = runWithinBudget(model, run, log);
+        Attempts attempts = runWithinBudget(optioned, run, log);
         if (!stopped && run.search() instanceof Search.Exhaustive && !(mutants && Doubts.hasRecordedResult(model))) {
             attempts = withValidReductions(optioned, run, attempts, new Reductions(model, review), warnings);
         }
@@ -371,10 +379,10 @@ public final class Checker {
         if (stopped && result instanceof CheckResult.ToolCrash) {
             return stoppedReport(model);
         }
-        Outcome found = Outcome.of(result, run.workers());
+        Outcome found = Outcome.of(result, attempts.run().workers());
         Outcome outcome = found.with(review.properties(found),
                 Remarks.of(warnings).plus(mutants ? found.warnings() : review.warnings(found)));
-        ModelReport report = ModelReport.run(model, outcome, result, Comparison.Figures.of(run), review.doubt(outcome));
+        ModelReport report = ModelReport.run(model, outcome, result, Comparison.Figures.of(attempts.run()), review.doubt(outcome));
         if (attempts.note().isPresent()) {
             report = report.with(attempts.note().get());
         }
@@ -395,14 +403,14 @@ public final class Checker {
         Reductions.Plan plan = reductions.plan(first.result(), settings.timeLimit());
         plan.warning().ifPresent(warnings::add);
         if (plan.dropped().isEmpty()) {
-            return new Attempts(first.result(), first.note().or(plan::note));
+            return first.with(first.note().or(plan::note));
         }
         ModelConfig config = new ModelConfig(model.shortName(), model.config().source(), model.config().line(),
                 Optional.of(reductions.without(plan.dropped())));
         Duration limit = settings.timeLimit().orElse(first.result().details().statistics().duration().multipliedBy(20).plusMinutes(1));
         ModelRun run = runOf(model, config, optioned.options()).timeLimit(limit).build();
         Path log = log(model).resolveSibling(WorkFiles.nameOf(model) + (plan.required() ? ".log" : ".unreduced.log"));
-        Attempts second = runWithinBudget(model, reduced.folder().map(run::in).orElse(run), log);
+        Attempts second = runWithinBudget(optioned, reduced.folder().map(run::in).orElse(run), log);
         String dropped = Reductions.named(plan.dropped());
         boolean unfinished = second.result() instanceof CheckResult.LimitReached;
         // A postcondition may be about the reduced search, such as its number of states.
@@ -411,7 +419,7 @@ public final class Checker {
                     "the result assumes that the reduction is valid: a search without " + dropped + " did not confirm it"));
             return first;
         }
-        return new Attempts(second.result(), Optional.of("searched without " + dropped
+        return second.with(Optional.of("searched without " + dropped
                 + plan.note().map(why -> ", because " + why).orElse("")
                 + (unfinished ? "; set a longer time limit, or check a smaller model without " + dropped : "")
                 + second.note().map(note -> "; " + note).orElse("")));
@@ -466,74 +474,29 @@ public final class Checker {
         return settings.work().resolve("logs").resolve(WorkFiles.nameOf(model) + ".log");
     }
 
-    /**
-     * The result of a model, at the first attempt or at the second.
-     *
-     * @param note what a reader should know of the first, where there was a second
-     */
-    private record Attempts(CheckResult result, Optional<String> note) {
-    }
-
-    private Attempts runWithinBudget(Model model, ModelRun run, Path log)
-            throws IOException, InterruptedException {
-        int processes = run.distribution().map(Distribution::workers).orElse(run.workers());
-        int permits = Math.max(1, Math.min(processes, settings.cores()));
-        cores.acquire(permits);
+    private Attempts runWithinBudget(OptionedModel optioned, ModelRun run, Path log) throws IOException, InterruptedException {
+        Model model = optioned.model();
+        boolean workersAreOpen = parallel && settings.workers().isEmpty() && model.workers().isEmpty()
+                && optioned.options().workers().isEmpty();
+        MachineShares.Share share = machines.filter(these -> these.accept(run)).isPresent() ? shares.least(run)
+                : shares.fair(model, run, workersAreOpen);
+        shares.reserve(share);
         try {
             tell(() -> listener.running(model));
-            return byEngineOrTlc(run, log, new ProgressListener() {
+            ModelSearcher searcher = new ModelSearcher(model, settings, machines, () -> stopped, note -> {
+                searchNotes.computeIfAbsent(optioned.given(), first -> new ArrayList<>()).add(note);
+                tell(() -> listener.note(model, note));
+            });
+            return searcher.search(share.applyTo(run), engine, log, new ProgressListener() {
                 @Override
                 public void progress(Progress progress) {
-                    lastProgress.put(model, progress);
+                    lastProgress.put(optioned.given(), progress);
                     tell(() -> listener.progress(model, progress));
                 }
             });
         } finally {
-            cores.release(permits);
+            shares.release(share);
         }
-    }
-
-    private Attempts byEngineOrTlc(ModelRun run, Path log, ProgressListener progress) throws IOException, InterruptedException {
-        try {
-            return engine.isEmpty() ? attempts(run, log, progress) : new Attempts(engine.get().run(run, log, progress), Optional.empty());
-        } catch (EngineRunner.Declined e) {
-            Attempts byTlc = attempts(run, log, progress);
-            Optional<CheckResult> missed = e.findingMissedBy(byTlc.result());
-            if (missed.isPresent()) {
-                return new Attempts(missed.get(), byTlc.note());
-            }
-            return new Attempts(byTlc.result(), Optional.of("checked by TLC, because " + e.getMessage()
-                    + byTlc.note().map(note -> "; " + note).orElse("")));
-        }
-    }
-
-    /**
-     * Runs a model, and once more, in a virtual machine of its own, where the tool crashed: that is no verdict on the
-     * model. Neither is a shortage of memory in a virtual machine that others used before. Both logs are kept.
-     */
-    private Attempts attempts(ModelRun run, Path log, ProgressListener progress)
-            throws IOException, InterruptedException {
-        Path firstLog = log.resolveSibling(log.getFileName().toString().replaceFirst("\\.log$", ".first.log"));
-        Files.deleteIfExists(firstLog);
-        Optional<SharedMachines> shared = machines.filter(these -> these.accept(run));
-        CheckResult first = shared.isPresent() ? shared.get().run(run, log, progress) : tlc.run(run, log, progress);
-        if (first instanceof CheckResult.LimitReached limit && limit.limit() == CheckResult.Limit.MEMORY
-                && shared.isPresent() && !stopped) {
-            return new Attempts(tlc.run(run, log, progress), Optional.empty());
-        }
-        if (!(first instanceof CheckResult.ToolCrash crash) || stopped) {
-            return new Attempts(first, Optional.empty());
-        }
-        if (Files.isRegularFile(log)) {
-            OutputFile.move(log, firstLog);
-        }
-        CheckResult second = tlc.run(run, log, progress);
-        String story = "TLC crashed (" + crash.reason() + "; log " + Words.path(firstLog) + ")";
-        if (second instanceof CheckResult.ToolCrash again) {
-            return new Attempts(second, Optional.of(story + ", and once more when it was run again ("
-                    + (again.reason().equals(crash.reason()) ? "for the same reason" : again.reason()) + ")"));
-        }
-        return new Attempts(second, Optional.of(story + "; this is the result of a second run"));
     }
 
     /** Records a verdict as expected, unless an input may be missing from the hash or has changed meanwhile. */
@@ -567,7 +530,6 @@ public final class Checker {
         ModelRun.Builder run = ModelRun.of(model.module(), config.file(settings.work()))
                 .workers(workers)
                 .library(settings.library())
-                .heapMegabytes(settings.heapMegabytes().orElseGet(this::heap))
                 .search(own.search(options.search()).orElseGet(() -> search(model.mode())))
                 .coverage(options.coverage() || own.coverage())
                 .options(own.passed())
@@ -579,11 +541,6 @@ public final class Checker {
         settings.timeLimit().ifPresent(run::timeLimit);
         if (options.graphs().isPresent() && run.build().search() instanceof Search.Exhaustive) {
             run.graph(options.graphs().get().resolve(WorkFiles.nameOf(model) + ".dot"));
-        }
-        if (options.checkpointMinutes().isPresent() && !brief) {
-            String inputs = InputDigest.of(model, run.build(), settings.tools()).hash();
-            run.checkpoints(new Checkpoints(settings.work().resolve("checkpoints").resolve(WorkFiles.nameOf(model)),
-                    inputs, options.checkpointMinutes().getAsInt(), options.resume()));
         }
         return run;
     }
@@ -637,11 +594,11 @@ public final class Checker {
 
     /** Returns an archive costs as much to make as it saves on a handful of brief models; those that share need none. */
     private Optional<Path> classData(List<Model> models) throws InterruptedException {
-        if (!settings.options().classData() || engine.isPresent()) {
+        boolean asked = Boolean.getBoolean(MAKE_ARCHIVE);
+        if (!settings.options().classData() || engine.isPresent() && !asked) {
             return Optional.empty();
         }
         Path shared = WorkFiles.cache().resolve("classes");
-        boolean asked = Boolean.getBoolean(MAKE_ARCHIVE);
         Path folder = asked ? shared : settings.work().resolve("classes");
         Optional<Path> made = ClassDataArchive.find(settings.tools(), folder).or(() -> ClassDataArchive.find(settings.tools(), shared));
         if (made.isPresent() || !asked && (machines.isPresent() || waiting(models) < ENOUGH_FOR_AN_ARCHIVE)) {
@@ -661,16 +618,6 @@ public final class Checker {
         } catch (IOException | UnusableInputException e) {
             return false;
         }
-    }
-
-    /** Returns an equal share of the memory for each model that may run at a time; by default of half of the machine's. */
-    private int heap() {
-        if (settings.options().memoryMegabytes().isPresent()) {
-            return Math.max(1, settings.options().memoryMegabytes().getAsInt() / settings.cores());
-        }
-        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        long half = system.getTotalMemorySize() / 2 / MIB;
-        return (int) Math.max(LEAST_HEAP, Math.min(Integer.MAX_VALUE, half / settings.cores()));
     }
 
     /** Returns the number of workers: one wherever figures could depend on it, and for models too small to gain from more. */

@@ -2,6 +2,7 @@ package dev.synod.tlc.check;
 
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
+import dev.synod.tlc.Checkpoints;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.Words;
@@ -61,7 +62,7 @@ final class Comparison {
     enum Figures {
         /** Those of a search on one machine. */
         ALL,
-        /** In a distributed search workers count some states more than once. */
+        /** In a distributed search workers count some states more than once, and a resumed one counts anew. */
         DISTINCT,
         /** Only some behaviours were looked at. */
         NONE;
@@ -70,7 +71,7 @@ final class Comparison {
             if (!(run.search() instanceof Search.Exhaustive)) {
                 return NONE;
             }
-            return run.distribution().isPresent() ? DISTINCT : ALL;
+            return run.distribution().isPresent() || run.checkpoints().filter(Checkpoints::resume).isPresent() ? DISTINCT : ALL;
         }
     }
 
@@ -195,7 +196,7 @@ final class Comparison {
             if (complete) {
                 compareCount("distinctStates", expected.distinctStates(), outcome.distinct());
             }
-            notes.add("of a distributed search only distinctStates is compared, and only if it was complete");
+            notes.add("of a distributed or resumed search only distinctStates is compared, and only if it was complete");
             return;
         }
         if (byEngine()) {

@@ -21,8 +21,9 @@ import java.util.TreeSet;
  * @param hash    the hash
  * @param pure    whether the verdict depends on nothing else, as far as the modules tell
  * @param modules the names of the modules that are in the hash
+ * @param sources the hash of the modules and libraries alone
  */
-record InputDigest(String hash, boolean pure, Set<String> modules) {
+record InputDigest(String hash, boolean pure, Set<String> modules, String sources) {
 
     /** Hashes the inputs as they are now. */
     static InputDigest of(Model model, ModelRun run, TlaTools tools) throws IOException {
@@ -40,7 +41,8 @@ record InputDigest(String hash, boolean pure, Set<String> modules) {
         ModuleScan scan = new ModuleScan(folders, jars);
         scan.scan(run.moduleName());
         scan.addTo(hash);
-        hash.add("root", run.moduleName())
+        String sources = hash.add("root", run.moduleName()).hex();
+        hash = new ContentHash().add("sources", sources)
                 .add("config", Files.readAllBytes(run.config()))
                 .add("tools", tools.fingerprint())
                 .add("repaired", new TreeSet<>(tools.repaired()).toString())
@@ -56,7 +58,7 @@ record InputDigest(String hash, boolean pure, Set<String> modules) {
                 .add("search", run.search().toString())
                 .add("mode", model.mode().toString())
                 .add("expectation", model.expectation() + " " + model.workers());
-        return new InputDigest(hash.hex(), scan.pure(), Set.copyOf(scan.names()));
+        return new InputDigest(hash.hex(), scan.pure(), Set.copyOf(scan.names()), sources);
     }
 
     /**

@@ -3,11 +3,13 @@ package dev.synod.tlc.output;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
+import dev.synod.tlc.Words;
 import dev.synod.tlc.result.ActionCoverage;
 import dev.synod.tlc.result.Progress;
 import dev.synod.tlc.result.ProgressListener;
 import dev.synod.tlc.result.State;
 import dev.synod.tlc.result.Statistics;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,6 +31,7 @@ public final class RunTranscript {
     public static final String CONTINUED = "TLC continued and reported ";
 
     private static final int TAIL = 40;
+    private static final Duration CURRENT = Duration.ofSeconds(5);
 
     private final ProgressListener listener;
     private final MessageReader reader = new MessageReader(this::message, this::plain);
@@ -49,6 +52,8 @@ public final class RunTranscript {
     private Optional<Statistics.Counts> counts = Optional.empty();
     private Optional<Statistics.Collision> collision = Optional.empty();
     private OptionalInt depth = OptionalInt.empty();
+    private OptionalInt level = OptionalInt.empty();
+    private long countedAt;
     private OptionalLong simulated = OptionalLong.empty();
     private OptionalInt loopStart = OptionalInt.empty();
     private String loopAction = "";
@@ -143,8 +148,11 @@ public final class RunTranscript {
     }
 
     private void progress(String body) {
-        MessageBodies.counts(body).ifPresent(now -> {
+        // Progress is printed by another thread, and may follow the final counts.
+        MessageBodies.counts(body).filter(now -> !saw(MessageCode.TLC_STATS)).ifPresent(now -> {
             counts = Optional.of(now);
+            level = MessageBodies.level(body);
+            countedAt = System.nanoTime();
             listener.progress(new Progress(MessageBodies.level(body).orElse(0), now.generated(), now.distinct(),
                     now.queued()));
         });
@@ -152,9 +160,21 @@ public final class RunTranscript {
 
     private void simulated(String body) {
         OptionalLong now = MessageBodies.simulated(body);
-        if (now.isPresent()) {
+        if (now.isPresent() && now.getAsLong() >= simulated.orElse(0)) {
             simulated = now;
+            countedAt = System.nanoTime();
             listener.progress(new Progress(0, now.getAsLong(), 0, 0));
+        }
+    }
+
+    /** Records that the tool was stopped at a limit, so that its figures are those of the last progress report. */
+    public void stopped() {
+        if (depth.isEmpty()) {
+            depth = level;
+        }
+        Duration age = Duration.ofNanos(System.nanoTime() - countedAt);
+        if ((counts.isPresent() || simulated.isPresent()) && !saw(MessageCode.TLC_STATS) && age.compareTo(CURRENT) > 0) {
+            warn(Finding.of(FindingKind.CHECKER_NOTE, "the counts are from TLC's last report, " + Words.duration(age) + " before the end"));
         }
     }
 

@@ -1,13 +1,14 @@
 package dev.synod.tlc.process;
 
 import dev.synod.tlc.Checkpoints;
-import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnsupportedByToolException;
+import dev.synod.tlc.cache.CheckpointFolder;
 import dev.synod.tlc.output.Judgement;
 import dev.synod.tlc.output.RunTranscript;
+import dev.synod.tlc.output.Stop;
 import dev.synod.tlc.output.ToolFeatures;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
@@ -93,8 +94,8 @@ public class Tlc {
         run.folder().ifPresent(process::in);
         ToolProcess.Ending ending = process.run(line -> transcript.line(staged.original(line)));
         CheckResult result = judge(run, transcript, ending, start, logFile);
-        if (run.checkpoints().isPresent() && !(result instanceof CheckResult.LimitReached)) {
-            Folders.delete(run.checkpoints().get().folder());
+        if (run.checkpoints().isPresent()) {
+            CheckpointFolder.deleteIfFinished(run.checkpoints().get(), result);
         }
         return result;
     }
@@ -107,6 +108,9 @@ public class Tlc {
 
     /** Returns the facts of a run that has ended. */
     static RunDetails details(RunTranscript transcript, ToolProcess.Ending ending, long start, Path log) {
+        if (ending.stop() != Stop.NONE) {
+            transcript.stopped();
+        }
         Statistics statistics = new Statistics(transcript.counts(), transcript.depth(),
                 Duration.ofNanos(System.nanoTime() - start), transcript.collision(), transcript.simulated(),
                 ending.processor());

@@ -6,6 +6,7 @@ import dev.synod.tlc.Checkpoints;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.cache.CheckpointFolder;
 import dev.synod.tlc.host.Frames;
 import dev.synod.tlc.output.ToolFeatures;
 import java.io.IOException;
@@ -145,6 +146,7 @@ final class TlcCommand {
             properties.put(Launch.PERIODIC, String.join(",", config.names(ConfigInput.PERIODIC)));
             properties.put(Launch.POSSIBLE, String.join(",", config.names(ConfigInput.POSSIBLE)));
             properties.put(Launch.LIBRARY, String.join(",", LibraryPath.known(run.module(), run.library())));
+            properties.put(Launch.SUPERVISED, "true");
             properties.put(Launch.ALLOWED, String.join(",", tools.allowed()));
         }
         return properties;
@@ -202,7 +204,6 @@ final class TlcCommand {
         if (last.isPresent()) {
             return List.of("-recover", last.get().toString(), "-checkpoint", minutes);
         }
-        CheckpointFolder.empty(checkpoints);
-        return List.of("-metadir", checkpoints.ofTheseInputs().toString(), "-checkpoint", minutes);
+        return List.of("-metadir", CheckpointFolder.tidied(checkpoints).toString(), "-checkpoint", minutes);
     }
 }

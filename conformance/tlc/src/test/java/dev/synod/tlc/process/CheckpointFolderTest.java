@@ -6,6 +6,7 @@ import dev.synod.tlc.Checkpoints;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Specs;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.cache.CheckpointFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +31,9 @@ class CheckpointFolderTest {
         assertThat(CheckpointFolder.last(checkpoints("inputs", true))).contains(newer);
         assertThat(CheckpointFolder.last(checkpoints("inputs", false))).isEmpty();
         assertThat(CheckpointFolder.last(checkpoints("other", true))).isEmpty();
-        CheckpointFolder.empty(checkpoints("other", true));
-        assertThat(folder.resolve("model")).isDirectoryNotContaining("glob:**inputs");
-        assertThat(folder.resolve("model/other")).isEmptyDirectory();
+        assertThat(CheckpointFolder.tidied(checkpoints("other", true))).isEmptyDirectory();
+        assertThat(CheckpointFolder.fresh(checkpoints("inputs", false))).isEmptyDirectory();
+        assertThat(CheckpointFolder.folders(folder.resolve("model/inputs"))).contains(older, newer).doesNotContain(begun);
     }
 
     private Checkpoints checkpoints(String inputs, boolean resume) {

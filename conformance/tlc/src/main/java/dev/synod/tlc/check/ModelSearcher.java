@@ -1,0 +1,121 @@
+package dev.synod.tlc.check;
+
+import dev.synod.files.OutputFile;
+import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.Words;
+import dev.synod.tlc.cache.CheckpointFolder;
+import dev.synod.tlc.engine.EngineRunner;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.process.SharedMachines;
+import dev.synod.tlc.process.Tlc;
+import dev.synod.tlc.result.CheckResult;
+import dev.synod.tlc.result.ProgressListener;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs one search of a model: with the engine or TLC, from a checkpoint if one fits, and again after a crash. */
+@NullMarked
+final class ModelSearcher {
+    private final Model model;
+    private final CheckSettings settings;
+    private final Optional<SharedMachines> machines;
+    private final BooleanSupplier stopped;
+    private final Consumer<String> notes;
+
+    /**
+     * The result of a model, at the first attempt or at the second.
+     *
+     * @param note what a reader should know of the first, where there was a second
+     * @param run  the search as it was made
+     */
+    record Attempts(CheckResult result, Optional<String> note, ModelRun run) {
+        Attempts with(Optional<String> other) {
+            return new Attempts(result, other, run);
+        }
+    }
+
+    /** Takes, among others, whether the user has stopped the check, and where to send notes on checkpoints. */
+    ModelSearcher(Model model, CheckSettings settings, Optional<SharedMachines> machines, BooleanSupplier stopped, Consumer<String> notes) {
+        this.model = model;
+        this.settings = settings;
+        this.machines = machines;
+        this.stopped = stopped;
+        this.notes = notes;
+    }
+
+    /** Searches with the engine if one is given and accepts the model, and otherwise with TLC. */
+    Attempts search(ModelRun run, Optional<EngineRunner> engine, Path log, ProgressListener progress)
+            throws IOException, InterruptedException {
+        ModelRun prepared = withCheckpoints(run, engine);
+        Attempts attempts;
+        try {
+            attempts = engine.isEmpty() ? byTlc(prepared, log, progress)
+                    : new Attempts(engine.get().run(prepared, log, progress), Optional.empty(), prepared);
+        } catch (EngineRunner.Declined e) {
+            Attempts byTlc = search(run, Optional.empty(), log, progress);
+            return e.findingMissedBy(byTlc.result()).map(missed -> new Attempts(missed, byTlc.note(), byTlc.run()))
+                    .orElse(byTlc.with(Optional.of("checked by TLC, because " + e.getMessage()
+                            + byTlc.note().map(note -> "; " + note).orElse(""))));
+        } catch (InterruptedException e) {
+            noteCheckpoint(prepared);
+            throw e;
+        }
+        if (prepared.checkpoints().isPresent()) {
+            CheckpointFolder.deleteIfFinished(prepared.checkpoints().get(), attempts.result());
+        }
+        if (attempts.result() instanceof CheckResult.LimitReached || attempts.result() instanceof CheckResult.ToolCrash) {
+            noteCheckpoint(prepared);
+        }
+        return attempts;
+    }
+
+    private ModelRun withCheckpoints(ModelRun run, Optional<EngineRunner> engine) throws IOException {
+        if (settings.options().checkpointMinutes().isEmpty() || run.brief()) {
+            return run;
+        }
+        SavedSearches.Start start = new SavedSearches(model, settings)
+                .start(run, SavedSearches.inputs(model, run, settings.tools(), engine), engine.isEmpty());
+        start.note().ifPresent(note -> notes.accept((engine.isEmpty() ? "TLC" : EngineRunner.TOOL) + " " + note));
+        return start.run();
+    }
+
+    private void noteCheckpoint(ModelRun run) throws IOException {
+        if (run.checkpoints().isPresent()) {
+            notes.accept(SavedSearches.left(run.checkpoints().get()));
+        }
+    }
+
+    /**
+     * Runs a model, and once more, in a virtual machine of its own, where the tool crashed: that is no verdict on the
+     * model. Neither is a shortage of memory in a virtual machine that others used before. Both logs are kept.
+     */
+    private Attempts byTlc(ModelRun run, Path log, ProgressListener progress) throws IOException, InterruptedException {
+        Tlc tlc = new Tlc(settings.tools());
+        Path firstLog = log.resolveSibling(log.getFileName().toString().replaceFirst("\\.log$", ".first.log"));
+        Files.deleteIfExists(firstLog);
+        Optional<SharedMachines> shared = machines.filter(these -> these.accept(run));
+        CheckResult first = shared.isPresent() ? shared.get().run(run, log, progress) : tlc.run(run, log, progress);
+        if (first instanceof CheckResult.LimitReached limit && limit.limit() == CheckResult.Limit.MEMORY
+                && shared.isPresent() && !stopped.getAsBoolean()) {
+            return new Attempts(tlc.run(run, log, progress), Optional.empty(), run);
+        }
+        if (!(first instanceof CheckResult.ToolCrash crash) || stopped.getAsBoolean()) {
+            return new Attempts(first, Optional.empty(), run);
+        }
+        if (Files.isRegularFile(log)) {
+            OutputFile.move(log, firstLog);
+        }
+        CheckResult second = tlc.run(run, log, progress);
+        String story = "TLC crashed (" + crash.reason() + "; log " + Words.path(firstLog) + ")";
+        if (second instanceof CheckResult.ToolCrash again) {
+            return new Attempts(second, Optional.of(story + ", and once more when it was run again ("
+                    + (again.reason().equals(crash.reason()) ? "for the same reason" : again.reason()) + ")"), run);
+        }
+        return new Attempts(second, Optional.of(story + "; this is the result of a second run"), run);
+    }
+}
