@@ -6,6 +6,7 @@ import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cli.terminal.SafeOutput;
 import dev.synod.cli.terminal.Terminal;
 import dev.synod.cli.terminal.UsageStory;
+import dev.synod.files.ChildProcesses;
 import dev.synod.files.FileNames;
 import dev.synod.files.OutputException;
 import dev.synod.spec.sany.SanyParser;
@@ -33,6 +34,8 @@ public final class Main {
      * @param arguments the command and its options
      */
     public static void main(String[] arguments) {
+        // No option has one of these types, whose converters take long to load.
+        System.setProperty("picocli.converters.excludes", "java\\.sql\\..*,java\\.time\\.(?!Duration).*");
         if (arguments.length > 1 && arguments[0].equals("replay")) {
             SanyParser.preload();
         } else if (arguments.length > 0 && arguments[0].equals("check")) {
@@ -53,6 +56,9 @@ public final class Main {
         if (System.out.checkError() && !Terminal.isOutputPiped()) {
             line.getErr().println("synod: cannot write the standard output, which is incomplete; check that the disk has room");
             status = ExitCode.UNUSABLE.status();
+        }
+        if (arguments.length > 0 && arguments[0].equals("check")) {
+            ChildProcesses.endAll();
         }
         System.exit(status);
     }

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 class LauncherTest {
     private static final String JAVA = """
             #!/bin/sh
-            echo "$*" >>"$JAVA_HOME/calls"
+            case $* in
+                *synod.tlc.archive*) while [ -e "$JAVA_HOME/slow" ]; do sleep 0.05; done ;;
+                *) echo "$*" >>"$JAVA_HOME/calls" ;;
+            esac
             case $* in
                 *ArchiveClassesAtExit*) [ ! -e "$JAVA_HOME/broken" ] && echo classes >archive.jsa ;;
                 *"my trace") cat; exit 1 ;;
@@ -61,6 +64,7 @@ class LauncherTest {
         ProcessBuilder builder = new ProcessBuilder("sh", home.resolve("bin/synod").toString(), command);
         builder.environment().keySet().removeIf(name -> name.contains("JAVA"));
         builder.environment().put("JAVA_HOME", home.toString());
+        builder.environment().put("XDG_CACHE_HOME", Files.createTempDirectory(folder, "cache").toString());
         builder.environment().put(variable, value);
         assertThat(builder.start().waitFor()).isZero();
         return Files.readString(home.resolve("calls"));
@@ -101,7 +105,12 @@ class LauncherTest {
         replay();
 
         assertThat(run("check")).singleElement().asString().doesNotContain("SharedArchiveFile");
-        assertThat(run("check")).hasSize(2).last().asString().contains("SharedArchiveFile");
+        Files.createFile(home.resolve("slow"));
+        assertThat(run("check")).as("no check waits for the archive").singleElement().asString().doesNotContain("SharedArchiveFile");
+        Files.delete(home.resolve("slow"));
+        while (!run("check").get(0).contains("SharedArchiveFile")) {
+            Thread.sleep(20);
+        }
         assertThat(run("tlc")).singleElement().asString().contains("SharedArchiveFile");
         assertThat(replay()).singleElement().asString().contains("SharedArchiveFile");
     }

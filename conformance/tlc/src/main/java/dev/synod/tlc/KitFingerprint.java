@@ -1,5 +1,6 @@
 package dev.synod.tlc;
 
+import dev.synod.files.JarMemo;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -14,12 +15,12 @@ public final class KitFingerprint {
     private static final class Holder {
         private static final List<Path> SOURCES = List.of(TlaTools.codeSource(KitFingerprint.class),
                 TlaTools.codeSource(Configuration.class));
-        private static final String VALUE = ContentHash.ofAll(SOURCES,
+        private static final String VALUE = JarMemo.text("kit", SOURCES, () -> ContentHash.ofAll(SOURCES,
                 name -> name.startsWith("dev/synod/tlc/") || name.startsWith("dev/synod/spec/")
                         || name.startsWith("tlc2/value/impl/RepairedValues")
                         || name.startsWith("tlc2/value/impl/Internals") || name.startsWith("tlc2/tool/repair/")
                         || name.startsWith("tlc2/tool/extension/")
-                        || name.startsWith("tlc2/tool/liveness/RepairedLiveness") || name.startsWith("tlc2/tool/liveness/FairBehaviors"));
+                        || name.startsWith("tlc2/tool/liveness/RepairedLiveness") || name.startsWith("tlc2/tool/liveness/FairBehaviors")));
     }
 
     private KitFingerprint() {
@@ -48,7 +49,8 @@ public final class KitFingerprint {
             sources.add(TlaTools.codeSource(type));
         }
         ContentHash hash = new ContentHash();
-        sources.forEach(source -> hash.add("part", ContentHash.ofClasses(source, name -> folders.stream().anyMatch(name::startsWith))));
+        sources.forEach(source -> hash.add("part", JarMemo.text("parts " + folders, List.of(source),
+                () -> ContentHash.ofClasses(source, name -> folders.stream().anyMatch(name::startsWith)))));
         return hash.hex();
     }
 }

@@ -1,6 +1,7 @@
 package dev.synod.tlc;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import dev.synod.files.JarMemo;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.tlc.repair.Repairs;
@@ -101,8 +102,9 @@ public final class TlaTools {
 
     private static synchronized byte[] libraryJar() throws IOException {
         if (libraryJar == null) {
-            libraryJar = StableJar.content(BundledModules.names().stream()
-                    .collect(Collectors.toMap(name -> name + ".tla", name -> BundledModules.bytes(name).orElseThrow())));
+            libraryJar = JarMemo.of("modules", List.of(codeSource(BundledModules.class), codeSource(TlaTools.class)),
+                    () -> StableJar.content(BundledModules.names().stream()
+                            .collect(Collectors.toMap(name -> name + ".tla", name -> BundledModules.bytes(name).orElseThrow()))));
         }
         return libraryJar;
     }
@@ -216,7 +218,8 @@ public final class TlaTools {
 
     private static synchronized String bundledFingerprint(Path jar) {
         if (bundledFingerprint == null) {
-            bundledFingerprint = ContentHash.ofClasses(jar, TlaTools::isOfTheTools);
+            bundledFingerprint = JarMemo.text("tools", List.of(jar, codeSource(TlaTools.class)),
+                    () -> ContentHash.ofClasses(jar, TlaTools::isOfTheTools));
         }
         return bundledFingerprint;
     }

@@ -25,6 +25,20 @@ public final class ChildProcesses {
         return child;
     }
 
+    /**
+     * Ends all children and deletes the temporary directories now, for a program that is about to exit. Java would otherwise wait 300 ms
+     * for the thread that waits for the reaper.
+     */
+    public static synchronized void endAll() {
+        try {
+            if (reaper != null) {
+                reaper.getOutputStream().close();
+            }
+        } catch (IOException e) {
+            // The reaper has ended already.
+        }
+    }
+
     private static synchronized void watch(Process child) {
         try {
             if (reaper == null || !reaper.isAlive()) {

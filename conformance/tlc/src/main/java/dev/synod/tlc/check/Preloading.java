@@ -1,8 +1,6 @@
 package dev.synod.tlc.check;
 
 import dev.synod.spec.sany.SanyParser;
-import dev.synod.tlc.KitFingerprint;
-import dev.synod.tlc.TlaTools;
 import org.jspecify.annotations.NullMarked;
 
 /** Computes on idle cores what every check needs, while a new process still reads its arguments. It writes no file. */
@@ -14,12 +12,8 @@ public final class Preloading {
     /** Starts the work, unless there is only one core. */
     public static void start() {
         if (Runtime.getRuntime().availableProcessors() > 1) {
-            Thread thread = new Thread(() -> {
-                TlaTools.bundled().repaired();
-                SanyParser.preload();
-                TlaTools.bundled().fingerprint();
-                KitFingerprint.value();
-            }, "synod-preloading");
+            SanyParser.preload();
+            Thread thread = new Thread(ResultCache::preload, "synod-preloading");
             thread.setDaemon(true);
             // The check repeats whatever fails here, and reports it.
             thread.setUncaughtExceptionHandler((failed, failure) -> { });

@@ -20,9 +20,12 @@ import java.util.Optional;
  */
 final class ResultCache {
 
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .enable(SerializationFeature.INDENT_OUTPUT);
+    /** Jackson takes long to load, and a search need not wait for it. */
+    private static final class Mapper {
+        static final ObjectMapper JSON = new ObjectMapper()
+                .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                .enable(SerializationFeature.INDENT_OUTPUT);
+    }
 
     private final Path folder;
 
@@ -45,7 +48,7 @@ final class ResultCache {
             return Optional.empty();
         }
         try {
-            Entry entry = JSON.readValue(file.toFile(), Entry.class);
+            Entry entry = Mapper.JSON.readValue(file.toFile(), Entry.class);
             boolean valid = entry.inputs() != null && entry.inputs().equals(inputs.hash()) && entry.outcome() != null
                     && Comparison.of(model, entry.outcome()).verdict() == ModelVerdict.AS_EXPECTED;
             return valid ? Optional.of(entry.restored()) : Optional.empty();
@@ -56,8 +59,13 @@ final class ResultCache {
 
     /** Records an outcome. The file appears whole or not at all. */
     void record(Model model, InputDigest inputs, Outcome outcome) throws IOException {
-        OutputFile.write(file(model), JSON.writeValueAsBytes(
+        OutputFile.write(file(model), Mapper.JSON.writeValueAsBytes(
                 new Entry(inputs.hash(), outcome, Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING))));
+    }
+
+    /** Loads what recording needs. */
+    static void preload() {
+        Mapper.JSON.writerFor(Entry.class);
     }
 
     /** Forgets a model. */

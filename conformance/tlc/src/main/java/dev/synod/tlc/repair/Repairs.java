@@ -1,5 +1,7 @@
 package dev.synod.tlc.repair;
 
+import dev.synod.files.JarMemo;
+import dev.synod.spec.config.SourceText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -54,7 +56,26 @@ public final class Repairs {
      * @return the repairs; none if the tools have no fault, or cannot be asked
      */
     public static Repairs of(Path tools) {
-        return KNOWN.computeIfAbsent(tools.toAbsolutePath().normalize(), path -> new Repairs(path, symptoms(path)));
+        return KNOWN.computeIfAbsent(tools.toAbsolutePath().normalize(), path -> new Repairs(path, keptSymptoms(path)));
+    }
+
+    private static Set<TlcFault> keptSymptoms(Path tools) {
+        return JarMemo.text("faults", sources(tools), () -> symptoms(tools).stream().map(TlcFault::name).collect(Collectors.joining("\n")))
+                .lines().map(TlcFault::valueOf).collect(Collectors.toCollection(() -> EnumSet.noneOf(TlcFault.class)));
+    }
+
+    /** Returns all that the repairs of some tools are made from. */
+    private static List<Path> sources(Path tools) {
+        return List.of(tools, source(Repairs.class), source(SourceText.class), source(tlc2.TLC.class));
+    }
+
+    private static Path source(Class<?> type) {
+        URL location = type.getProtectionDomain().getCodeSource().getLocation();
+        try {
+            return Path.of(location.toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("unusable code source " + location, e);
+        }
     }
 
     /** Returns the faults that the tools have. */
@@ -97,19 +118,14 @@ public final class Repairs {
             return Optional.empty();
         }
         if (content == null) {
-            content = StableJar.content(files());
+            content = JarMemo.of("repairs " + faults, sources(tools), () -> StableJar.content(files()));
         }
         return Optional.of(StableJar.in(folder, "tlc-repairs", content));
     }
 
     /** Returns whether the jar also adds features of current TLC. It does for the release that Synod is compiled against. */
     public boolean isExtended() {
-        URL bundled = tlc2.TLC.class.getProtectionDomain().getCodeSource().getLocation();
-        try {
-            return faults.contains(TlcFault.STALE_ARGUMENT) && Path.of(bundled.toURI()).equals(tools);
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("unusable code source " + bundled, e);
-        }
+        return faults.contains(TlcFault.STALE_ARGUMENT) && source(tlc2.TLC.class).equals(tools);
     }
 
     private Map<String, byte[]> files() throws IOException {
