@@ -24,17 +24,23 @@ import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.NullMarked;
 
-/** Adds to a report the cause of each unexpected failure, and whether the engine can check a model that TLC cannot. */
+/** Adds to a report the cause of a failure or of a limit, and whether the engine can check a model that is hard for TLC. */
 @NullMarked
 public final class Explanations {
     private static final Duration TRIAL = Duration.ofSeconds(2);
+    private static final Duration SHORT_TRIAL = Duration.ofMillis(500);
+    private static final Duration LONG_RUN = Duration.ofSeconds(20);
+    /** A search that ends with fewer states has met another limit than their number. */
+    private static final long MANY_STATES = 100;
 
     private final CheckSettings settings;
     private final ModelChecker checker;
@@ -47,32 +53,47 @@ public final class Explanations {
         this.checker = checker;
     }
 
-    /** Returns a report with a note, if there is something to add. Its verdict stays. */
+    /** Returns a report with notes, if there is something to add. Its verdict stays. */
     public ModelReport of(ModelReport report) throws IOException, InterruptedException {
         CheckResult result = report.result().orElse(null);
-        Optional<Finding> note = Optional.empty();
-        if (result instanceof CheckResult.Unsupported && checker == ModelChecker.TLC) {
-            note = remedy(report);
-        } else if (result != null && report.verdict() != ModelVerdict.AS_EXPECTED && Cause.appliesTo(result)) {
-            note = cause(report, result);
+        if (result == null) {
+            return report;
         }
-        return note.map(found -> new ModelReport(report.model(), report.verdict(), report.reasons(),
-                Remarks.of(List.of(found)).plus(report.notes()), report.outcome(), report.upToDate(), report.result(), report.log()))
-                .orElse(report);
+        Outcome outcome = report.outcome().orElseThrow();
+        List<Finding> notes = new ArrayList<>();
+        if (report.verdict() != ModelVerdict.AS_EXPECTED && Cause.appliesTo(result)) {
+            examine(report, (model, configuration) -> {
+                Cause cause = new Cause(model);
+                return new PrintedStates(model, result).find(configuration.name(Configuration.Keyword.ALIAS),
+                        states -> cause.of(result, outcome.properties(), states));
+            }).ifPresent(notes::add);
+        } else if (result instanceof CheckResult.LimitReached && Objects.requireNonNullElse(outcome.distinct(), 0L) >= MANY_STATES) {
+            examine(report, (model, configuration) -> new Growth(model).find()).ifPresent(notes::add);
+        }
+        if (checker == ModelChecker.TLC && result instanceof CheckResult.Unsupported) {
+            remedy(report, TRIAL, "").ifPresent(notes::add);
+        } else if (checker == ModelChecker.TLC && outcome.millis() >= LONG_RUN.toMillis() && isPlainSearch(outcome)) {
+            remedy(report, SHORT_TRIAL, ", and is usually many times as fast as TLC").ifPresent(notes::add);
+        }
+        return notes.isEmpty() ? report : new ModelReport(report.model(), report.verdict(), report.reasons(),
+                Remarks.of(notes).plus(report.notes()), report.outcome(), report.upToDate(), report.result(), report.log());
     }
 
-    private Optional<Finding> cause(ModelReport report, CheckResult result) throws InterruptedException {
+    /** Returns whether a search was exhaustive, and had no option for which the engine might leave it to TLC. */
+    private boolean isPlainSearch(Outcome outcome) {
+        return outcome.distinct() != null && options.words().stream().allMatch("-deadlock"::equals)
+                && settings.options().distribution().isEmpty() && settings.options().graphs().isEmpty();
+    }
+
+    private Optional<Finding> examine(ModelReport report, BiFunction<Model, Configuration, Optional<Finding>> examination)
+            throws InterruptedException {
         ExecutorService thread = ModelSearch.threads(1);
         try {
             return thread.submit(() -> {
                 Configuration configuration = Configuration.parse(report.model().config().place(), report.model().config().text());
                 Model model = ModelLoader.load(report.model().module(), configuration, settings.library());
-                if (Support.impureOperator(model, configuration).isPresent()) {
-                    return Optional.<Finding>empty();
-                }
-                Cause cause = new Cause(model);
-                return new PrintedStates(model, result).find(configuration.name(Configuration.Keyword.ALIAS),
-                        states -> cause.of(result, report.outcome().orElseThrow().properties(), states));
+                return Support.impureOperator(model, configuration).isPresent() ? Optional.<Finding>empty()
+                        : examination.apply(model, configuration);
             }).get();
         } catch (ExecutionException e) {
             // The failure is reported all the same if the engine cannot load or evaluate the model.
@@ -85,16 +106,16 @@ public final class Explanations {
     }
 
     /** Tries the engine briefly, so that it is recommended only where it works. */
-    private Optional<Finding> remedy(ModelReport report) throws IOException, InterruptedException {
+    private Optional<Finding> remedy(ModelReport report, Duration trial, String more) throws IOException, InterruptedException {
         ModelRun run = ModelRun.of(report.model().module(), report.model().config().file(settings.work())).library(settings.library())
-                .timeLimit(TRIAL).build();
+                .timeLimit(trial).build();
         Path log = report.log().orElseThrow();
         try {
             CheckResult result = new EngineChecker().run(run, log.resolveSibling("engine-" + log.getFileName()), ProgressListener.NONE);
             boolean unfinished = result instanceof CheckResult.LimitReached;
             return unfinished && Objects.requireNonNullElse(Outcome.of(result, 1).distinct(), 0L) == 0 ? Optional.empty()
                     : Optional.of(Finding.of(FindingKind.CHECKER_NOTE, Place.NONE,
-                            EngineRunner.TOOL + (unfinished ? " can search this model" : " decides this model"),
+                            EngineRunner.TOOL + (unfinished ? " can search this model" : " decides this model") + more,
                             "Check it with --engine synod (in Maven, -Dsynod.engine=synod)"));
         } catch (EngineRunner.Declined e) {
             return Optional.empty();

@@ -27,9 +27,14 @@ final class ProgressReports {
         if (!(checker instanceof ModelChecker search)) {
             return checker.modelCheck();
         }
-        return during(search::modelCheck, () -> Launch.print(EC.TLC_PROGRESS_STATS, MP.NONE, "Progress(" + search.getProgress() + "): "
-                + search.getStatesGenerated() + " states generated, " + search.theFPSet.size() + " distinct states found, "
-                + search.theStateQueue.size() + " states left on queue."));
+        return during(search::modelCheck, () -> {
+            // The workers go on meanwhile. In this order, no count exceeds one that includes it.
+            long queued = search.theStateQueue.size();
+            long distinct = search.theFPSet.size();
+            long generated = search.getStatesGenerated();
+            Launch.print(EC.TLC_PROGRESS_STATS, MP.NONE, "Progress(" + search.getProgress() + "): " + generated + " states generated, "
+                    + distinct + " distinct states found, " + queued + " states left on queue.");
+        });
     }
 
     /** Runs a simulation with reports. */

@@ -3,6 +3,7 @@ package dev.synod.cli.terminal;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.progress.Rates;
 import dev.synod.tlc.report.ProgressLines;
 import dev.synod.tlc.result.Progress;
 import me.tongfei.progressbar.ProgressBar;
@@ -12,6 +13,7 @@ import me.tongfei.progressbar.ProgressBarStyle;
 /** Shows on a terminal how a check is getting on: one bar over all models, with the latest news of one of them. */
 public final class ProgressBarListener implements CheckListener, AutoCloseable {
 
+    private final Rates rates = new Rates(System::nanoTime);
     private ProgressBar bar;
 
     @Override
@@ -32,7 +34,12 @@ public final class ProgressBarListener implements CheckListener, AutoCloseable {
 
     @Override
     public void progress(Model model, Progress progress) {
-        bar.setExtraMessage(" " + model.name() + ": " + ProgressLines.describe(progress));
+        bar.setExtraMessage(" " + model.name() + ": " + ProgressLines.describe(progress) + rates.of(model.name(), progress));
+    }
+
+    @Override
+    public void note(Model model, String note) {
+        System.err.printf("%n%s: %s%n", model.name(), note);
     }
 
     @Override

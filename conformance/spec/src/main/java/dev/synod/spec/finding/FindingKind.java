@@ -39,6 +39,7 @@ public enum FindingKind {
     LIMITED_CHECK(Severity.NOTE),
     LEFT_OUT(Severity.NOTE),
     STACK_OVERFLOW(Severity.NOTE),
+    STATE_GROWTH(Severity.NOTE),
     UNCONFIRMED_SAFETY(Severity.NOTE),
     UNCONFIRMED_PROOF(Severity.NOTE),
 

@@ -206,6 +206,10 @@ final class ToolProcess {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 out.write(line);
                 out.newLine();
+                if (!in.ready()) {
+                    // The log of a long run can be followed.
+                    out.flush();
+                }
                 lines.accept(line);
             }
         } catch (IOException e) {

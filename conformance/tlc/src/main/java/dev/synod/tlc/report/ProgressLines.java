@@ -4,6 +4,7 @@ import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.progress.Rates;
 import dev.synod.tlc.result.Progress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -14,10 +15,12 @@ import java.util.function.Consumer;
 /** Tells how a check is getting on in plain lines, sparingly enough for a log. */
 public final class ProgressLines implements CheckListener {
 
+    private static final long FIRST_PAUSE = Duration.ofSeconds(3).toNanos();
     private static final long PAUSE = Duration.ofSeconds(10).toNanos();
 
     private final Consumer<String> lines;
-    private final Map<Model, Long> lastWord = new HashMap<>();
+    private final Map<Model, Long> nextWord = new HashMap<>();
+    private final Rates rates = new Rates(System::nanoTime);
 
     /**
      * Makes a listener.
@@ -35,6 +38,9 @@ public final class ProgressLines implements CheckListener {
      * @return one line; never null
      */
     public static String describe(Progress progress) {
+        if (progress.distinct() == 0) {
+            return Words.of(progress.generated(), "state") + " generated";
+        }
         return Words.count(progress.distinct()) + " distinct states, " + Words.count(progress.queued())
                 + " on the queue, depth " + progress.depth();
     }
@@ -42,16 +48,22 @@ public final class ProgressLines implements CheckListener {
     @Override
     public void running(Model model) {
         lines.accept(model.name() + ": checking");
-        lastWord.put(model, System.nanoTime());
+        nextWord.put(model, System.nanoTime() + FIRST_PAUSE);
     }
 
     @Override
     public void progress(Model model, Progress progress) {
         long now = System.nanoTime();
-        if (now - lastWord.getOrDefault(model, 0L) > PAUSE) {
-            lines.accept(model.name() + ": " + describe(progress));
-            lastWord.put(model, now);
+        String rate = rates.of(model.name(), progress);
+        if (now - nextWord.getOrDefault(model, now) >= 0) {
+            lines.accept(model.name() + ": " + describe(progress) + rate);
+            nextWord.put(model, rate.isEmpty() ? now : now + PAUSE);
         }
+    }
+
+    @Override
+    public void note(Model model, String note) {
+        lines.accept(model.name() + ": " + note);
     }
 
     @Override

@@ -1,0 +1,145 @@
+package dev.synod.checker;
+
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelEvaluator;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.tlc.Words;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds the variables and actions that make a model large. It follows a few random states of each level, and so gets far deeper than
+ * the search did. A variable that still takes new values down there is probably unbounded.
+ */
+@NullMarked
+final class Growth {
+    private static final long SEED = 1;
+    private static final int WIDTH = 32;
+    private static final int LEVELS = 200;
+    private static final int MOST_INITIAL = 5000;
+    private static final int MOST_NAMED = 3;
+    private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final String INITIAL = "the initial states";
+
+    private final Model model;
+    private final ModelEvaluator evaluator;
+    private final List<Values> variables;
+    private final Set<State> seen = new HashSet<>();
+    private int depth;
+
+    private record Reached(State state, String action) {
+    }
+
+    /** The values that one variable has taken. */
+    private static final class Values {
+        private final Variable variable;
+        private final Set<Long> hashes = new HashSet<>();
+        private final Map<String, Integer> newByAction = new TreeMap<>();
+        private int lastNewAt;
+
+        Values(Variable variable) {
+            this.variable = variable;
+        }
+
+        void add(Reached reached, int level) {
+            if (hashes.add(reached.state().get(variable).hash())) {
+                newByAction.merge(reached.action(), 1, Integer::sum);
+                lastNewAt = level;
+            }
+        }
+
+        /** Returns the actions that gave the most new values, without those that gave less than a tenth as many as the first. */
+        String actions() {
+            int most = Collections.max(newByAction.values());
+            return newByAction.entrySet().stream().filter(entry -> entry.getValue() * 10 > most)
+                    .sorted(Map.Entry.<String, Integer>comparingByValue().reversed()).limit(MOST_NAMED).map(Map.Entry::getKey)
+                    .collect(Collectors.joining(", "));
+        }
+    }
+
+    Growth(Model model) {
+        this.model = model;
+        this.evaluator = new ModelEvaluator(model);
+        Expr view = model.view();
+        this.variables = model.engine().variables().stream()
+                .filter(variable -> view == null || Exprs.declared(view).stream().anyMatch(used -> used.name().equals(variable.name())))
+                .map(Values::new).toList();
+    }
+
+    /** Returns the note; empty if no variable changes in the sample. */
+    Optional<Finding> find() {
+        evaluator.evaluator().watch().limit(LIMIT.toNanos());
+        boolean exhausted = false;
+        try {
+            exhausted = sample();
+        } catch (LimitException | EvalException e) {
+            // The sample ends at the level before.
+        }
+        int recent = exhausted ? Integer.MAX_VALUE : depth - depth / 10;
+        List<String> largest = variables.stream().filter(values -> values.hashes.size() > 1)
+                .sorted(Comparator.comparing((Values values) -> values.lastNewAt < recent).thenComparing(values -> -values.hashes.size()))
+                .limit(MOST_NAMED).map(values -> values.variable.name() + " has " + Words.of(values.hashes.size(), "value")
+                        + (values.lastNewAt < recent ? "" : " and keeps growing") + " (by " + values.actions() + ")").toList();
+        return largest.isEmpty() ? Optional.empty() : Optional.of(Finding.of(FindingKind.STATE_GROWTH, Place.NONE,
+                "in a sample of " + Words.of(seen.size(), "state") + " to depth " + depth + " (seed " + SEED + "), "
+                        + String.join("; ", largest), "Use smaller constants, or bound what grows with a CONSTRAINT"));
+    }
+
+    /** Returns whether the sample ran out of new states. */
+    private boolean sample() {
+        Random random = new Random(SEED);
+        List<Reached> candidates = new ArrayList<>();
+        evaluator.evaluator().watch().level(1);
+        evaluator.initialStates(model.engine().unknown(), state -> {
+            model.requireComplete(state);
+            candidates.add(new Reached(state, INITIAL));
+            return candidates.size() >= MOST_INITIAL;
+        });
+        while (depth < LEVELS) {
+            Collections.shuffle(candidates, random);
+            List<State> level = admit(candidates);
+            if (level.isEmpty()) {
+                return true;
+            }
+            candidates.clear();
+            evaluator.evaluator().watch().level(++depth);
+            for (State from : level.subList(0, Math.min(WIDTH, level.size()))) {
+                evaluator.evaluator().watch().checkTime();
+                evaluator.transitions(from).stream().filter(step -> evaluator.allHold(model.actionConstraints(), from, step.to()))
+                        .forEach(step -> candidates.add(new Reached(step.to(), step.action())));
+            }
+        }
+        return false;
+    }
+
+    /** Counts the values of the candidates that are new and within the constraints, and returns those states. */
+    private List<State> admit(List<Reached> candidates) {
+        List<State> admitted = new ArrayList<>();
+        for (Reached reached : candidates) {
+            if (evaluator.allHold(model.constraints(), reached.state(), model.engine().unknown()) && seen.add(reached.state())) {
+                admitted.add(reached.state());
+                variables.forEach(values -> values.add(reached, depth + 1));
+            }
+        }
+        return admitted;
+    }
+}

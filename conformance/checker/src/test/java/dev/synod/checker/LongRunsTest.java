@@ -1,0 +1,111 @@
+package dev.synod.checker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelChecker;
+import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.result.Progress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LongRunsTest {
+    private static final String MODULE = """
+            ---- MODULE Audit ----
+            EXTENDS Naturals, Sequences
+            VARIABLES owner, history, wide
+            Init == owner = 0 /\\ history = <<>> /\\ wide \\in 1..20
+            Acquire(p) == owner = 0 /\\ owner' = p /\\ history' = Append(history, p) /\\ UNCHANGED wide
+            Release == owner # 0 /\\ owner' = 0 /\\ UNCHANGED <<history, wide>>
+            Next == Release \\/ \\E p \\in 1..3 : Acquire(p)
+            Short == Len(history) < 3
+            ====
+            """;
+
+    @TempDir
+    private Path folder;
+    private Path module;
+
+    @BeforeEach
+    void write() throws IOException {
+        module = Files.writeString(folder.resolve("Audit.tla"), MODULE);
+    }
+
+    private String growth(String more) {
+        return new Growth(ModelLoader.load(module, Configuration.parse("Audit.cfg", "INIT Init NEXT Next " + more), List.of())).find()
+                .orElseThrow().message();
+    }
+
+    private CheckSettings settings(int cores) {
+        return new CheckSettings(TlaTools.bundled(), List.of(), false, true, Optional.empty(), OptionalInt.empty(), OptionalInt.of(256),
+                cores, folder.resolve("work"));
+    }
+
+    private ModelReport check(Checker checker, String more) throws IOException, InterruptedException {
+        Path config = Files.writeString(folder.resolve("Audit.cfg"), "INIT Init NEXT Next " + more);
+        return checker.usingIdleCores(true).check(List.of(ModelFinder.model(module, config))).models().get(0);
+    }
+
+    @Test
+    void theUnboundedVariableIsNamedFirstWithItsAction() {
+        assertThat(growth("")).containsPattern("\\), history has [0-9,]+ values and keeps growing \\(by Acquire\\); wide has 20 values \\(");
+        assertThat(growth("CONSTRAINT Short")).contains("history has 13 values").doesNotContain("growing");
+        assertThat(growth("VIEW wide")).doesNotContain("history");
+    }
+
+    @Test
+    void aSmallModelHasTheSameCounterexampleOnAnyNumberOfCores() throws IOException, InterruptedException {
+        ModelReport alone = check(new Checker(settings(1), CheckListener.NONE), "INVARIANT Short");
+        ModelReport shared = check(new Checker(settings(8), CheckListener.NONE), "INVARIANT Short");
+        assertThat(shared.log().orElseThrow()).content().contains("8 workers");
+        assertThat(shared.result().orElseThrow().states()).hasSize(6).isEqualTo(alone.result().orElseThrow().states());
+        assertThat(shared.outcome().orElseThrow().generated()).isEqualTo(alone.outcome().orElseThrow().generated());
+
+        Explanations explanations = new Explanations(settings(1), ModelChecker.TLC, TlcOptions.NONE);
+        assertThat(explanations.of(alone).notes()).noneMatch(note -> note.contains("--engine synod"));
+        assertThat(explanations.of(afterAnHour(alone)).notes()).anyMatch(note -> note.contains("--engine synod"));
+    }
+
+    private static ModelReport afterAnHour(ModelReport report) {
+        Outcome was = report.outcome().orElseThrow();
+        Outcome slow = new Outcome(was.kind(), was.propertyKind(), was.properties(), was.behaviourLength(), null, null, was.generated(),
+                was.distinct(), was.queued(), was.depth(), null, 1, 3_600_000, 0, was.warnings(), was.toolVersion());
+        return new ModelReport(report.model(), report.verdict(), report.reasons(), report.notes(), Optional.of(slow), false,
+                report.result(), report.log());
+    }
+
+    @Test
+    void tlcReportsProgressBetweenItsOwnReports() throws IOException, InterruptedException {
+        AtomicReference<Checker> checker = new AtomicReference<>();
+        checker.set(new Checker(settings(1), new CheckListener() {
+            @Override
+            public void progress(Model model, Progress progress) {
+                if (progress.depth() > 1 && progress.queued() > 0) {
+                    checker.get().stop();
+                }
+            }
+        }));
+        ModelReport report = check(checker.get(), "");
+        assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+        // TLC's own reports have the time of day before the colon.
+        assertThat(report.log().orElseThrow()).content().containsPattern("Progress\\(\\d+\\): \\d+ states generated");
+    }
+}
