@@ -66,7 +66,8 @@ class LongRunsTest {
 
     @Test
     void theUnboundedVariableIsNamedFirstWithItsAction() {
-        assertThat(growth("")).containsPattern("\\), history has [0-9,]+ values and keeps growing \\(by Acquire\\); wide has 20 values \\(");
+        assertThat(growth(""))
+                .containsPattern("\\), history has [0-9,]+ values and keeps growing \\(by Acquire\\); wide has 20 values \\(");
         assertThat(growth("CONSTRAINT Short")).contains("history has 13 values").doesNotContain("growing");
         assertThat(growth("VIEW wide")).doesNotContain("history");
     }

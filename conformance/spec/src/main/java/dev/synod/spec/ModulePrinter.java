@@ -466,8 +466,10 @@ public final class ModulePrinter {
             return false;
         }
         Formula first = a.arguments().get(0);
-        return a.operator() == Builtin.IN && (isName(first) || first instanceof Apply t && t.operator() == Builtin.TUPLE
-                && t.arguments().stream().allMatch(ModulePrinter::isName)) || beginsAsFilter(first);
+        // The parser looks only at tokens: TRUE is a name to it, and any tuple may be one of names.
+        boolean binds = isName(first) || first instanceof Apply t
+                && List.of(Builtin.TUPLE, Builtin.TRUE, Builtin.FALSE, Builtin.BOOLEAN, Builtin.STRING).contains(t.operator());
+        return a.operator() == Builtin.IN && binds || beginsAsFilter(first);
     }
 
     /** Writes a conjunction or disjunction, as a list if it is long. One written as {@code a /\\ b /\\ c} is two conjunctions. */

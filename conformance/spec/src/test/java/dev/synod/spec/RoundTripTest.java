@@ -46,6 +46,15 @@ class RoundTripTest {
         }
     }
 
+    @Test
+    void aMembershipTestAsAnIndexKeepsItsParentheses() throws IOException {
+        Path file = Files.writeString(folder.resolve("Index.tla"),
+                "---- MODULE Index ----\nF(f, x) == f[(FALSE \\in BOOLEAN)] = f[(<<1, x>> \\in {})]\n====\n");
+        Module module = SpecificationReader.read(file, List.of()).module();
+
+        assertThat(again(module, List.of())).isEqualTo(module);
+    }
+
     private Module again(Module module, List<Path> library) throws IOException {
         Path copy = folder.resolve(module.name() + ".tla");
         Files.writeString(copy, ModulePrinter.print(module));
