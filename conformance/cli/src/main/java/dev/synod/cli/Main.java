@@ -70,7 +70,9 @@ public final class Main {
             for (CommandSpec mixin : command.mixins().values()) {
                 if (mixin.userObject() instanceof ClassPathOption classPath) {
                     List<String> algorithms = command.args().stream()
-                            .filter(argument -> argument.paramLabel().equals("ALGORITHM") || argument == command.findOption("--algorithm"))
+                            .filter(argument -> argument.paramLabel().equals("ALGORITHM") || argument == command.findOption("--algorithm")
+                                    || argument.paramLabel().equals(MutateCommand.TARGET)
+                                            && argument.originalStringValues().stream().noneMatch(MutateModels::isPath))
                             .flatMap(argument -> argument.originalStringValues().stream()).toList();
                     algorithms = Stream.concat(algorithms.stream(), algorithmsAmongTargets(command)).toList();
                     return classPath.around(algorithms, () -> new RunLast().execute(parsed));

@@ -22,6 +22,7 @@ import dev.synod.explore.mutation.SpecMutant;
 import dev.synod.files.TemporaryFiles;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.AlgorithmProvider;
+import dev.synod.runtime.Algorithms;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.TimeLimits;
 import dev.synod.tlc.TlaTools;
@@ -53,17 +54,27 @@ import picocli.CommandLine.Spec;
 
 /** Plants mistakes into an algorithm's machine and into its specification, and tells which ones nothing notices. */
 @Command(name = "mutate", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Run mutation tests on an algorithm's specification and machine. Each mutant is tried against trace validation, "
+        description = {"Run mutation tests. Given a PATH, edit the guards, updates and fairness conditions of its models one at a time, "
+                + "and report the edits that no property notices and the properties that catch nothing.",
+            "Given an ALGORITHM, mutate its specification and machine. Each mutant is tried against trace validation, "
                 + "model checking, the comparison of steps and optionally the explorer, until one kills it. An "
-                + "unexplained survivor is a failure.")
+                + "unexplained survivor is a failure."})
 final class MutateCommand implements Callable<Integer> {
+
+    static final String TARGET = "PATH|ALGORITHM";
+
+    private static final List<String> ALGORITHM_OPTIONS = List.of("--spec-only", "--code-only", "--liveness-only", "--pin", "--no-model",
+            "--explore", "--rerun", "--seed", "--specs", "--classpath", "--traces");
 
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "ALGORITHM", description = "The algorithm; with --liveness-only also a specification without "
-            + "a machine.")
+    @Parameters(paramLabel = TARGET, description = "A module, configuration, manifest or directory; or an algorithm, and with "
+            + "--liveness-only also the name of a specification without a machine.")
     private String name;
+
+    @Mixin
+    private MutateModels ofPath;
 
     @Option(names = "--spec-only", description = "Mutate the specification only.")
     private boolean specOnly;
@@ -77,7 +88,7 @@ final class MutateCommand implements Callable<Integer> {
     @Option(names = "--pin", description = "Record in liveness.json which model kills each liveness mutant, for the audit.")
     private boolean pin;
 
-    @Option(names = "--model", paramLabel = "NAME", description = "A model with which to check mutants that survive trace validation. "
+    @Option(names = "--model", paramLabel = "NAME", description = "A model with which to check the mutants. "
             + "Repeatable. Default: the manifest's quick models that are expected to succeed.")
     private List<String> models = new ArrayList<>();
 
@@ -97,7 +108,8 @@ final class MutateCommand implements Callable<Integer> {
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--time-limit", paramLabel = "TIME", defaultValue = "5m",
-            description = "The time limit for one model check or exploration. Default: ${DEFAULT-VALUE}")
+            description = "The time limit for one model check or exploration. Default: ${DEFAULT-VALUE}; for a mutant of a PATH, "
+                    + "10s plus 20 times what the model takes")
     private String timeLimit;
 
     @Option(names = "--rerun", description = "Ignore cached results. Otherwise an interrupted run resumes, and only checks affected by "
@@ -125,7 +137,36 @@ final class MutateCommand implements Callable<Integer> {
     private boolean json;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
+        if (!namesPath()) {
+            refuse(MutateModels.OPTIONS, "the name " + name, "the path of a module, a configuration or a directory");
+            return ofAlgorithm();
+        }
+        refuse(ALGORITHM_OPTIONS, "the path " + name, "the name of an algorithm");
+        Duration time = isGiven("--time-limit") ? TimeLimits.parse("--time-limit", timeLimit) : null;
+        return ofPath.run(Path.of(name), models, ofPath.settings(library, only, limit, time), json, spec);
+    }
+
+    /** The name of an algorithm or specification goes before a directory of that name. */
+    private boolean namesPath() {
+        if (livenessOnly && !Files.isRegularFile(Path.of(name))) {
+            return false;
+        }
+        return MutateModels.isPath(name) || !name.isEmpty() && Files.exists(Path.of(name))
+                && Algorithms.all().stream().noneMatch(algorithm -> algorithm.name().equals(name));
+    }
+
+    private boolean isGiven(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private void refuse(List<String> options, String found, String expected) {
+        options.stream().filter(this::isGiven).findFirst().ifPresent(option -> {
+            throw new UnusableInputException(option, found, expected, "leave the option out");
+        });
+    }
+
+    private int ofAlgorithm() throws InterruptedException {
         if (Stream.of(specOnly, codeOnly, livenessOnly).filter(one -> one).count() > 1) {
             throw new UnusableInputException("--spec-only, --code-only, --liveness-only", "more than one", "one of them",
                     "leave one out, or two");

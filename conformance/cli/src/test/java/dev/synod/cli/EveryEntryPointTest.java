@@ -110,6 +110,7 @@ class EveryEntryPointTest {
     private static final List<Column> COLUMNS = List.of(
             command("check " + MODULE + " --rerun").checking(),
             command("check " + MODULE + " --rerun --engine synod").checking(),
+            command("mutate " + MODULE + " --threshold 0 --limit 4").without("it honours SYMMETRY, VIEW and ALIAS", "not-honoured"),
             command("replay " + DIR + "/run.txt --spec " + MODULE + " --cfg " + CFG),
             command("linearize " + DIR + "/history.json --spec " + MODULE).without(NO_PROPERTY, "initial-property", "tautology"),
             command("prove " + DIR + "/Gate_proof.tla").proving(),
@@ -135,7 +136,7 @@ class EveryEntryPointTest {
             "it loads no specification", "list run worker generate-completion",
             "it gives the answer of a stock tool", "tlc parse translate typeset",
             "it writes files for another entry point, and gives no verdict", "draft convert new",
-            "it loads by the code of replay, check or explore", "cluster kv record report mutate bench",
+            "it loads by the code of replay, check or explore", "cluster kv record report bench",
             "it loads by the code of grade", "course watch",
             "it only configures another annotation", "@Runs @Topologies @Blocking @Caller @From @FromSpec @ToSpec @Refuses @Weight");
 

@@ -40,7 +40,7 @@ class OneModelTest {
     @ArchTest
     static final ArchRule NO_NEW_WAY_AROUND_THE_CHECKS = noClasses().that().haveNameNotMatching(".*[.](ModelLoader|SpecLoader|MappedSpec"
                     + "|ExpressionValue|ResolvedFacts|checker[.]\\w+|steps[.]Comparison|prove[.].*|SearchProcess|SpecMistakes|CheckOpinion"
-                    + "|MappedMutant|SpecifyLab)([$].*)?")
+                    + "|MappedMutant|MutantLoader|SpecifyLab)([$].*)?")
             .should().accessTargetWhere(member(ModelLoader.class, "load", "of", "ofPlain"));
 
     @ArchTest

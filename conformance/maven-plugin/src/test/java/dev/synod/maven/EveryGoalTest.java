@@ -32,7 +32,7 @@ class EveryGoalTest {
     /** Each goal with the ids, severities and places of the rows that do not apply. */
     private static final Map<String, List<String>> EXEMPT = new TreeMap<>(Map.of(
             "check", CHECKING, "coverage", CHECKING, "graph", CHECKING, "simulate", CHECKING,
-            "replay", List.of(),
+            "replay", List.of(), "mutate", List.of("not-honoured"),
             "prove", List.of("cfg", "constants", "behaviour", "ignored-file"),
             // The other test also edits the algorithm's formula. The goal always counts states with TLC, which would run a class.
             "explore", List.of("cfg", "behaviour", "ignored-file"),
@@ -128,6 +128,7 @@ class EveryGoalTest {
             case "simulate" -> bound(new SimulateMojo(), name, gate, Map.of("engine", "synod", "behaviours", 3L, "depth", 5, "seed", 1L));
             case "replay" -> bound(new ReplayMojo(), name, gate, Map.of("spec", module.toFile(), "cfg", gate.resolve("Gate.cfg").toFile(),
                     "trace", gate.resolve("run.txt").toFile()));
+            case "mutate" -> bound(new MutateMojo(), name, gate, Map.of("threshold", 0.0, "limit", 4));
             case "prove" -> bound(new ProveMojo(), name, gate, Map.of());
             // The port is invalid, so that the goal fails and does not wait if it misses the error.
             case "step" -> bound(new StepMojo(), name, gate, Map.of("target", module.toString(), "port", -1));

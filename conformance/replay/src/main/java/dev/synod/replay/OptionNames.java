@@ -22,7 +22,8 @@ public final class OptionNames {
     private static final String CHECK = "config stack max-set-size tlc-options engine counterexamples deep second-opinion";
 
     /** The parameters of the Maven goals. */
-    public static final OptionNames MAVEN = new OptionNames(REPLAY + " " + CHECK + " spec tla2tools checkpoint resume workers memory",
+    public static final OptionNames MAVEN = new OptionNames(REPLAY + " " + CHECK + " spec tla2tools checkpoint resume workers memory"
+            + " threshold only limit max-states cores show-killed keep accept-failures expect-failure",
             OptionStyle.MAVEN::name, Map.of("library", "synod.libraryPath", "option", "synod.options", "graphs", "the goal graph",
                     "within", "synod.timeLimit"));
     /** The attributes of {@code @Conforms}. */

@@ -130,7 +130,7 @@ final class LivenessMutants {
         }
         for (Own definition : seen) {
             fairness(definition, definition.body(), Set.of(model.shortName()));
-            fair(definition.body()).findFirst().ifPresent(formula -> replace(definition, formula,
+            FairnessEdit.conditions(definition.body()).findFirst().ifPresent(formula -> replace(definition, formula,
                     "([]<>(" + falsehood(definition) + "))", "assume what never happens", Set.copyOf(failing)));
         }
         for (Own promise : promises) {
@@ -183,10 +183,6 @@ final class LivenessMutants {
         return formula.level() == Level.TEMPORAL;
     }
 
-    private static boolean isFairness(Expr formula) {
-        return formula.is(Builtin.WEAK_FAIRNESS) || formula.is(Builtin.STRONG_FAIRNESS);
-    }
-
     /** Notes a definition of a temporal formula, and those that it uses. */
     private void reach(Own definition, Set<Own> seen) {
         if (isTemporal(definition.body()) && seen.add(definition)) {
@@ -195,7 +191,7 @@ final class LivenessMutants {
     }
 
     private void reachFrom(Own definition, Expr formula, Set<Own> seen) {
-        if (isFairness(formula) || !isTemporal(formula)) {
+        if (FairnessEdit.isCondition(formula) || !isTemporal(formula)) {
             return;
         }
         if (formula instanceof Expr.Call used) {
@@ -204,35 +200,10 @@ final class LivenessMutants {
         formula.parts().forEach(part -> reachFrom(definition, part, seen));
     }
 
-    /** Returns the conditions of fairness in a formula, in the order of the text. */
-    private static Stream<Expr> fair(Expr formula) {
-        return isFairness(formula) ? Stream.of(formula) : formula.parts().stream().flatMap(LivenessMutants::fair);
-    }
-
     /** Weakens the fairness in a formula in every way. */
     private void fairness(Own definition, Expr formula, Set<String> models) {
-        ModuleText text = text(definition);
-        int from = text.from(formula.position());
-        if (isFairness(formula)) {
-            replace(definition, formula, "TRUE", "without " + line(definition, formula), models);
-            if (formula.is(Builtin.STRONG_FAIRNESS)) {
-                edit(definition, from, from + 1, "W", "weakly " + line(definition, formula), models);
-            }
-            return;
-        }
-        if (formula instanceof Bind all && all.binder() == Binder.FOR_ALL && fair(formula).findAny().isPresent()) {
-            for (Expr.Range binding : all.ranges()) {
-                Optional.ofNullable(binding.set()).map(Expr::position).ifPresent(set -> {
-                    String elements = text.text(set);
-                    // What follows stays in its column, on which a list of conjuncts depends.
-                    edit(definition, text.from(set), text.to(set), "{one \\in " + elements + " : one # CHOOSE other \\in "
-                            + elements + " : TRUE}\n" + " ".repeat(text.column(text.to(set)) - 1),
-                            "all but one of " + binding.symbols().get(0) + " \\in " + text.line(set) + " in "
-                                    + line(definition, formula), models);
-                });
-            }
-        }
-        formula.parts().forEach(part -> fairness(definition, part, models));
+        FairnessEdit.of(text(definition), formula)
+                .forEach(edit -> edit(definition, edit.from(), edit.to(), edit.replacement(), edit.what(), models));
     }
 
     /** Returns the goals of a promise, each with the definition in which it stands; none where it promises nothing to happen. */

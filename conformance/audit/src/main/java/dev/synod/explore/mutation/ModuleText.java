@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 final class ModuleText {
     private static final int LONGEST = 70;
     private static final int TAB = 8;
+    /** A conjunction or disjunction sign without a left operand. */
+    private static final Pattern BULLET = Pattern.compile("(?:THEN|ELSE|IN|[^\\w\\s)\\]}\"'])\\s*(?:/\\\\|\\\\/|\\\\land|\\\\lor)");
     private static final Pattern MARK = Pattern.compile("-{4,}+\\s*+MODULE\\b|={4,}");
 
     private final Path file;
@@ -106,6 +108,17 @@ final class ModuleText {
     /** Returns the whole text with a part of it replaced. */
     String with(int from, int to, String replacement) {
         return source.substring(0, from) + replacement + source.substring(to);
+    }
+
+    /** Returns a line break after which the text at an offset is in its old column. */
+    String breakBefore(int offset) {
+        return "\n" + " ".repeat(column(offset) - 1);
+    }
+
+    /** Returns a replacement after which a bulleted list that begins later in the line is still aligned. */
+    String aligned(int to, String replacement) {
+        String rest = withoutComments.substring(to, source.indexOf('\n', to));
+        return BULLET.matcher(rest).find() ? replacement + breakBefore(to) : replacement;
     }
 
     /** Returns the text there on one line, cut where it is long. */

@@ -8,6 +8,7 @@ import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.spec.sany.SpecificationReader;
 import dev.synod.tlc.Folders;
@@ -27,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -68,6 +70,8 @@ public final class SpecMutants {
     /** The text in which the current definition stands. */
     private ModuleText source;
     private boolean initial;
+    /** Whether the mutants are for a model check alone. Those of algorithms have names that are recorded, and must stay the same. */
+    private boolean ofModel;
 
     /**
      * A definition that {@code Init} or {@code Next} uses.
@@ -86,7 +90,7 @@ public final class SpecMutants {
         }
     }
 
-    private record Edit(String definition, String what, ModuleText module, int from, String text) {}
+    record Edit(String definition, Position home, String what, ModuleText module, int from, int to, String text) {}
 
     private SpecMutants(Path module, List<Path> library, List<Path> foreign) {
         this.module = module.toAbsolutePath().normalize();
@@ -115,6 +119,43 @@ public final class SpecMutants {
         return mutants.parsing(earlier);
     }
 
+    /** Returns the edits of the definitions that a model's behaviour uses, in any module that is not foreign. They may not parse. */
+    static List<Edit> of(Path module, List<Path> library, List<Path> foreign, BehaviourParts parts, Consumer<Definition> leftOut) {
+        SpecMutants mutants = new SpecMutants(module, library, foreign);
+        mutants.ofModel = true;
+        mutants.collect(parts, leftOut);
+        return List.copyOf(mutants.edits.values());
+    }
+
+    private void collect(BehaviourParts parts, Consumer<Definition> leftOut) {
+        for (Definition definition : parts.definitions()) {
+            modules.home(definition).flatMap(home -> home.at(definition.position()).map(unit -> new Used(unit.name(), home.text(), unit)))
+                    .ifPresentOrElse(definitions::add, () -> leftOut.accept(definition));
+        }
+        noteOrdered();
+        for (Used definition : definitions) {
+            current = definition;
+            source = definition.text();
+            Expr body = definition.unit().body();
+            visitBehaviour(body, parts);
+            FairnessEdit.of(source, body).forEach(edit -> edit(edit.from(), edit.to(), edit.replacement(), edit.what()));
+        }
+    }
+
+    /** Visits a formula, or of a temporal one the initial predicate and the next-state relation that are written in it. */
+    private void visitBehaviour(Expr formula, BehaviourParts parts) {
+        if (formula.level() != Level.TEMPORAL) {
+            Expr inner = formula.is(Builtin.BOX_ACTION) ? formula.parts().get(0) : formula;
+            ModelMutant.Kind kind = parts.kindAt(inner.position());
+            initial = kind == ModelMutant.Kind.INITIAL && inner.level() != Level.CONSTANT;
+            if (kind != ModelMutant.Kind.FAIRNESS) {
+                visit(inner);
+            }
+        } else if (!FairnessEdit.isCondition(formula)) {
+            formula.parts().forEach(part -> visitBehaviour(part, parts));
+        }
+    }
+
     private void collect() {
         for (String needed : List.of("Init", "Next")) {
             if (root.spec().definition(needed).isEmpty()) {
@@ -125,10 +166,7 @@ public final class SpecMutants {
         reach(root.spec().definition("Init").orElseThrow());
         Set<Used> ofInit = Set.copyOf(definitions);
         reach(root.spec().definition("Next").orElseThrow());
-        for (Used definition : definitions) {
-            source = definition.text();
-            definition.formulas().forEach(this::noteOrdered);
-        }
+        noteOrdered();
         for (Used definition : definitions) {
             current = definition;
             source = definition.text();
@@ -157,6 +195,13 @@ public final class SpecMutants {
         }
     }
 
+    private void noteOrdered() {
+        for (Used definition : definitions) {
+            source = definition.text();
+            definition.formulas().forEach(this::noteOrdered);
+        }
+    }
+
     /**
      * Notes the expressions that are compared by their order. They are numbers, so an equation on them can be weakened to an
      * inequality.
@@ -168,6 +213,9 @@ public final class SpecMutants {
     }
 
     private void visit(Expr formula) {
+        if (ofModel && isProgramCounter(formula)) {
+            return;
+        }
         if (formula instanceof Expr.Literal literal && literal.value() instanceof BigInteger number && number.bitLength() < Integer.SIZE) {
             for (int change : number.signum() > 0 ? new int[] {1, -1} : new int[] {1}) {
                 String other = number.add(BigInteger.valueOf(change)).toString();
@@ -190,12 +238,22 @@ public final class SpecMutants {
             }
             Stream.ofNullable(choice.other()).forEach(other -> visit(after("OTHER", other), Stream.of(other)));
         } else if (formula instanceof Expr.Except except) {
+            if (ofModel && except.function() instanceof Expr.Except earlier) {
+                Stream.of(earlier, except).forEach(clause -> edit(clause.value(), "@", "skip " + source.line(clause.old().position())));
+            }
             visit(except.function());
             visit(source.line(except.old().position()), Stream.concat(except.path().stream(), Stream.of(except.value())));
         } else {
             formula.parts().forEach(this::visit);
         }
         enclosing.remove(enclosing.size() - 1);
+    }
+
+    /** Returns whether a formula reads a process's {@code pc} or sets it to a label. The numbers in it only name the process. */
+    private boolean isProgramCounter(Expr formula) {
+        boolean plain = formula instanceof Expr.Index index && index.argument() instanceof Expr.Literal
+                || formula instanceof Expr.Except except && except.value() instanceof Expr.Literal label && label.value() instanceof String;
+        return plain && line(formula.parts().get(0)).equals("pc");
     }
 
     private void visit(String around, Stream<Expr> formulas) {
@@ -247,7 +305,18 @@ public final class SpecMutants {
                         edit(args.get(1), line(variable), "keep " + line(variable));
                     }
                 }
-                case UNCHANGED -> forget(args.get(0));
+                case UNCHANGED -> {
+                    // In a model check a variable without a value is an error, whatever the properties are.
+                    if (!ofModel) {
+                        forget(args.get(0));
+                    }
+                }
+                case IN -> {
+                    if (ofModel && args.get(0).is(Builtin.PRIME)) {
+                        Expr variable = args.get(0).parts().get(0);
+                        edit(args.get(1), "{" + text(variable) + "}", "keep " + line(variable));
+                    }
+                }
                 case IMPLIES -> edit(args.get(0), "TRUE", "without the premise of " + line(application));
                 case IF -> {
                     if (isOfOneState(args.get(0))) {
@@ -264,7 +333,7 @@ public final class SpecMutants {
 
     private void infix(Expr application, Expr left, Expr right) {
         boolean sets = SETS.stream().anyMatch(application::is);
-        if (!isOfOneState(application) && !sets || initial && application.is(Builtin.EQUAL)
+        if (!isOfOneState(application) && !sets || initial && (application.is(Builtin.EQUAL) || ofModel && application.is(Builtin.IN))
                 || source.to(left.position()) > source.from(right.position())) {
             return;
         }
@@ -320,14 +389,15 @@ public final class SpecMutants {
     }
 
     private void edit(int from, int to, String replacement, String what) {
-        String text = source.with(from, to, replacement);
-        if (!text.equals(source.source())) {
-            edits.putIfAbsent(text, new Edit(current.name(), what, source, from, text));
+        String text = source.with(from, to, ofModel ? source.aligned(to, replacement) : replacement);
+        if (!replacement.equals(source.source().substring(from, to))) {
+            edits.putIfAbsent(text, new Edit(current.name(), current.unit().position(), what, source, from, to, text));
         }
     }
 
     private String text(Expr formula) {
-        return source.text(formula.position());
+        Position at = formula.position();
+        return (ofModel && at.endLine() > at.line() ? source.breakBefore(source.from(at)) : "") + source.text(at);
     }
 
     private String line(Expr formula) {

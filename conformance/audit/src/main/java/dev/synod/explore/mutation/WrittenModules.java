@@ -2,6 +2,7 @@ package dev.synod.explore.mutation;
 
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Overrides;
+import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ResolvedReader;
@@ -26,6 +27,12 @@ final class WrittenModules {
 
     /** A module with its text. */
     record Written(ResolvedSpec spec, ModuleText text) {
+        /** Returns the definition that is written at a position. After an override it is known by another name. */
+        Optional<Definition> at(Position position) {
+            return spec.names().keySet().stream().flatMap(name -> spec.definition(name).stream())
+                    .filter(definition -> has(definition) && definition.position().equals(position)).findFirst();
+        }
+
         /** Returns whether a definition stands in this module's text. */
         boolean has(Definition definition) {
             return !definition.isNested() && definition.source().module().equals(spec.name())

@@ -14,6 +14,7 @@ public enum Tool {
     STEPPING("stepping"),
     EXPLORATION("exploration"),
     GRADING("grading"),
+    MUTATION("mutation testing"),
     /** It gives no verdict, and is the way to look into a faulty model, so it refuses only what would falsify a value. */
     EVALUATION("evaluation");
 
@@ -25,6 +26,10 @@ public enum Tool {
 
     /** Returns whether the tool does what a keyword asks for. */
     public boolean honours(Keyword keyword) {
+        if (this == MUTATION) {
+            // An alias only changes how a counterexample is printed.
+            return keyword != Keyword.POSTCONDITION;
+        }
         return switch (keyword) {
             case SPECIFICATION, INIT, NEXT -> true;
             case CONSTRAINT, ACTION_CONSTRAINT -> isOneOf(MODEL_CHECKING, TRACE_VALIDATION, MODEL_TEST, STEPPING, EXPLORATION);

@@ -47,7 +47,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
 
     static OptionedModel of(Model given, TlcOptions ofCheck, CheckSettings settings) throws IOException {
         Path source = given.config().source();
-        TlcOptions options = TlcOptions.parse(source.toString(), ToolboxOptions.of(source)).fromFile().with(ofCheck.words());
+        TlcOptions options = TlcOptions.of(given).with(ofCheck.words());
         if (ToolboxOptions.isModel(source)) {
             // TLC sees only copies of the modules, and would pass over a class beside the originals.
             ForeignFiles.refuseClasses(List.of(given.folder()), settings.library());

@@ -3,6 +3,9 @@ package dev.synod.tlc.check;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ToolboxOptions;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -78,6 +81,12 @@ public final class TlcOptions {
     public static TlcOptions parse(String source, String text) {
         return new TlcOptions(source, WORD.matcher(text).results()
                 .map(word -> word.group(2) == null ? word.group() : word.group(2)).toList());
+    }
+
+    /** Returns the options that a model's own files give it. */
+    public static TlcOptions of(Model model) {
+        Path source = model.config().source();
+        return parse(source.toString(), ToolboxOptions.of(source)).fromFile();
     }
 
     /** Returns these options with the deadlock check turned off, unless {@code check} is true. */
@@ -160,7 +169,8 @@ public final class TlcOptions {
         return Stream.concat(ignored.stream(), random.filter(words::contains)).toList();
     }
 
-    boolean checksDeadlock() {
+    /** Returns whether these options leave the deadlock check on. */
+    public boolean checksDeadlock() {
         return deadlock;
     }
 

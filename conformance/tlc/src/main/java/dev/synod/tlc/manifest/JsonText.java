@@ -3,6 +3,8 @@ package dev.synod.tlc.manifest;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The text of a JSON file in which some values are set. Everything else stays as it is, to the last blank: order of keys,
@@ -19,6 +22,7 @@ import java.util.TreeMap;
 public final class JsonText {
 
     private static final JsonFactory JSON = new JsonFactory();
+    private static final String INDENT = "  ";
 
     private final String text;
     private final Node root;
@@ -126,6 +130,43 @@ public final class JsonText {
         String inserted = anchor == null && same == null ? field : "," + gap(object) + field;
         edits.put(at, new Edit(at, (same == null ? "" : same.text()) + inserted));
         return true;
+    }
+
+    /** Adds an item at the end of an array, on lines of its own. An array takes one such edit. */
+    @API(status = API.Status.INTERNAL)
+    public void append(Node array, JsonNode item) {
+        append(array, array.items(), "", item);
+    }
+
+    /** Adds a field at the end of an object, on lines of its own. An object takes one such edit. */
+    @API(status = API.Status.INTERNAL)
+    public void append(Node object, String key, JsonNode value) {
+        append(object, List.copyOf(object.fields().values()), TextNode.valueOf(key) + ": ", value);
+    }
+
+    private void append(Node container, List<Node> children, String label, JsonNode value) {
+        String line = text.substring(text.lastIndexOf('\n', container.start()) + 1, container.start());
+        String outer = (text.contains("\r\n") ? "\r\n" : "\n") + line.substring(0, line.length() - line.stripLeading().length());
+        String inner = !children.isEmpty() && gap(container).contains("\n") ? gap(container) : outer + INDENT;
+        String added = inner + label + written(value, inner);
+        if (children.isEmpty()) {
+            edits.put(container.start() + 1, new Edit(container.end() - 1, added + outer));
+        } else {
+            int at = children.get(children.size() - 1).end();
+            edits.put(at, new Edit(at, "," + added));
+        }
+    }
+
+    /** Writes an object with a line for each field, and an array on one line. */
+    private static String written(JsonNode value, String lineBreak) {
+        List<String> parts = new ArrayList<>();
+        if (value.isArray()) {
+            value.forEach(item -> parts.add(written(item, lineBreak)));
+            return "[" + String.join(", ", parts) + "]";
+        }
+        String inner = lineBreak + INDENT;
+        value.fieldNames().forEachRemaining(key -> parts.add(inner + TextNode.valueOf(key) + ": " + written(value.get(key), inner)));
+        return parts.isEmpty() ? value.toString() : "{" + String.join(",", parts) + lineBreak + "}";
     }
 
     /** Returns what stands between two fields of an object: a blank, or a line break and the indentation of its first field. */

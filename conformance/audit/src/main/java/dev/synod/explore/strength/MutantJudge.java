@@ -1,0 +1,154 @@
+package dev.synod.explore.strength;
+
+import dev.synod.engine.State;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.search.SearchResult;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.explore.mutation.ModelMutant;
+import dev.synod.explore.strength.Trial.Status;
+import dev.synod.spec.Builtin;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.ResolutionException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Decides what one model says about its mutants. Any thread may use it. */
+@NullMarked
+final class MutantJudge {
+    private final MutantLoader loader;
+    private final SearchLimits limits;
+    private final ReachableSteps steps;
+    /** Whether a property can tell which action allows a step, through fairness or ENABLED, and so may fail on the same state graph. */
+    private final boolean seesActions;
+
+    /** Takes the reachable states of the unchanged model. */
+    MutantJudge(MutantLoader loader, SearchLimits limits, List<State> states) {
+        this.loader = loader;
+        this.limits = limits;
+        Model original = loader.original();
+        steps = new ReachableSteps(original, states, limits);
+        List<Expr> checked = new ArrayList<>();
+        Set<Definition> entered = new HashSet<>();
+        original.checks().forEach(check -> Exprs.reach(check.part().expr(), entered, checked::add));
+        seesActions = !original.liveness().isEmpty() || checked.stream().anyMatch(part -> part.is(Builtin.ENABLED));
+    }
+
+    /** Searches a mutant until anything fails. */
+    Trial judge(ModelMutant mutant) throws IOException, InterruptedException {
+        if (mutant.kind() == ModelMutant.Kind.FAIRNESS && loader.original().liveness().isEmpty()) {
+            return new Trial(Status.SURVIVED, "no liveness property is checked");
+        }
+        return guarded(() -> judge(loader.load(mutant), mutant.kind()));
+    }
+
+    private Trial judge(Model model, ModelMutant.Kind kind) throws InterruptedException {
+        boolean same = kind != ModelMutant.Kind.FAIRNESS && steps.areSameIn(model, limits);
+        Trial equivalent = new Trial(Status.EQUIVALENT, "");
+        if (same && !seesActions) {
+            return equivalent;
+        }
+        Trial trial = search(model);
+        if (trial.status() != Status.SURVIVED) {
+            return trial;
+        } else if (same) {
+            return equivalent;
+        } else if (kind == ModelMutant.Kind.FAIRNESS) {
+            return new Trial(Status.SURVIVED, "every property still holds");
+        }
+        String what = kind == ModelMutant.Kind.INITIAL ? "initial states; " : "steps; ";
+        return switch (steps.changeIn(model, limits)) {
+            case ADDS -> new Trial(Status.SURVIVED, "adds " + what + trial.detail());
+            case REMOVES -> new Trial(Status.SURVIVED, "only removes " + what + trial.detail());
+            case NONE, UNKNOWN -> trial;
+        };
+    }
+
+    /** Returns what each of some properties says about a mutant if no other property, assertion or deadlock ends the search. */
+    Map<String, Trial> alone(ModelMutant mutant, List<String> properties) throws IOException, InterruptedException {
+        Map<String, Trial> trials = new LinkedHashMap<>();
+        List<String> open = new ArrayList<>(properties);
+        Trial last = guarded(() -> {
+            Model model = loader.loadWithoutAssertions(mutant);
+            while (true) {
+                Trial trial = search(checking(model, open));
+                if (trial.status() != Status.KILLED || open.size() == 1 || !open.remove(trial.detail())) {
+                    return trial;
+                }
+                trials.put(trial.detail(), trial);
+            }
+        });
+        open.forEach(name -> trials.put(name, last));
+        return trials;
+    }
+
+    /** Searches a model. A property that cannot be evaluated does not hide the others. */
+    private Trial search(Model model) throws InterruptedException {
+        SearchResult found = limits.search(model, state -> { });
+        Trial trial = Trial.of(found);
+        List<String> names = Stream.concat(model.checks().stream().map(Model.Check::name),
+                model.liveness().stream().map(Model.Temporal::name)).distinct().toList();
+        if (found.failure() == null || trial.status() == Status.KILLED || names.size() < 2 || failsInBehaviour(model, found)) {
+            return trial;
+        }
+        for (String name : names) {
+            Trial single = search(checking(model, List.of(name)));
+            if (single.status() == Status.KILLED) {
+                return single;
+            }
+            trial = single.status() == Status.UNDECIDED ? single : trial;
+        }
+        return trial;
+    }
+
+    /** Returns whether a search ended with an error in the initial predicate or the next-state relation. */
+    private boolean failsInBehaviour(Model model, SearchResult found) {
+        State last = found.state();
+        if (last == null) {
+            return true;
+        }
+        try {
+            limits.evaluator(model).successors(last, state -> false);
+            return false;
+        } catch (EvalException e) {
+            return Objects.equals(e.position(), Objects.requireNonNull(found.failure()).position());
+        }
+    }
+
+    private static Model checking(Model model, List<String> names) {
+        return new Model(model.engine(), model.behaviour(), model.actions(),
+                model.checks().stream().filter(check -> names.contains(check.name())).toList(),
+                model.liveness().stream().filter(part -> names.contains(part.name())).toList(),
+                model.fairness(), model.constraints(), model.actionConstraints(), model.view(), model.symmetry(), false);
+    }
+
+    private interface Attempt {
+        Trial run() throws IOException, InterruptedException;
+    }
+
+    private static Trial guarded(Attempt attempt) throws IOException, InterruptedException {
+        try {
+            return attempt.run();
+        } catch (ResolutionException e) {
+            return new Trial(Status.INVALID, "it does not parse");
+        } catch (EvalException e) {
+            return Trial.of(e);
+        } catch (LimitException e) {
+            return new Trial(Status.UNDECIDED, String.valueOf(e.getMessage()));
+        } catch (OutOfMemoryError | StackOverflowError e) {
+            return new Trial(Status.UNDECIDED, "the search ran out of memory");
+        } catch (IllegalStateException e) {
+            return new Trial(Status.UNDECIDED, "the engine failed with " + e.getMessage());
+        }
+    }
+}

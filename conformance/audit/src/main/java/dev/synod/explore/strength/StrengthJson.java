@@ -1,0 +1,70 @@
+package dev.synod.explore.strength;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.explore.mutation.ModelMutant;
+import dev.synod.explore.strength.StrengthReport.ModelRow;
+import dev.synod.explore.strength.StrengthReport.MutantRow;
+import dev.synod.explore.strength.StrengthReport.PropertyRow;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.resolved.Position;
+import dev.synod.tlc.Words;
+import dev.synod.tlc.check.ModelVerdict;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The JSON of a {@link StrengthReport}. */
+@NullMarked
+public final class StrengthJson {
+    private StrengthJson() { }
+
+    /** Returns a report as one object. */
+    public static String text(StrengthReport report) {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        root.put("verdict", label(report.verdict())).put("threshold", report.threshold()).put("millis", report.duration().toMillis());
+        if (report.counted() > 0) {
+            root.put("score", report.score());
+        }
+        ObjectNode counts = root.putObject("counts").put("generated", report.generated());
+        Stream.of(Trial.Status.values()).forEach(status -> counts.put(status.label(), report.with(status).size()));
+        counts.put("explained", report.explained().size());
+        ArrayNode models = root.putArray("models");
+        report.models().forEach(row -> model(row, models.addObject()));
+        ArrayNode properties = root.putArray("properties");
+        report.properties().forEach(row -> property(row, properties.addObject()));
+        ArrayNode mutants = root.putArray("mutants");
+        report.mutants().forEach(row -> mutant(row, mutants.addObject()));
+        return root.toPrettyString();
+    }
+
+    private static String label(ModelVerdict verdict) {
+        return StrengthText.label(verdict).toLowerCase(Locale.ROOT);
+    }
+
+    private static void model(ModelRow row, ObjectNode node) {
+        node.put("name", row.model().name()).put("verdict", label(row.verdict())).put("detail", row.detail());
+        node.putPOJO("findings", row.findings().stream().map(Finding::fields).toList());
+    }
+
+    private static void property(PropertyRow row, ObjectNode node) {
+        node.put("name", row.property().name()).put("file", Words.path(row.property().file())).put("line", row.property().line())
+                .put("catches", row.catches()).put("kills", row.first()).put("undecided", row.undecided());
+        if (row.hidden() != null) {
+            node.put("example", row.hidden().key());
+        }
+    }
+
+    private static void mutant(MutantRow row, ObjectNode node) {
+        ModelMutant mutant = row.mutant();
+        Position at = mutant.position();
+        node.put("mutant", mutant.key()).put("kind", mutant.kind().label()).put("file", Words.path(mutant.file()))
+                .put("line", at.line()).put("column", at.column()).put("endLine", at.endLine()).put("endColumn", at.endColumn())
+                .put("status", row.isExplained() ? "explained" : row.trial().status().label()).put("model", row.model().name())
+                .put(row.trial().status() == Trial.Status.KILLED ? "by" : "detail", row.trial().detail());
+        if (row.explanation() != null) {
+            node.putObject("explanation").put("kind", row.explanation().kind().word()).put("why", row.explanation().why());
+        }
+    }
+}
