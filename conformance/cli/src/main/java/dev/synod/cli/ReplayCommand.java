@@ -11,6 +11,7 @@ import dev.synod.cli.options.LimitOptions;
 import dev.synod.cli.options.MinimiseOptions;
 import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
+import dev.synod.cli.options.TamperOptions;
 import dev.synod.replay.OptionStyle;
 import dev.synod.replay.ReplayExamination;
 import dev.synod.replay.Replayer;
@@ -23,6 +24,7 @@ import dev.synod.replay.result.Verdict;
 import dev.synod.replay.run.ReplayRequest;
 import dev.synod.replay.run.ReplayRunner;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.replay.tamper.TamperReport;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import java.io.IOException;
@@ -113,6 +115,10 @@ final class ReplayCommand implements Callable<Integer> {
     @Mixin
     private MinimiseOptions minimisation;
 
+    @Mixin
+    private TamperOptions tampering;
+
+    private List<TamperReport> tampered = List.of();
     private TraceFormats formats;
     private ReplayExamination examination;
 
@@ -126,6 +132,7 @@ final class ReplayCommand implements Callable<Integer> {
         err.flush();
         formats = rotated ? formats.withRotated(named, !merge) : formats;
         List<Path> files = port != null ? List.of(STANDARD_INPUT) : formats.logs(named);
+        tampering.check(live, files, formats);
         List<ReplayResult> results;
         List<ObjectNode> minimised = new ArrayList<>();
         PrintWriter out = spec.commandLine().getOut();
@@ -150,9 +157,12 @@ final class ReplayCommand implements Callable<Integer> {
             if (live) {
                 listener.replayed(files.get(0), results.get(0));
             }
+            if (tampering.wanted() && results.stream().noneMatch(result -> result.verdict() instanceof Verdict.Malformed)) {
+                tampered = tampering.run(runner, files, merge, formats);
+            }
         }
         if (json) {
-            out.println(examination.more() || minimisation.wanted() ? together(results, minimised)
+            out.println(examination.more() || minimisation.wanted() || tampering.wanted() ? together(results, minimised)
                     : ReplayJson.of(results, examination::isUnfinished));
         } else {
             if (results.size() > 1) {
@@ -162,6 +172,7 @@ final class ReplayCommand implements Callable<Integer> {
                 out.println("nothing to minimise: no trace leaves its specification or violates a property");
             }
             examination.lines(results).forEach(out::println);
+            tampered.forEach(report -> report.lines().forEach(out::println));
         }
         out.flush();
         return examination.exitCode(results);
@@ -178,6 +189,9 @@ final class ReplayCommand implements Callable<Integer> {
         examination.unused(results).forEach(e -> unused.addObject().put("line", e.line()).put("spec", e.spec())
                 .put("action", e.action()).put("false", e.conjunct()));
         all.putArray("minimised").addAll(minimised);
+        if (tampering.wanted()) {
+            all.putArray("tampered").addAll(tampered.stream().map(TamperReport::json).toList());
+        }
         return all.toPrettyString();
     }
 

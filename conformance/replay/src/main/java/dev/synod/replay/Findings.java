@@ -5,6 +5,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.finding.Remarks;
+import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,8 +51,9 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
         }
         warnings.addAll(TypeHints.of(verdict, reader.names(), session));
         warnings.addAll(order.notes(verdict));
+        Remarks remarks = MappingFindings.with(warnings, verdict, () -> LogFiles.gaps(reader));
         return spec.judged(new ReplayResult(reader.name(), trace.header(), verdict, reader.complete(), events, session.coverage(),
-                Remarks.copyOf(spec.engine().notes()).plus(warnings), duration, session.places(), spec.engine().steps())
+                Remarks.copyOf(spec.engine().notes()).plus(remarks), duration, session.places(), spec.engine().steps())
                 .leaving(session.unlogged().withGap(reader.gap()), reader.skipped()));
     }
 

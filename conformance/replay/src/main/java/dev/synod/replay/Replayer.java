@@ -8,6 +8,7 @@ import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Words;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -28,7 +29,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Replays traces against their specifications.
@@ -230,7 +230,7 @@ public final class Replayer implements Closeable {
         return results;
     }
 
-    private ReplayResult replayRun(List<Path> logs, boolean merge, TraceFormats formats) {
+    ReplayResult replayRun(List<Path> logs, boolean merge, TraceFormats formats) {
         Path first = logs.get(0);
         if (merge || formats.isUnordered(first)) {
             return inEitherRelease(release -> orWithLowerLimits(new Validation(release).ofLogs(logs, formats), release,
@@ -281,7 +281,7 @@ public final class Replayer implements Closeable {
 
     private static ReplayResult amended(ReplayResult of, Verdict verdict, List<String> warnings) {
         return new ReplayResult(of.trace(), of.header(), verdict, of.complete(), of.events(), of.actions(),
-                Stream.concat(of.warnings().stream(), warnings.stream()).toList(), of.duration(), of.coverage(), of.second(), of.steps(),
+                Remarks.copyOf(of.warnings()).plus(warnings), of.duration(), of.coverage(), of.second(), of.steps(),
                 of.open(), of.skipped());
     }
 

@@ -6,6 +6,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.EditableRun;
 import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.LogRun;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -45,13 +47,16 @@ public final class TraceFormats {
     private final Map<Path, List<Path>> rotated;
 
     /** The run to which the files are confined; null if they are read whole. */
-    private final LogRun run;
+    private final Run run;
+
+    /** A run with its name, and the way to open each of its files, alone or as one part of several. */
+    private record Run(String name, BiFunction<String, Boolean, TraceSource> opener) {}
 
     private TraceFormats(Mapping mapping, Map<String, Value> constants, Map<Path, List<Path>> rotated) {
         this(mapping, constants, rotated, null);
     }
 
-    private TraceFormats(Mapping mapping, Map<String, Value> constants, Map<Path, List<Path>> rotated, LogRun run) {
+    private TraceFormats(Mapping mapping, Map<String, Value> constants, Map<Path, List<Path>> rotated, Run run) {
         this.run = run;
         this.rotated = rotated;
         this.mapping = mapping;
@@ -173,9 +178,30 @@ public final class TraceFormats {
             found.accept(this);
             return;
         }
+        LogRun.each(mapping, texts(logs), each -> found.accept(new TraceFormats(mapping, constants, rotated,
+                new Run(each.name(), (file, part) -> each.open(file, constants, part)))));
+    }
+
+    private Map<String, Supplier<InputStream>> texts(List<Path> logs) {
         Map<String, Supplier<InputStream>> texts = new LinkedHashMap<>();
         logs.forEach(log -> texts.put(log.toString(), () -> text(log)));
-        LogRun.each(mapping, texts, each -> found.accept(new TraceFormats(mapping, constants, rotated, each)));
+        return texts;
+    }
+
+    /** Reads each run of some logs into memory. */
+    void eachEditableRun(List<Path> logs, Consumer<EditableRun> found) {
+        Map<String, Supplier<InputStream>> texts = texts(logs);
+        if (mapping == null) {
+            found.accept(EditableRun.ofTraces(texts));
+        } else {
+            LogRun.each(mapping, texts, each -> found.accept(EditableRun.of(each, texts.keySet())));
+        }
+    }
+
+    /** Returns the formats that read an edited run in the place of its files. */
+    TraceFormats edited(EditableRun original, EditableRun.Edit edit) {
+        return new TraceFormats(mapping, constants, rotated,
+                new Run("", (file, part) -> withConstants(original.open(file, edit, constants, part))));
     }
 
     /**
@@ -218,7 +244,7 @@ public final class TraceFormats {
 
     private TraceSource open(Path file, boolean part) {
         if (run != null) {
-            return run.open(file.toString(), constants, part);
+            return run.opener().apply(file.toString(), part);
         }
         try {
             List<Path> parts = parts(file);

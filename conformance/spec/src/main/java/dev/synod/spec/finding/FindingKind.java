@@ -43,6 +43,11 @@ public enum FindingKind {
     UNCONFIRMED_SAFETY(Severity.NOTE),
     UNCONFIRMED_PROOF(Severity.NOTE),
 
+    // Logs
+    UNCHECKED_FIELD(Severity.WARNING),
+    VALUE_FROM_LOG(Severity.WARNING),
+    UNMATCHED_SELECTOR(Severity.WARNING),
+
     // Model checkers
     VACUOUS_LIVENESS(Severity.WARNING),
     PERHAPS_VACUOUS_LIVENESS(Severity.WARNING),

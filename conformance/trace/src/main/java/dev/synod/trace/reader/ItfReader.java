@@ -11,6 +11,7 @@ import dev.synod.trace.Value;
 import dev.synod.trace.json.Nodes;
 import dev.synod.trace.reader.mapping.EventMapper;
 import dev.synod.trace.reader.mapping.LoadedMapping;
+import dev.synod.trace.reader.mapping.MappingGap;
 import dev.synod.trace.reader.mapping.MappingUse;
 import dev.synod.trace.reader.mapping.SkipWatch;
 import dev.synod.trace.reader.mapping.ValueRewriter;
@@ -295,6 +296,11 @@ public final class ItfReader implements dev.synod.trace.ItfReader {
     @Override
     public List<String> notes() {
         return complete() ? Stream.concat(notes.stream(), use.notes().stream()).toList() : notes;
+    }
+
+    /** Returns what the user's mapping did not check. */
+    List<MappingGap> gaps() {
+        return given != null && complete() ? use.gaps() : List.of();
     }
 
     @Override

@@ -5,6 +5,8 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.mapping.MappingGap;
+import dev.synod.trace.reader.mapping.MappingUse;
 import dev.synod.trace.reader.syntax.DamagedInput;
 import dev.synod.trace.reader.syntax.EdnRecords;
 import dev.synod.trace.reader.syntax.InputLimits;
@@ -227,6 +229,20 @@ public final class LogFiles {
     /** Tells the same to the readers of several logs. */
     public static void expectActions(CausalMerge logs, Collection<String> actions) {
         logs.mapped().forEach(log -> log.expectActions(actions));
+    }
+
+    /** Returns what the mapping of a log that was read to its end did not check; nothing for a trace without a mapping. */
+    public static List<MappingGap> gaps(TraceSource log) {
+        TraceSource origin = ForwardingTrace.origin(log);
+        if (origin instanceof ItfReader states) {
+            return states.gaps();
+        }
+        return origin instanceof MappedLog reader && reader.isRead() ? reader.use().gaps() : List.of();
+    }
+
+    /** Returns the same for several logs together. */
+    public static List<MappingGap> gaps(CausalMerge logs) {
+        return logs.mapped().isEmpty() ? List.of() : MappingUse.of(logs.mapped().stream().map(MappedLog::use).toList()).gaps();
     }
 
     /** Returns whether a trace is read from a file in the Informal Trace Format. */

@@ -1,10 +1,15 @@
 package dev.synod.trace.reader;
 
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.RunRecords.Part;
+import dev.synod.trace.reader.mapping.Condition;
 import dev.synod.trace.reader.mapping.LoadedMapping;
+import dev.synod.trace.reader.mapping.MappingUse;
 import dev.synod.trace.reader.syntax.LogRecords;
+import dev.synod.trace.reader.syntax.Pointers;
 import dev.synod.trace.reader.syntax.Records;
 import java.io.InputStream;
 import java.util.HashMap;
@@ -13,7 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
@@ -28,9 +37,9 @@ public final class LogRun {
     /** Whether the events are calls, as in a ShiViz log without a mapping. */
     private final boolean calls;
 
-    private LogRun(LoadedMapping mapping, String name, Map<String, Part> parts, boolean calls) {
+    private LogRun(String name, RunRecords records, boolean calls) {
         this.name = name;
-        this.records = new RunRecords(mapping, parts);
+        this.records = records;
         this.calls = calls;
     }
 
@@ -48,6 +57,11 @@ public final class LogRun {
         Map<String, Map<String, Integer>> uses = new LinkedHashMap<>();
         Map<String, Integer> sections = new HashMap<>();
         Map<Integer, Map<String, RunLines>> ofOthers = new TreeMap<>();
+        Map<JsonPointer, Boolean> occurring = new ConcurrentHashMap<>();
+        Predicate<JsonPointer> inSomeRun = pointer -> mapping.keys().runs != null && occurring.computeIfAbsent(pointer,
+                key -> logs.entrySet().stream().anyMatch(log -> occurs(pointer, mapping, log.getKey(), log.getValue())));
+        BiConsumer<String, Map<String, Part>> report =
+                (name, parts) -> found.accept(new LogRun(name, new RunRecords(mapping, parts, inSomeRun), given == null));
         logs.forEach((file, bytes) -> {
             Supplier<Records> records = () -> LogRecords.of(bytes.get(), file, mapping.keys().syntax);
             if (!mapping.keys().hasRuns()) {
@@ -57,7 +71,7 @@ public final class LogRun {
             try (Records all = records.get()) {
                 new RunSplitter(mapping, file, lines -> {
                     if (logs.size() == 1) {
-                        found.accept(new LogRun(mapping, lines.nameIn(lines.name), Map.of(file, Part.of(lines)), given == null));
+                        report.accept(lines.nameIn(lines.name), Map.of(file, Part.of(lines)));
                         return;
                     }
                     counts.merge(file, lines.section, Math::max);
@@ -91,8 +105,32 @@ public final class LogRun {
         });
         runs.forEach((name, parts) -> {
             ofOthers.getOrDefault(sections.getOrDefault(name, 0), Map.of()).forEach((file, rest) -> parts.putIfAbsent(file, Part.of(rest)));
-            found.accept(new LogRun(mapping, name, parts, given == null));
+            report.accept(name, parts);
         });
+    }
+
+    /** Reads a log again, up to the first step that has a pointer. */
+    private static boolean occurs(JsonPointer pointer, LoadedMapping mapping, String file, Supplier<InputStream> log) {
+        try (Records records = LogRecords.of(log.get(), file, mapping.keys().syntax)) {
+            for (JsonNode line = records.next(); line != null; line = records.next()) {
+                if (MappingUse.finds(mapping, line, pointer)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (TraceFormatException | Pointers.Ambiguous | Condition.Undecided e) {
+            // The run of that line reports the error.
+            return false;
+        }
+    }
+
+    RunRecords records() {
+        return records;
+    }
+
+    /** Returns this run with other records in each log. */
+    LogRun with(Function<String, Records> others) {
+        return new LogRun(name, records.with(others), calls);
     }
 
     /** Returns what tells this run from the others of its logs; empty if there are none. */

@@ -119,6 +119,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
         others.forEach(line -> reader.clocks.skipped(line, 1));
         reader.otherEnds = run.part(trace).otherEnds();
         reader.valueNotes = run.notes();
+        run.describe(trace, reader.use);
         reader.sharesClocks = !others.isEmpty();
         return ordered(reader, mapping, part);
     }

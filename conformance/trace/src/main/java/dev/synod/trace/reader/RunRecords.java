@@ -1,5 +1,6 @@
 package dev.synod.trace.reader;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -7,6 +8,7 @@ import dev.synod.trace.Value;
 import dev.synod.trace.reader.mapping.EventMapper;
 import dev.synod.trace.reader.mapping.LoadedMapping;
 import dev.synod.trace.reader.mapping.LoggedValues;
+import dev.synod.trace.reader.mapping.MappingUse;
 import dev.synod.trace.reader.mapping.SetupLines;
 import dev.synod.trace.reader.syntax.LogRecords;
 import dev.synod.trace.reader.syntax.Records;
@@ -16,6 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +36,11 @@ final class RunRecords {
 
     private final LoadedMapping mapping;
     private final Map<String, Part> parts;
+    private final Predicate<JsonPointer> inOtherRuns;
     private @Nullable LoggedValues values;
 
-    RunRecords(LoadedMapping mapping, Map<String, Part> parts) {
+    RunRecords(LoadedMapping mapping, Map<String, Part> parts, Predicate<JsonPointer> inOtherRuns) {
+        this.inOtherRuns = inOtherRuns;
         this.mapping = mapping;
         this.parts = parts;
     }
@@ -49,7 +55,7 @@ final class RunRecords {
             throw new TraceFormatException(file, 1, 0, runs.size() + " runs", "one run",
                     "Validate the file with synod replay, or write one file a run");
         }
-        return new RunRecords(mapping, Map.of(file, Part.of(runs.get(0))));
+        return new RunRecords(mapping, Map.of(file, Part.of(runs.get(0))), pointer -> false);
     }
 
     LoadedMapping mapping() {
@@ -70,6 +76,18 @@ final class RunRecords {
     /** Returns warnings on the values that the lines give. */
     List<String> notes() {
         return values().notes();
+    }
+
+    /** Tells the record of a log what is known of its whole run. */
+    void describe(String file, MappingUse use) {
+        use.inRun(mapping.keys().hasLoggedValues() ? values().gaps(file) : List.of(), inOtherRuns);
+    }
+
+    /** Returns this run with other records in each log. */
+    RunRecords with(Function<String, Records> records) {
+        Map<String, Part> others = new LinkedHashMap<>();
+        parts.forEach((file, part) -> others.put(file, new Part(() -> records.apply(file), part.otherClocks(), part.otherEnds())));
+        return new RunRecords(mapping, others, inOtherRuns);
     }
 
     private LoggedValues values() {

@@ -23,7 +23,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Turns the lines of a log into events, as a {@link LoadedMapping} says. */
@@ -111,7 +110,11 @@ public final class EventMapper {
 
     /** Returns the last action of the steps of a line, which selects the places of its node and variables; null if there is none. */
     static String lastAction(List<TraceEvent> steps) {
-        return steps.stream().map(TraceEvent::action).filter(Objects::nonNull).reduce((earlier, later) -> later).orElse(null);
+        String last = null;
+        for (TraceEvent step : steps) {
+            last = step.action() != null ? step.action() : last;
+        }
+        return last;
     }
 
     /** Returns the steps of a rule that a line has. A stuttering step carries what an optional step at either end cannot. */

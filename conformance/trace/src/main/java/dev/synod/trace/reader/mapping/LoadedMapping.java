@@ -39,14 +39,19 @@ public final class LoadedMapping {
     /** What messages call a header that a mapping gives. */
     public static final String ORIGIN = "the mapping";
     private static final String OTHERS = MappingKeys.OTHERS;
+    private static final int MOST_TREES = 10_000;
 
     private final MappingKeys keys;
     /** The places that are read or ignored, by the actions of which the mapping speaks, and by its rules. */
     private final Map<String, ReadPlaces> accounted = new ConcurrentHashMap<>();
     private final Map<Rule, ReadPlaces> accountedByRule = Collections.synchronizedMap(new IdentityHashMap<>());
 
+    private final Map<List<JsonPointer>, ReadPlaces> trees = new ConcurrentHashMap<>();
+    private final List<JsonPointer> runFields;
+
     private LoadedMapping(MappingKeys keys) {
         this.keys = keys;
+        runFields = keys.runs == null ? List.of() : keys.runs.places().toList();
     }
 
     /** Parses a mapping, given its name for errors. */
@@ -228,6 +233,33 @@ public final class LoadedMapping {
     List<JsonPointer> kindFields() {
         return Stream.concat(Stream.concat(Stream.ofNullable(keys.action), keys.actionRest.stream()).map(Place::at),
                 keys.rules.stream().flatMap(rule -> rule.when().places().stream().limit(1))).toList();
+    }
+
+    /** Returns what reports call the kind of a line that is a step: its logged name, or else its actions. */
+    public String kindOf(JsonNode line, @Nullable Rule rule) {
+        String logged = loggedName(line);
+        if (logged != null || rule == null) {
+            return Objects.requireNonNullElse(logged, "any action");
+        }
+        List<String> actions = rule.steps().stream().map(Rule.Step::action).filter(Objects::nonNull).distinct().toList();
+        return actions.isEmpty() ? rule.when().toString() : String.join(" + ", actions);
+    }
+
+    /** Returns the fields that say to which run a line belongs. */
+    public List<JsonPointer> runFields() {
+        return runFields;
+    }
+
+    /** Returns some places as a tree. */
+    ReadPlaces tree(List<JsonPointer> places) {
+        if (trees.size() > MOST_TREES) {
+            trees.clear();
+        }
+        return trees.computeIfAbsent(places, all -> {
+            ReadPlaces tree = new ReadPlaces();
+            all.forEach(tree::add);
+            return tree;
+        });
     }
 
     /** Returns whether the mapping lists lines that are no events. */

@@ -2,6 +2,7 @@ package dev.synod.trace.reader.mapping;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.Printable;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.syntax.Mismatch;
 import dev.synod.trace.reader.syntax.Pointers;
@@ -107,14 +108,38 @@ public final class LoggedValues {
         }));
     }
 
-    /** Returns warnings on fields that no line has, and on constants that change. */
-    public List<String> notes() {
+    /** Returns the values that were taken from the log, and the fields that gave none. */
+    public List<MappingGap> gaps(String log) {
+        List<MappingGap> gaps = new ArrayList<>();
+        addTaken("the constant ", mapping.keys().loggedConstants, log, gaps);
+        addTaken("the initial value of ", mapping.keys().loggedInitial, log, gaps);
+        unmatched().forEach(note -> gaps.add(MappingGap.at("", mapping.keys(), MappingGap.Kind.UNMATCHED_SELECTOR, note)));
+        return gaps;
+    }
+
+    private void addTaken(String what, Map<String, LoggedValue> wanted, String log, List<MappingGap> gaps) {
+        Map<String, Value> values = values(wanted, log, false);
+        wanted.forEach((name, value) -> {
+            if (!found.getOrDefault(value, Map.of()).isEmpty()) {
+                gaps.add(MappingGap.at(value.here(), mapping.keys(), MappingGap.Kind.VALUE_FROM_LOG,
+                        what + name + " is taken from the log: " + Printable.line(String.valueOf(values.get(name)), 200)));
+            }
+        });
+    }
+
+    private List<String> unmatched() {
         List<String> notes = new ArrayList<>();
         for (Map<String, LoggedValue> values : List.of(mapping.keys().loggedConstants, mapping.keys().loggedInitial)) {
             values.forEach((name, value) -> value.places().stream().filter(place -> place.at() != null && !used.contains(place))
                     .forEach(place -> notes.add("no line gives " + name + " at " + place.at()
                             + (found.getOrDefault(value, Map.of()).isEmpty() ? ", so it has the value of \"else\"" : ""))));
         }
+        return notes;
+    }
+
+    /** Returns warnings on fields that no line has, and on constants that change. */
+    public List<String> notes() {
+        List<String> notes = unmatched();
         mapping.keys().loggedConstants.forEach((name, value) -> {
             Origin change = changes.get(value);
             if (change != null) {

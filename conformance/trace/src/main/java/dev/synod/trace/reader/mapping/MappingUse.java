@@ -1,11 +1,15 @@
 package dev.synod.trace.reader.mapping;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.syntax.Pointers;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -20,6 +24,9 @@ public final class MappingUse {
     private final LoadedMapping mapping;
     private final PointerWatch pointers;
     private final ConditionWatch conditions;
+    private final FieldWatch fields;
+    private List<MappingGap> ofValues = List.of();
+    private Predicate<JsonPointer> inOtherRuns = pointer -> false;
     private boolean hasEvents;
     /** Whether some event says anything about its step. */
     private boolean constrains;
@@ -27,6 +34,7 @@ public final class MappingUse {
     public MappingUse(LoadedMapping mapping) {
         this.mapping = mapping;
         pointers = new PointerWatch(mapping);
+        fields = new FieldWatch(mapping);
         conditions = new ConditionWatch(mapping.keys());
         // A variable that no line gives has not changed.
         constrains = !mapping.variables().isEmpty() && !mapping.absentIsUnlogged();
@@ -37,6 +45,8 @@ public final class MappingUse {
         MappingUse all = new MappingUse(logs.get(0).mapping);
         for (MappingUse log : logs) {
             all.pointers.add(log.pointers);
+            all.fields.add(log.fields);
+            all.inRun(log.ofValues, log.inOtherRuns);
             all.conditions.add(log.conditions);
             all.hasEvents |= log.hasEvents;
             all.constrains |= log.constrains;
@@ -48,6 +58,7 @@ public final class MappingUse {
     public void met(@Nullable Rule rule, List<TraceEvent> steps, JsonNode line) {
         pointers.met(rule, EventMapper.lastAction(steps), line);
         conditions.met(rule, line);
+        fields.met(rule, steps, line);
         hasEvents = true;
         constrains = constrains || steps.stream().anyMatch(MappingUse::constrains);
     }
@@ -63,6 +74,32 @@ public final class MappingUse {
         return Stream.of(conditions.notes(), pointers.notes(), unusedNames(), mapping.keys().unusedInitially.stream()
                 .map(name -> "\"initially\" has no effect on " + name + ", which is not logged as updates. Give first values under "
                         + "\"initial\"").toList()).flatMap(List::stream).toList();
+    }
+
+    /** Takes what the run has taken from its lines, and a test whether another run of the same logs has a pointer. */
+    public void inRun(List<MappingGap> values, Predicate<JsonPointer> others) {
+        ofValues = values;
+        inOtherRuns = others;
+    }
+
+    /** Returns whether a line is a step in which the mapping finds something at a pointer that may match nothing. */
+    public static boolean finds(LoadedMapping mapping, JsonNode line, JsonPointer pointer) {
+        if (Pointers.expanded(line, pointer).isEmpty() || mapping.skipped(line, mapping.rule(line)) != null) {
+            return false;
+        }
+        PointerWatch watch = new PointerWatch(mapping);
+        watch.met(mapping.rule(line), mapping.loggedAction(line), line);
+        return watch.hasFound(pointer);
+    }
+
+    /** Returns what was not checked. Some of it is also among the {@link #notes}. It is meaningful once all events were read. */
+    public List<MappingGap> gaps() {
+        List<MappingGap> gaps = new ArrayList<>(ofValues);
+        gaps.addAll(fields.gaps());
+        for (List<String> notes : List.of(conditions.notes(), pointers.notes())) {
+            notes.forEach(note -> gaps.add(MappingGap.at("", mapping.keys(), MappingGap.Kind.UNMATCHED_SELECTOR, note)));
+        }
+        return gaps;
     }
 
     private List<String> unusedNames() {
@@ -85,7 +122,7 @@ public final class MappingUse {
      * @param whole whether all events of the run were read
      */
     public Skips suspecting(Skips lines, boolean whole) {
-        String suspect = lines.step() != null ? lines.step() : pointers.suspect(whole);
+        String suspect = lines.step() != null ? lines.step() : pointers.suspect(whole, inOtherRuns);
         if (suspect == null && hasEvents && !constrains) {
             suspect = "no event gives an action, an argument, a variable or an expression, so any steps would match the log. "
                     + "Map at least one of them";

@@ -11,13 +11,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds optional pointers of a mapping that are probably misspelt.
+ * Finds the pointers of a mapping that may match nothing, because they are optional or have a wildcard, and are probably misspelt.
  *
  * <p>A misspelt pointer is normally noticed because the key that was meant is neither read nor ignored. Under {@code ignore} that check
  * is off. So a pointer that no event has is suspect if it leads into an ignored object, or if an ignored key has a similar name.
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class PointerWatch {
     /** Ignored keys are compared with a missing pointer in this many of its lines. */
     private static final int SEARCHED_LINES = 200;
+    private static final Pattern SELECTOR = Pattern.compile("/(\\d+|(\\*|first|last|)\\[[^/]*])(?=/|$)");
 
     private final LoadedMapping mapping;
     private final Set<JsonPointer> found = new HashSet<>();
@@ -33,8 +36,12 @@ final class PointerWatch {
 
     private static final class Missing {
         private int lines;
+        /** Whether a line had the array of a wildcard, so that the pointer is right up to there. */
+        private boolean hasArray;
         private boolean inIgnoredObject;
         private @Nullable JsonPointer similar;
+        /** A field of a selected element that resembles the one after the wildcard. */
+        private @Nullable String similarInElement;
     }
 
     PointerWatch(LoadedMapping mapping) {
@@ -60,7 +67,12 @@ final class PointerWatch {
     /** Adds what was noted of another log. */
     void add(PointerWatch other) {
         found.addAll(other.found);
-        other.missing.forEach((pointer, state) -> missing.merge(pointer, state, (one, two) -> one.similar != null ? one : two));
+        other.missing.forEach((pointer, state) -> missing.merge(pointer, state, (one, two) -> {
+            one.inIgnoredObject |= two.inIgnoredObject;
+            one.similar = one.similar != null ? one.similar : two.similar;
+            one.similarInElement = one.similarInElement != null ? one.similarInElement : two.similarInElement;
+            return one;
+        }));
         missing.keySet().removeAll(found);
     }
 
@@ -71,17 +83,25 @@ final class PointerWatch {
     }
 
     private void look(@Nullable Place place, JsonNode line) {
-        if (place == null || place.at() == null || !place.optional() || found.contains(place.at())) {
+        if (place == null || place.at() == null || found.contains(place.at())) {
             return;
         }
         JsonPointer at = place.at();
-        if (!Pointers.at(line, at).isMissingNode()) {
+        boolean wildcard = Pointers.hasWildcard(at);
+        if (!place.optional() && !wildcard) {
+            return;
+        }
+        boolean present = !Pointers.at(line, at).isMissingNode();
+        if (present && wildcard && Pointers.expanded(line, at).isEmpty()) {
+            lookIntoElements(at, line);
+            return;
+        } else if (present) {
             found.add(at);
             missing.remove(at);
             return;
         }
         Missing state = missing.computeIfAbsent(at, pointer -> new Missing());
-        if (state.lines < SEARCHED_LINES && state.similar == null) {
+        if (state.lines < SEARCHED_LINES && state.similar == null && !state.hasArray) {
             state.lines++;
             for (JsonPointer ignored : mapping.ignored()) {
                 state.inIgnoredObject |= at.toString().startsWith(ignored + "/") && Pointers.at(line, ignored).size() > 0;
@@ -90,6 +110,29 @@ final class PointerWatch {
                 }
             }
         }
+    }
+
+    /** A wildcard over no elements is harmless. One whose elements all lack the field after it makes its check vacuous. */
+    private void lookIntoElements(JsonPointer at, JsonNode line) {
+        Missing state = missing.computeIfAbsent(at, pointer -> new Missing());
+        if (!state.hasArray) {
+            state.hasArray = true;
+            state.inIgnoredObject = false;
+            state.similar = null;
+        }
+        Pointers.deadEnds(line, at, (element, field) -> {
+            state.inIgnoredObject |= mapping.ignored().stream().anyMatch(ignored -> starred(at).startsWith(starred(ignored) + "/"));
+            element.fieldNames().forEachRemaining(name -> state.similarInElement = areSimilar(field, name) ? name : state.similarInElement);
+        });
+    }
+
+    private static String starred(JsonPointer pointer) {
+        return SELECTOR.matcher(pointer.toString()).replaceAll("/*");
+    }
+
+    /** Returns whether an event had a pointer that may match nothing. */
+    boolean hasFound(JsonPointer pointer) {
+        return found.contains(pointer);
     }
 
     private @Nullable JsonPointer similar(String name, JsonPointer here, JsonNode node) {
@@ -115,12 +158,17 @@ final class PointerWatch {
      * Returns which pointer is suspect, and what to do; null if none is.
      *
      * @param whole whether all events of the run were read; otherwise only a similar key makes a pointer suspect
+     * @param inOtherRuns whether another run of the same logs has a pointer, which is then spelt right
      */
-    @Nullable String suspect(boolean whole) {
+    @Nullable String suspect(boolean whole, Predicate<JsonPointer> inOtherRuns) {
         for (Map.Entry<JsonPointer, Missing> each : List.copyOf(missing.entrySet())) {
             JsonPointer similar = each.getValue().similar;
             boolean hasSimilar = similar != null && !found.contains(similar);
-            if (hasSimilar || whole && each.getValue().inIgnoredObject) {
+            String inElement = each.getValue().similarInElement;
+            if (inElement != null && !inOtherRuns.test(each.getKey())) {
+                return "no event has " + each.getKey() + ", which the mapping reads, but its elements have the field " + inElement
+                        + ": the pointer may be misspelt. Correct it";
+            } else if ((hasSimilar || whole && each.getValue().inIgnoredObject) && !inOtherRuns.test(each.getKey())) {
                 return "no event has " + each.getKey() + ", which the mapping reads, and "
                         + (hasSimilar ? similar + " is ignored" : "the keys around it are ignored")
                         + ": the pointer may be misspelt. Correct it; or, if it is right, list only the other keys under \"ignore\"";

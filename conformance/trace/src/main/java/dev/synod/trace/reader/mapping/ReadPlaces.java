@@ -7,12 +7,15 @@ import dev.synod.trace.reader.syntax.Pointers;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The places that a mapping reads or ignores in a record, as a tree. */
 @NullMarked
 final class ReadPlaces {
+    private static final ReadPlaces NONE = new ReadPlaces();
+
     private final Map<String, ReadPlaces> below = new HashMap<>();
     private boolean read;
 
@@ -45,21 +48,49 @@ final class ReadPlaces {
         }
         Map<String, Set<Integer>> selected = node.isArray() ? new HashMap<>() : Map.of();
         for (int i = 0; node.isArray() && i < node.size(); i++) {
-            ReadPlaces ofElement = new ReadPlaces();
-            for (Map.Entry<String, ReadPlaces> e : below.entrySet()) {
-                if (e.getKey().equals(Integer.toString(i))) {
-                    ofElement.addAll(e.getValue());
-                } else if (selected.computeIfAbsent(e.getKey(), key -> Set.copyOf(Pointers.selected(node, key))).contains(i)) {
-                    ofElement.addAll(e.getValue());
-                    Pointers.tested(e.getKey()).forEach(ofElement::add);
-                }
-            }
+            ReadPlaces ofElement = ofElement(node, i, selected);
             JsonPointer rest = ofElement.below.isEmpty() && !ofElement.read ? JsonPointer.empty() : ofElement.unused(node.get(i));
             if (rest != null) {
                 return Nodes.below(JsonPointer.empty(), Integer.toString(i)).append(rest);
             }
         }
         return null;
+    }
+
+    /** Reports the outermost places of a value of which nothing is among these. An element that no index names is written as a star. */
+    void eachUnused(JsonNode node, String here, Consumer<String> unused) {
+        if (read) {
+            return;
+        } else if (!here.isEmpty() && (below.isEmpty() || node.isValueNode() && !node.isNull())) {
+            unused.accept(here);
+            return;
+        }
+        for (Map.Entry<String, JsonNode> e : Nodes.properties(node)) {
+            ReadPlaces next = below.getOrDefault(e.getKey(), NONE);
+            if (!next.read) {
+                next.eachUnused(e.getValue(), here + "/" + e.getKey().replace("~", "~0").replace("/", "~1"), unused);
+            }
+        }
+        if (node.isArray()) {
+            Map<String, Set<Integer>> selected = new HashMap<>();
+            boolean indexed = below.keySet().stream().allMatch(key -> key.chars().allMatch(Character::isDigit));
+            for (int i = 0; i < node.size(); i++) {
+                ofElement(node, i, selected).eachUnused(node.get(i), here + "/" + (indexed ? Integer.toString(i) : "*"), unused);
+            }
+        }
+    }
+
+    private ReadPlaces ofElement(JsonNode array, int index, Map<String, Set<Integer>> selected) {
+        ReadPlaces ofElement = new ReadPlaces();
+        for (Map.Entry<String, ReadPlaces> e : below.entrySet()) {
+            if (e.getKey().equals(Integer.toString(index))) {
+                ofElement.addAll(e.getValue());
+            } else if (selected.computeIfAbsent(e.getKey(), key -> Set.copyOf(Pointers.selected(array, key))).contains(index)) {
+                ofElement.addAll(e.getValue());
+                Pointers.tested(e.getKey()).forEach(ofElement::add);
+            }
+        }
+        return ofElement;
     }
 
     private void addAll(ReadPlaces other) {

@@ -16,7 +16,8 @@ public final class BareWord extends TextNode {
 
     private final @Nullable String cutFrom;
 
-    BareWord(String text) {
+    /** Creates a whole word. */
+    public BareWord(String text) {
         this(text, null);
     }
 

@@ -108,7 +108,7 @@ public final class JsonTrees {
     }
 
     /** Returns an integer in the smallest kind of node that holds it, so that equal numbers are equal nodes. */
-    static JsonNode integer(BigInteger number) {
+    public static JsonNode integer(BigInteger number) {
         return number.bitLength() < Integer.SIZE ? NODES.numberNode(number.intValue())
                 : number.bitLength() < Long.SIZE ? NODES.numberNode(number.longValue()) : NODES.numberNode(number);
     }

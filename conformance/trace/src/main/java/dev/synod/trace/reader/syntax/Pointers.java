@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -102,6 +103,31 @@ public final class Pointers {
             throw new Ambiguous(segment);
         }
         return found.isEmpty() ? MissingNode.getInstance() : found.get(0);
+    }
+
+    /** Returns whether a pointer may select all elements of an array. Its value is then an array, even if nothing matches. */
+    public static boolean hasWildcard(JsonPointer pointer) {
+        return pointer.toString().contains("/*");
+    }
+
+    /** Reports each value at which a pointer ends too early, with the field that it lacks. That may be one which a selector tests. */
+    public static void deadEnds(JsonNode node, JsonPointer pointer, BiConsumer<JsonNode, String> lacks) {
+        if (pointer.matches()) {
+            return;
+        }
+        String segment = pointer.getMatchingProperty();
+        if (node.isArray() && selector(segment).isPresent()) {
+            tested(segment).stream().filter(field -> Nodes.values(node).allMatch(element -> element.at(field).isMissingNode()))
+                    .forEach(field -> node.forEach(element -> deadEnds(element, field, lacks)));
+            selected(node, segment).forEach(i -> deadEnds(node.get(i), pointer.tail(), lacks));
+            return;
+        }
+        JsonNode next = node.isArray() ? node.path(pointer.getMatchingIndex()) : node.path(segment);
+        if (next.isMissingNode()) {
+            lacks.accept(node, segment);
+        } else {
+            deadEnds(next, pointer.tail(), lacks);
+        }
     }
 
     /** Returns the plain pointers of everything that a pointer selects in a record. */

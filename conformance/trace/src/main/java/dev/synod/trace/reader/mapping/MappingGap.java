@@ -1,0 +1,20 @@
+package dev.synod.trace.reader.mapping;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Something that a mapping did not check in a log, and that an "ok" must therefore name.
+ *
+ * @param mapping the mapping's file
+ * @param line    the line in it; 0 for the whole file
+ */
+@NullMarked
+public record MappingGap(Kind kind, String mapping, int line, String message) {
+    /** What was not checked. */
+    public enum Kind { UNCHECKED_FIELD, VALUE_FROM_LOG, UNMATCHED_SELECTOR }
+
+    /** Returns a gap at a place of the mapping, which is a JSON pointer. */
+    static MappingGap at(String here, MappingKeys keys, Kind kind, String message) {
+        return new MappingGap(kind, keys.text.name(), here.isEmpty() ? 0 : keys.text.line(here), message);
+    }
+}
