@@ -58,6 +58,8 @@ public enum FindingKind {
     EXCEPT_OUTSIDE_DOMAIN(Severity.WARNING),
     LIVENESS_UNDER_CONSTRAINT(Severity.WARNING),
     TRIVIAL_SYMMETRY(Severity.WARNING),
+    MISSING_PROPERTY(Severity.ERROR),
+    PAIRED_MODULE(Severity.NOTE),
     FAILED_POSTCONDITION(Severity.NOTE),
     CAUSE(Severity.NOTE);
 
