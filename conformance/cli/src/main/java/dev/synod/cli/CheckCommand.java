@@ -27,6 +27,7 @@ import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.Pinning;
 import dev.synod.tlc.check.RunOptions;
 import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.check.WorkFiles;
 import dev.synod.tlc.download.ToolsSetting;
 import dev.synod.tlc.manifest.Model;
@@ -148,6 +149,13 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--coverage", description = "Count how often each action is taken, and name those that never are.")
     private boolean coverage;
 
+    @Option(names = "--strict",
+            description = "Finish the vacuity analysis, and fail on what it finds, such as an action that is never taken.")
+    private boolean strict;
+
+    @Option(names = "--no-vacuity", description = "Skip the vacuity analysis.")
+    private boolean noVacuity;
+
     @Option(names = "--second-opinion", description = "Search each model again with Synod's own engine, and compare with TLC.")
     private boolean secondOpinion;
 
@@ -210,6 +218,10 @@ final class CheckCommand implements Callable<Integer> {
             throw new UnusableInputException(pin ? "--pin" : "--export", "the TLC options " + options().text(),
                     "the models as they are written", "leave the options out, or change the configurations");
         }
+        if (strict && (noVacuity || pin || export != null)) {
+            throw new UnusableInputException("--strict", "--no-vacuity, --pin or --export", "a check with the vacuity analysis",
+                    "leave one of the options out");
+        }
         ModelChecker checker = ModelChecker.named("--engine", engine);
         if (pin && checker != ModelChecker.TLC) {
             throw new UnusableInputException("--pin", "--engine " + engine, "TLC, whose counts manifests record", "leave --engine out");
@@ -236,7 +248,8 @@ final class CheckCommand implements Callable<Integer> {
         CheckListener listener = listener();
         CheckSettings settings = settings(from.get(0));
         CheckRunner runner = new CheckRunner(settings, checker, options().random(depth, seed), secondOpinion, counterexamples);
-        return runner.run(new Checker(settings, listener).usingIdleCores(!pin), found, deferred ? explorers : List::of, report -> {
+        Checker configured = new Checker(settings, listener).usingIdleCores(!pin).analyzing(Vacuity.of(!noVacuity, strict));
+        return runner.run(configured, found, deferred ? explorers : List::of, report -> {
             if (listener instanceof ProgressBarListener bar) {
                 bar.close();
             }
@@ -409,7 +422,7 @@ final class CheckCommand implements Callable<Integer> {
             command.append(" --distributed");
         }
         command.append(engine.equals("tlc") ? "" : " --engine " + engine);
-        command.append(secondOpinion ? " --second-opinion" : "");
+        command.append(secondOpinion ? " --second-opinion" : "").append(strict ? " --strict" : "");
         if (tools != null) {
             command.append(" --tla2tools ").append(Words.shell(tools));
         }

@@ -52,6 +52,12 @@ public @interface ModelCheck {
     /** Returns whether to search each model again with Synod's own engine. If it disagrees with TLC, the test fails. */
     boolean secondOpinion() default false;
 
+    /**
+     * Returns whether to finish the vacuity analysis, and fail on what it finds, such as an action that is never taken. The property
+     * {@code synod.strict} turns this on too.
+     */
+    boolean strict() default false;
+
     /** Returns a configuration of any name for the one module that {@link #value} names. */
     String config() default "";
 

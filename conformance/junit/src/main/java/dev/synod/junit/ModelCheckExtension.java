@@ -3,15 +3,18 @@ package dev.synod.junit;
 import dev.synod.explore.check.CheckRunner;
 import dev.synod.junit.support.SpecPaths;
 import dev.synod.replay.OptionNames;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.check.WorkFiles;
 import dev.synod.tlc.download.ToolsSetting;
 import dev.synod.tlc.manifest.Model;
@@ -83,9 +86,12 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         }
         List<Model> models = check.config().isEmpty() ? ModelFinder.modelsAndStrays(paths)
                 : List.of(ModelFinder.model(paths.get(0), SpecPaths.find(check.config())));
-        return ModelFinder.filter(models, List.of(check.models())).stream()
-                .map(model -> new OneModel(model, deep, check))
-                .toList();
+        boolean strict = check.strict()
+                || context.getConfigurationParameter("synod.strict", value -> !value.equalsIgnoreCase("false")).orElse(false);
+        boolean analyzed = context.getConfigurationParameter("synod.vacuity", value -> !value.equalsIgnoreCase("false")).orElse(true);
+        List<Model> selected = ModelFinder.filter(models, List.of(check.models()));
+        ModelGroup group = new ModelGroup(selected, Vacuity.of(analyzed, strict), (model, vacuity) -> run(model, deep, check, vacuity));
+        return selected.stream().map(model -> new OneModel(model, group)).toList();
     }
 
     private static String text(List<String> lines) {
@@ -94,8 +100,9 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
 
     private static ModelReport check(OneModel one) throws IOException, InterruptedException {
         try {
-            ModelReport report = run(one);
-            report.findings().stream().filter(finding -> finding.severity() != Severity.NOTE && report.outcome().isPresent())
+            ModelReport report = one.group().report(one.model());
+            report.findings().stream().filter(finding -> report.outcome().isPresent()
+                            && (finding.severity() != Severity.NOTE || finding.kind() == FindingKind.VACUITY_UNDECIDED))
                     .forEach(finding -> System.out.println(text(List.of(report.model().name() + ": " + finding.labelled()))));
             return report;
         } catch (UnusableInputException e) {
@@ -103,24 +110,23 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         }
     }
 
-    private static ModelReport run(OneModel one) throws IOException, InterruptedException {
-        Model model = one.model();
+    private static ModelReport run(Model model, boolean deep, ModelCheck check, Vacuity vacuity) throws IOException, InterruptedException {
         CheckSettings defaults = CheckSettings.defaults(WorkFiles.defaultFolder(model.module()));
         String allowed = System.getProperty("synod.allow", "");
         TlaTools tools = ToolsSetting.usual(WorkFiles.cache()).tools(System.getProperty(ToolsSetting.PROPERTY), Path.of(""))
                 .allowing(allowed.isEmpty() ? List.of() : List.of(allowed.split(",")));
-        CheckSettings settings = new CheckSettings(tools, SpecPaths.library(model.module(), List.of(one.check().library())),
-                one.deep(), defaults.rerun(),
+        CheckSettings settings = new CheckSettings(tools, SpecPaths.library(model.module(), List.of(check.library())),
+                deep, defaults.rerun(),
                 defaults.timeLimit(), defaults.workers(), defaults.heapMegabytes(), defaults.cores(),
                 defaults.work());
-        ModelCheck check = one.check();
         TlcOptions options = TlcOptions.parse("@ModelCheck", check.tlcOptions()).deadlock(check.deadlock())
                 .invariants(List.of(check.invariants())).continuing(check.continueAfterViolation())
                 .stack(check.stack().isEmpty() ? null : check.stack()).maxSetSize(check.maxSetSize() == 0 ? null : check.maxSetSize());
         ModelChecker engine = ModelChecker.named("@ModelCheck, engine", System.getProperty("synod.engine", check.engine()));
         return new CheckRunner(settings, engine, options, check.secondOpinion(),
                 check.counterexamples().isEmpty() ? null : Path.of(check.counterexamples()))
-                .run(List.of(model), CheckListener.NONE, report -> report.models().get(0));
+                .run(new Checker(settings, CheckListener.NONE).usingIdleCores(true).analyzing(vacuity), List.of(model), List::of,
+                        report -> report.models().get(0));
     }
 
     private static String skipped(ModelReport report) {
@@ -129,7 +135,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
     }
 
     /** The test of one model. */
-    private record OneModel(Model model, boolean deep, ModelCheck check) implements TestTemplateInvocationContext {
+    private record OneModel(Model model, ModelGroup group) implements TestTemplateInvocationContext {
 
         @Override
         public String getDisplayName(int invocation) {

@@ -6,12 +6,14 @@ import dev.synod.tlc.Distribution;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.JsonReport;
 import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.RunOptions;
 import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.report.JUnitReport;
 import dev.synod.tlc.report.ModelStory;
@@ -66,6 +68,14 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
     /** Whether to also run the slow models (over 30 seconds). */
     @Parameter(property = "synod.deep", defaultValue = "false")
     private boolean deep;
+
+    /** Whether to finish the vacuity analysis, and fail on what it finds, such as an action that is never taken. */
+    @Parameter(property = "synod.strict", defaultValue = "false")
+    private boolean strict;
+
+    /** Whether to analyze vacuity. A strict check always does. */
+    @Parameter(property = "synod.vacuity", defaultValue = "true")
+    private boolean vacuity = true;
 
     /** Whether to also run models that are up to date. */
     @Parameter(property = "synod.rerun", defaultValue = "false")
@@ -131,7 +141,9 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
                 .maxSetSize(maxSetSize);
         CheckRunner runner = new CheckRunner(settings, engine == null ? ModelChecker.TLC : ModelChecker.named("synod.engine", engine),
                 options, secondOpinion(), counterexamples == null ? null : counterexamples.toPath());
-        CheckReport report = runner.run(selected, new ProgressLines(brief ? getLog()::debug : getLog()::info), found -> {
+        Checker checker = new Checker(settings, new ProgressLines(brief ? getLog()::debug : getLog()::info)).usingIdleCores(true)
+                .analyzing(Vacuity.of(vacuity, strict));
+        CheckReport report = runner.run(checker, selected, List::of, found -> {
             write(found, settings);
             return found;
         });
@@ -242,6 +254,7 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
         property(command, "synod.stack", stack);
         property(command, "synod.maxSetSize", maxSetSize);
         property(command, "synod.engine", engine);
+        property(command, "synod.strict", strict ? "true" : null);
         property(command, "synod.tlcOptions", tlcOptions);
         addTo(command);
         return command.toString();

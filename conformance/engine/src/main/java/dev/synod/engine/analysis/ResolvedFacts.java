@@ -8,11 +8,13 @@ import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.engine.search.ReductionSearch;
+import dev.synod.engine.vacuity.ModelVacuity;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.spec.analysis.ReductionTest;
+import dev.synod.spec.analysis.VacuityAnalysis;
 import dev.synod.spec.checks.ModuleChecks;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
@@ -96,6 +98,11 @@ final class ResolvedFacts implements ModelFacts {
     @Override
     public List<Finding> findings() {
         return List.copyOf(findings);
+    }
+
+    @Override
+    public VacuityAnalysis vacuity() {
+        return new ModelVacuity(source, source.resolve(Overrides.NONE), configuration);
     }
 
     @Override

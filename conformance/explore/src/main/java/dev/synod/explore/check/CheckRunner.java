@@ -11,6 +11,7 @@ import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.StopOnShutdown;
 import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
     /** Does the same, and also checks models that are made while the first are running. */
     public <T> T run(List<Model> first, Checker.Later later, CheckListener listener, Presenter<T> presenter)
             throws IOException, InterruptedException {
-        return run(new Checker(settings, listener).usingIdleCores(true), first, later, presenter);
+        return run(new Checker(settings, listener).usingIdleCores(true).analyzing(Vacuity.of(true, false)), first, later, presenter);
     }
 
     /** Does the same with a checker that the caller has made from these settings. Figures to be pinned need one that uses no idle cores. */
@@ -63,7 +64,8 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
                 models.addAll(later.models());
                 return models.subList(first.size(), models.size());
             });
-            CheckReport report = StepNames.named(secondOpinion ? new CheckOpinion(settings).of(checked) : checked, settings.library());
+            CheckReport confirmed = secondOpinion ? new CheckOpinion(settings).of(checked) : checked;
+            CheckReport report = StepNames.named(checker.vacuity().judge(confirmed), settings.library());
             List<ModelReport> reports = new ArrayList<>();
             for (int at = 0; at < models.size(); at++) {
                 ModelReport explained = new Explanations(settings, engine, options).of(report.models().get(at));

@@ -28,6 +28,9 @@ public interface ModelFacts {
     /** Returns whether a property has a part that TLC checks on infinite behaviors. */
     boolean checksLiveness();
 
+    /** Loads the model for an analysis of what it exercises. Throws an unchecked exception if the engine cannot load it. */
+    VacuityAnalysis vacuity();
+
     /** Returns the properties whose formulas include a position. */
     List<String> propertiesAt(String module, int line, int column);
 

@@ -61,6 +61,7 @@ public final class Definition extends Symbol {
     private final boolean nested;
     private @Nullable Expr body;
     private List<Expr> premises = List.of();
+    private List<Expr> instanceAssumptions = List.of();
     private @Nullable Instantiation instantiation;
     private Level level = Level.CONSTANT;
     private final BitSet levelParameters = new BitSet();
@@ -154,6 +155,19 @@ public final class Definition extends Symbol {
     /** Returns what a theorem or assumption of an instance depends on: the instantiated modules' assumptions, after substitution. */
     public List<Expr> premises() {
         return premises;
+    }
+
+    /** Sets the {@link #instanceAssumptions}. */
+    public void assumeForInstance(List<Expr> assumptions) {
+        instanceAssumptions = List.copyOf(assumptions);
+    }
+
+    /**
+     * Returns the assumptions of the instances that this definition is in, after substitution. They may mention its leading parameters.
+     * Empty if the module was read with its proofs, which have {@link #premises}.
+     */
+    public List<Expr> instanceAssumptions() {
+        return instanceAssumptions;
     }
 
     /** Notes that this is a theorem or assumption of an instance. */

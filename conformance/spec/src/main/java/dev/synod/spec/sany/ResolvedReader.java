@@ -88,6 +88,9 @@ public final class ResolvedReader {
                 .forEach(symbol -> names.put(symbol.getName().toString(), resolver.visible(symbol)));
         List<Step> statements = new ProofResolver(resolver).statements(root, proofs);
         resolver.finish();
+        if (!proofs) {
+            resolver.assumeForInstances();
+        }
         return new ResolvedSpec(root.getName().toString(), modules.constants(), modules.variables(), Collections.unmodifiableMap(names),
                 statements, Collections.unmodifiableMap(sources), words(parsed.modules(), sources.keySet()),
                 Stream.concat(Stream.of(root), root.getExtendedModuleSet().stream()).map(module -> module.getName().toString())

@@ -5,6 +5,7 @@ import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.Symbol;
@@ -78,6 +79,26 @@ final class Resolver {
         }
         Definition.settle(definitions);
         definitions.clear();
+    }
+
+    /** Gives the definitions of all instances the assumptions of their modules. Call it after {@link #finish}. */
+    void assumeForInstances() {
+        assumeFor(root, List.of());
+        finish();
+    }
+
+    private void assumeFor(Instance instance, List<Expr> outer) {
+        List<Expr> all = new ArrayList<>(outer);
+        for (AssumeNode assumption : instance.module == null ? new AssumeNode[0] : instance.module.getAssumptions()) {
+            try {
+                all.add(expr(assumption.getAssume(), Scope.of(instance)));
+            } catch (ResolutionException e) {
+                // No tool needs the assumption to load the module. It stays as a formula without a value.
+                all.add(Exprs.name(new Declared("the assumption", 0, Level.CONSTANT, false, Nodes.position(assumption))));
+            }
+        }
+        instance.definitions.values().forEach(definition -> definition.assumeForInstance(all));
+        List.copyOf(instance.inner.values()).forEach(inner -> assumeFor(inner, all));
     }
 
     List<Expr> exprs(SemanticNode[] nodes, Scope scope) {

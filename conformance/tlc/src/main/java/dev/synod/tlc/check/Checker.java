@@ -84,6 +84,7 @@ public final class Checker {
     private volatile boolean stopped;
     private volatile ModelAnalysis analysis;
     private boolean mutants;
+    private volatile Vacuity vacuity = Vacuity.of(false, false);
     private boolean parallel;
     private TlcOptions tlcOptions = TlcOptions.NONE;
 
@@ -153,6 +154,19 @@ public final class Checker {
     public Checker with(TlcOptions options) {
         tlcOptions = options;
         return this;
+    }
+
+    /** Starts a vacuity analysis of each model. Its findings come from {@link Vacuity#judge}. */
+    @API(status = API.Status.INTERNAL)
+    public Checker analyzing(Vacuity analysis) {
+        vacuity = analysis;
+        return this;
+    }
+
+    /** Returns the vacuity analysis, which by default is off. */
+    @API(status = API.Status.INTERNAL)
+    public Vacuity vacuity() {
+        return vacuity;
     }
 
     /**
@@ -267,6 +281,7 @@ public final class Checker {
      */
     public void stop() {
         stopped = true;
+        vacuity.stop();
         ExecutorService running = threads;
         if (running != null) {
             running.shutdownNow();
@@ -349,9 +364,12 @@ public final class Checker {
         Path log = log(model);
         boolean recordable = settings.options().recordedWillDo() && run.search() instanceof Search.Exhaustive && !run.coverage()
                 && optioned.options().unknown().isEmpty();
+        VacuityRun analyzed = new VacuityRun(optioned.given(), run, settings, inputs,
+                () -> new Review(model, analysis, settings.library()));
         if (!settings.rerun() && recordable) {
             Optional<Outcome> recorded = cache.find(model, inputs);
             if (recorded.isPresent()) {
+                vacuity.begin(optioned, analyzed, Optional.empty());
                 return ModelReport.upToDate(model, recorded.get(),
                         Files.isRegularFile(log) ? Optional.of(log) : Optional.empty());
             }
@@ -371,6 +389,7 @@ public final class Checker {
         if (run.graph().isPresent()) {
             Files.createDirectories(run.graph().get().getParent());
         }
+        vacuity.begin(optioned, analyzed, Optional.of(review));
         Attempts attempts = runWithinBudget(optioned, run, log);
         if (!stopped && run.search() instanceof Search.Exhaustive && !(mutants && Doubts.hasRecordedResult(model))) {
             attempts = withValidReductions(optioned, run, attempts, new Reductions(model, review), warnings);

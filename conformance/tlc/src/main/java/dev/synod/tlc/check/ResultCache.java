@@ -21,7 +21,7 @@ import java.util.Optional;
 final class ResultCache {
 
     /** Jackson takes long to load, and a search need not wait for it. */
-    private static final class Mapper {
+    static final class Mapper {
         static final ObjectMapper JSON = new ObjectMapper()
                 .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                 .enable(SerializationFeature.INDENT_OUTPUT);

@@ -46,7 +46,7 @@ final class Review {
     }
 
     /** Returns the facts; empty if the model cannot be analyzed. TLC usually finds the same error then, and reports it. */
-    Optional<ModelFacts> facts() {
+    synchronized Optional<ModelFacts> facts() {
         if (facts == null && failure == null) {
             try {
                 facts = analysis.of(model.module(), Configuration.parse(model.config().place(), model.config().text()), library);

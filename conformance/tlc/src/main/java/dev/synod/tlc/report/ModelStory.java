@@ -48,7 +48,7 @@ public final class ModelStory {
         report.result().ifPresent(this::counterexample);
         report.result().flatMap(result -> Remarks.copyOf(result.details().warnings()).first(FindingKind.CAUSE))
                 .ifPresent(logLine -> line("note", logLine.toString()));
-        if (report.verdict() == ModelVerdict.UNEXPECTED && report.reasons().size() > 1) {
+        if (report.verdict() == ModelVerdict.UNEXPECTED || VacuityLines.isOnlyFault(report)) {
             report.reasons().stream().skip(1).forEach(reason -> line("also", reason));
         }
         Remarks.copyOf(report.notes()).findings(FindingKind.CHECKER_NOTE).forEach(note -> {

@@ -110,7 +110,7 @@ public final class SarifReport {
                 report.count(ModelVerdict.UNUSABLE) + report.count(ModelVerdict.UNDECIDED) == 0);
         run.put("columnKind", "utf16CodeUnits");
         ArrayNode results = run.putArray("results");
-        report.failures().forEach(failure -> results.add(result(failure)));
+        report.failures().stream().filter(failure -> !VacuityLines.isOnlyFault(failure)).forEach(failure -> results.add(result(failure)));
         Set<FindingKind> kinds = EnumSet.noneOf(FindingKind.class);
         for (ModelReport model : report.models()) {
             model.findings().stream().filter(finding -> finding.severity() != Severity.NOTE && finding.kind() != FindingKind.NOT_ANALYZED)

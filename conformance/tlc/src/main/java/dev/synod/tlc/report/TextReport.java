@@ -64,9 +64,9 @@ public final class TextReport {
             // The diagnostic of a failure has its cause.
             Remarks.copyOf(model.notes()).findings(FindingKind.CHECKER_NOTE).stream().filter(note -> note.kind() != FindingKind.CAUSE)
                     .forEach(note -> remark(remarks, "note: " + note, model));
-            model.outcome().ifPresent(outcome -> Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING).stream()
-                    .filter(warning -> !model.notes().contains(warning.toString()))
-                    .forEach(warning -> remark(remarks, warning.labelled().replaceAll("\\s+", " "), model)));
+            model.outcome().ifPresent(outcome -> VacuityLines.of(Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING)
+                    .stream().filter(warning -> !model.notes().contains(warning.toString())).toList())
+                    .forEach(line -> remark(remarks, line, model)));
         }
         Map<String, List<String>> leftOut = new LinkedHashMap<>();
         report.models().stream().filter(ModelReport::leftOut)
@@ -74,6 +74,7 @@ public final class TextReport {
         leftOut.forEach((reason, models) -> lines.add(Words.of(models.size(), "model") + " left out: " + reason + " ("
                 + some(models) + ")"));
         remarks.forEach((text, models) -> lines.add(text + " (" + some(models) + ")"));
+        VacuityLines.accepted(report).ifPresent(lines::add);
         collision(report).ifPresent(lines::add);
         lines.add(summary(report));
         return lines;

@@ -1,0 +1,77 @@
+package dev.synod.engine.vacuity;
+
+import dev.synod.engine.model.PlusCalLabels;
+import dev.synod.spec.analysis.Exercise;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Turns the points without a witness into findings. */
+@NullMarked
+final class Gaps {
+
+    private final Source source;
+    private final String searched;
+    private final Map<String, List<Point>> byKey;
+
+    /** Takes words for the states of an incomplete search. */
+    Gaps(Source source, List<Point> points, String searched) {
+        this.source = source;
+        this.searched = searched;
+        this.byKey = points.stream().collect(Collectors.groupingBy(point -> point.key, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    List<Exercise.Gap> all() {
+        List<List<Point>> missed = byKey.values().stream()
+                .filter(same -> same.stream().noneMatch(point -> point.probe.witnessed) && same.stream().anyMatch(Point::isOutermostGap))
+                .toList();
+        Set<Probe> ofDeadActions = missed.stream().flatMap(List::stream)
+                .filter(point -> point.kind == FindingKind.DEAD_ACTION && point.isOutermostGap()).map(point -> point.probe)
+                .collect(Collectors.toSet());
+        List<Exercise.Gap> gaps = new ArrayList<>();
+        for (List<Point> same : missed) {
+            Point point = same.stream().filter(Point::isOutermostGap).findFirst().orElseThrow();
+            // The place where a dead action is applied needs no finding of its own.
+            if (point.kind != FindingKind.DEAD_BRANCH || !ofDeadActions.contains(point.probe)) {
+                gaps.add(gap(point, same));
+            }
+        }
+        return gaps;
+    }
+
+    private Exercise.Gap gap(Point point, List<Point> same) {
+        boolean certain = same.stream().noneMatch(Point::isPending);
+        Wording wording = certain ? Wording.COMPLETE : Wording.PARTIAL;
+        String owner = source.owner(point.position);
+        String message = point.usage.isEmpty() ? ofAction(point, same, wording) : ofProperty(point, owner, wording);
+        String remedy = certain ? "Correct it, or check a model that exercises it" : "";
+        return new Exercise.Gap(point.key, owner,
+                Finding.of(point.kind, Place.of(point.position), message + (certain ? "" : ", in " + searched), remedy), certain);
+    }
+
+    private String ofAction(Point point, List<Point> same, Wording wording) {
+        List<String> reasons = same.stream().filter(Point::isOutermostGap).map(each -> each.probe.obstacle().reason.apply(wording))
+                .distinct().toList();
+        return point.message.apply(wording) + PlusCalLabels.suffix(source.spec, point.position)
+                + (reasons.size() == 1 && !reasons.get(0).isEmpty() ? ": " + reasons.get(0) : "");
+    }
+
+    private static String ofProperty(Point point, String owner, Wording wording) {
+        String where = point.usage.equals(owner) ? owner : owner + " (used by " + point.usage + ")";
+        Optional<Point> detail = point.parts.stream().filter(part -> !part.probe.witnessed && part.probe.obstacle().equals(part.probe))
+                .filter(part -> !part.position.equals(point.position) && (wording == Wording.PARTIAL || !part.isPending())).findFirst();
+        String hint = Stream.concat(Stream.of(point), point.parts.stream()).filter(part -> !part.probe.witnessed).map(part -> part.hint)
+                .filter(text -> !text.isEmpty()).findFirst().orElse("");
+        return "in " + where + ", " + point.message.apply(wording) + detail.map(part -> "; " + part.message.apply(wording)).orElse("")
+                + hint;
+    }
+}

@@ -1,0 +1,221 @@
+package dev.synod.engine.vacuity;
+
+import dev.synod.engine.model.Evaluation;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.ModelLoader;
+import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.LimitException;
+import dev.synod.spec.analysis.Exercise;
+import dev.synod.spec.analysis.VacuityAnalysis;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
+import dev.synod.spec.resolved.RandomChoices;
+import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Symbol;
+import dev.synod.tlc.Configuration;
+import dev.synod.tlc.Words;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The vacuity analysis of one model. */
+@NullMarked
+public final class ModelVacuity implements VacuityAnalysis {
+
+    /** Unfolding definitions can take exponential space. */
+    private static final int MOST_SUBFORMULAS = 200_000;
+    /** A sample is worth reporting if it has so many states, and is so many times as large as it was at its last witness. */
+    private static final int LEAST_SAMPLE = 500;
+    private static final int PATIENCE = 3;
+    private static final int MOST_NAMED = 5;
+    private static final Set<String> WITH_FILES = Set.of("IOUtils", "Json", "CSV");
+
+    private final Model model;
+    private final Source source;
+    private final List<Exercise.Gap> known = new ArrayList<>();
+    private final List<Point> points = new ArrayList<>();
+    /** The points that say that a constraint is false. Here it is a witness that makes a finding. */
+    private final List<Point> cuts = new ArrayList<>();
+    private final Witnesses witnesses;
+    /** Why the states cannot be searched. */
+    private Optional<String> failure = Optional.empty();
+    private Optional<Long> simulationSeed = Optional.empty();
+    private long states;
+    /** Whether the analysis has searched as much as the check. */
+    private boolean finished;
+    private int subformulas;
+
+    /** Loads a model. The plain specification is the one without the configuration's overrides. */
+    public ModelVacuity(ModuleSource modules, ResolvedSpec plain, Configuration configuration) {
+        model = ModelLoader.load(modules, configuration);
+        source = new Source(model.engine(), configuration);
+        Probe root = Probe.root();
+        if (modules.hasJavaOverrides(source.spec)) {
+            failure = Optional.of("the model has operators in Java");
+        } else {
+            known.addAll(new InstanceAssumptions(model.engine(), source).gaps());
+            failure = source.used.stream().map(Definition::source).filter(used -> used.builtIn() && WITH_FILES.contains(used.module()))
+                    .findFirst().map(used -> "the model uses " + used.name() + " of module " + used.module());
+        }
+        model.behaviour().next().forEach(next -> known.addAll(UnusedActions.of(plain, source, next.expr())));
+        if (!model.behaviour().next().isEmpty() && failure.isEmpty()) {
+            points.addAll(new ActionPoints(model, source, this::checkSize).of(model.behaviour().next().get(0).expr(), root));
+            points.addAll(new PropertyPoints(source, new Vocabulary(model, configuration), root, this::checkSize)
+                    .of(model.engine(), configuration));
+        }
+        if (!model.liveness().isEmpty()) {
+            model.constraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STATE, root)));
+            model.actionConstraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STEP, root)));
+        }
+        witnesses = new Witnesses(model, root, allPoints().toList());
+    }
+
+    private void checkSize() {
+        if (++subformulas > MOST_SUBFORMULAS) {
+            throw new LimitException("the formulas have more than " + Words.count(MOST_SUBFORMULAS) + " parts when they are unfolded");
+        }
+    }
+
+    private Point cut(Expr constraint, Probe.Mode mode, Probe root) {
+        return new Point(FindingKind.LIVENESS_UNDER_CONSTRAINT, constraint.position(), "cut", root.child(mode, Logic.not(constraint)),
+                wording -> "the constraint " + source.owner(constraint.position()) + " cuts steps, and liveness is not checked on the"
+                        + " behaviours that take them");
+    }
+
+    private Stream<Point> allPoints() {
+        return Stream.concat(points.stream(), cuts.stream());
+    }
+
+    @Override
+    public Exercise explore(Duration time) {
+        return exploring(time, exploration -> {
+            if (exploration.all()) {
+                witnesses.refuteRest();
+            }
+        });
+    }
+
+    @Override
+    public Exercise simulate(long behaviours, int depth, long seed, Duration time) {
+        simulationSeed = Optional.of(seed);
+        return exploring(time, exploration -> finished = exploration.simulate(behaviours, depth, seed));
+    }
+
+    private Exercise exploring(Duration time, Consumer<Exploration> task) {
+        Exploration exploration = new Exploration(model, witnesses, time);
+        try {
+            if (failure.isEmpty()) {
+                task.accept(exploration);
+            }
+        } catch (EvalException | LimitException e) {
+            fail(e);
+        }
+        states = Math.max(states, exploration.states());
+        return exercise(Optional.empty());
+    }
+
+    @Override
+    public Exercise search(Predicate<String> wanted, boolean reductions, Resources resources) throws InterruptedException {
+        Refutation refutation = new Refutation(model, witnesses, reductions, resources);
+        Set<String> exercised = exercised();
+        Optional<String> stopped = Optional.empty();
+        try {
+            if (failure.isEmpty()) {
+                stopped = refutation.decide(allPoints().filter(point -> !exercised.contains(point.key) && wanted.test(point.key)).toList());
+            }
+        } catch (EvalException | LimitException e) {
+            fail(e);
+        }
+        states = Math.max(states, refutation.states());
+        finished |= refutation.isFinished();
+        return exercise(stopped);
+    }
+
+    private void fail(RuntimeException e) {
+        if (!witnesses.isLate()) {
+            failure = Optional.of(draws().isEmpty() ? Evaluation.message(e) : "the engine does not draw random values");
+        }
+    }
+
+    /** Returns the calls of random operators. */
+    private List<Expr> draws() {
+        List<Expr> calls = new ArrayList<>();
+        Set<Definition> entered = new HashSet<>();
+        source.formulas.forEach(formula -> Exprs.reach(formula, entered, part -> {
+            if (part instanceof Expr.Call call && call.symbol() instanceof Definition used && RandomChoices.isRandom(used.source())) {
+                calls.add(call);
+            }
+        }));
+        return calls;
+    }
+
+    private Exercise.Gap random(Expr draw) {
+        String owner = source.owner(draw.position());
+        return Exercise.Gap.of(owner, Finding.of(FindingKind.RANDOM_VALUE, Place.of(draw.position()), "in " + owner + ", "
+                + source.quote(draw) + " is random, so the search is not exhaustive: it covers only the values that were drawn",
+                "Choose with \\E, or run a simulation"));
+    }
+
+    private Set<String> exercised() {
+        return points.stream().filter(point -> point.probe.witnessed).map(point -> point.key).collect(Collectors.toSet());
+    }
+
+    private Exercise exercise(Optional<String> stopped) {
+        List<Exercise.Gap> gaps = new ArrayList<>(known);
+        if (simulationSeed.isEmpty()) {
+            draws().forEach(draw -> gaps.add(random(draw)));
+        }
+        Set<String> exercised = exercised();
+        Set<String> pending = new HashSet<>();
+        if (failure.isEmpty()) {
+            cuts.stream().filter(cut -> cut.probe.witnessed).forEach(cut -> gaps.add(Exercise.Gap.of(source.owner(cut.position),
+                    Finding.of(cut.kind, Place.of(cut.position), cut.message.apply(Wording.COMPLETE), "Bound the model in its actions"))));
+            gaps.addAll(missed());
+            allPoints().filter(point -> point.isPending() && !exercised.contains(point.key)).forEach(point -> pending.add(point.key));
+        }
+        failure.or(witnesses::problem).or(() -> stopped).ifPresent(why -> gaps.add(Exercise.Gap.undecided(source.spec.name(), why)));
+        return new Exercise(gaps.stream().distinct().toList(), exercised, pending, unexamined(exercised));
+    }
+
+    /** Returns the findings about the points without a witness. A sample that was still yielding witnesses gets only a note. */
+    private List<Exercise.Gap> missed() {
+        String sample = "a sample of " + Words.of(states, "state") + simulationSeed.map(seed -> " (seed " + seed + ")").orElse("");
+        List<Exercise.Gap> gaps = new Gaps(source, points, sample).all();
+        if (finished || states >= Math.max(LEAST_SAMPLE, PATIENCE * witnesses.lastFoundAt())) {
+            return gaps;
+        }
+        List<String> names = gaps.stream().filter(gap -> !gap.certain()).map(Exercise.Gap::subject).distinct().toList();
+        Finding note = Exercise.Gap.undecided(source.spec.name(), sample + " does not exercise all of "
+                + names.stream().limit(MOST_NAMED).collect(Collectors.joining(", ")) + (names.size() > MOST_NAMED ? " and others" : "")
+                + "; a strict check searches until its time limit").finding();
+        // The note stays as long as one of the keys has no witness in any model.
+        return gaps.stream().map(gap -> gap.certain() ? gap : new Exercise.Gap(gap.key(), source.spec.name(), note, false)).toList();
+    }
+
+    private Set<String> unexamined(Set<String> exercised) {
+        Set<String> names = new HashSet<>();
+        for (Symbol symbol : source.spec.names().values()) {
+            if (symbol instanceof Definition definition && !definition.source().builtIn()) {
+                names.add(definition.source().name());
+            }
+        }
+        source.used.forEach(definition -> names.remove(definition.source().name()));
+        points.stream().filter(point -> !exercised.contains(point.key) && !point.isOutermostGap())
+                .forEach(point -> names.add(source.owner(point.position)));
+        cuts.stream().filter(Point::isPending).forEach(cut -> names.add(source.owner(cut.position)));
+        return names;
+    }
+}

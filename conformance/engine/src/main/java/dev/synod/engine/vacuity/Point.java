@@ -1,0 +1,53 @@
+package dev.synod.engine.vacuity;
+
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.resolved.Position;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** One occurrence of an action, a branch or a part of a property. Occurrences with the same key share their witnesses. */
+@NullMarked
+final class Point {
+
+    final FindingKind kind;
+    final String key;
+    final Position position;
+    final Probe probe;
+    /** Describes the lack of a witness. */
+    final Function<Wording, String> message;
+    /** The point that is reported instead, as long as it has no witness either. */
+    @Nullable Point enclosing;
+    /** The points inside a condition, which may explain why it has no witness. */
+    List<Point> parts = List.of();
+    /** The property that the point belongs to, with the call by which it is reached. Empty for an action. */
+    String usage = "";
+
+    /** The end of the message if a string seems misspelt. */
+    String hint = "";
+
+    /** The detail tells apart the points at one position. */
+    Point(FindingKind kind, Position position, String detail, Probe probe, Function<Wording, String> message) {
+        this.kind = kind;
+        this.key = position.module() + ":" + position.line() + ":" + position.column() + "-" + position.endLine() + ":"
+                + position.endColumn() + " " + detail;
+        this.position = position;
+        this.probe = probe;
+        this.message = message;
+    }
+
+    /** Returns whether the point has no witness, though all around it have one. */
+    boolean isOutermostGap() {
+        for (Point outer = enclosing; outer != null; outer = outer.enclosing) {
+            if (!outer.probe.witnessed) {
+                return false;
+            }
+        }
+        return !probe.witnessed;
+    }
+
+    boolean isPending() {
+        return !probe.witnessed && !probe.obstacle().refuted;
+    }
+}

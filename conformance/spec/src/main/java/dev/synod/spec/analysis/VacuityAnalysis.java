@@ -1,0 +1,30 @@
+package dev.synod.spec.analysis;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The search for what a model does not exercise. One thread with a large stack uses it at a time. Each call ends as soon as everything has
+ * a witness, and keeps the witnesses of earlier calls. Where the engine cannot evaluate the model, the result has a finding that says so.
+ */
+@NullMarked
+public interface VacuityAnalysis {
+
+    /** Explores the states of an exhaustive check for some processor time. That settles a small model, and most of a large one. */
+    Exercise explore(Duration time);
+
+    /** Follows random behaviours as a simulation does, for at most some processor time. */
+    Exercise simulate(long behaviours, int depth, long seed, Duration time);
+
+    /**
+     * Searches all states for the witnesses of some keys, after {@link #explore}.
+     *
+     * @param reductions whether the check has found no fault in the model's SYMMETRY and VIEW
+     */
+    Exercise search(Predicate<String> wanted, boolean reductions, Resources resources) throws InterruptedException;
+
+    /** What a search may use: elapsed time, threads, heap, and a folder on a disk of which some bytes must stay free. */
+    record Resources(Duration time, int workers, long memoryBytes, Path folder, long diskReserve) { }
+}

@@ -1,0 +1,187 @@
+package dev.synod.tlc.check;
+
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.tlc.manifest.ExpectedResult;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.vacuity.Acceptance;
+import dev.synod.tlc.vacuity.Union;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The vacuity analysis of a check. Each model is analyzed briefly while it is checked. Afterwards a search goes on only for what none of
+ * the models has exercised. Several checkers may share one object, one after the other; their models then count together.
+ */
+@API(status = API.Status.INTERNAL)
+@NullMarked
+public final class Vacuity {
+
+    private static final long STACK_BYTES = 64L << 20;
+
+    private record Started(VacuityRun run, Future<?> task) { }
+
+    private final boolean enabled;
+    private final boolean strict;
+    private final ThreadPoolExecutor thread;
+    /** By the model as the user wrote it, and as it was checked. */
+    private final Map<Model, Started> started = new ConcurrentHashMap<>();
+    /** The reports of the models that have passed, without vacuity findings. */
+    private final Map<VacuityRun, ModelReport> passed = new LinkedHashMap<>();
+    private final Set<Future<?>> tasks = ConcurrentHashMap.newKeySet();
+    private volatile boolean stopped;
+
+    private Vacuity(boolean enabled, boolean strict) {
+        this.enabled = enabled;
+        this.strict = strict;
+        int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        thread = new ThreadPoolExecutor(threads, threads, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+            Thread made = new Thread(null, task, "synod-vacuity", STACK_BYTES);
+            made.setDaemon(true);
+            return made;
+        });
+        thread.allowCoreThreadTimeOut(true);
+    }
+
+    /** Returns an analysis whose findings are warnings, or failures if it is strict. A strict one is always enabled. */
+    public static Vacuity of(boolean enabled, boolean strict) {
+        return new Vacuity(enabled || strict, strict);
+    }
+
+    /** Starts on a model, unless it is expected to fail. The review is that of a model that is being run, and not up to date. */
+    void begin(OptionedModel model, VacuityRun run, Optional<Review> running) {
+        if (enabled && mayPass(model.given())) {
+            Started task = new Started(run, submit(() -> {
+                run.begin(running);
+                return run;
+            }));
+            started.put(model.given(), task);
+            started.put(model.model(), task);
+        }
+    }
+
+    private static boolean mayPass(Model model) {
+        ExpectedResult expected = model.expectation().result();
+        return model.refusal().isEmpty() && (expected == ExpectedResult.SUCCESS || expected == ExpectedResult.UNKNOWN);
+    }
+
+    private Future<?> submit(Callable<?> task) {
+        Future<?> future = thread.submit(task);
+        tasks.add(future);
+        if (stopped) {
+            future.cancel(true);
+        }
+        return future;
+    }
+
+    /** Ends all analyses. */
+    void stop() {
+        stopped = true;
+        tasks.forEach(task -> task.cancel(true));
+    }
+
+    /** Adds the findings to some reports. A report that has been through here before gets those that are left now. */
+    public CheckReport judge(CheckReport report) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        List<ModelReport> judged = new ArrayList<>();
+        try {
+            for (ModelReport model : report.models()) {
+                collect(model);
+            }
+            resume();
+            Union union = new Union(passed.keySet().stream().map(this::member).toList());
+            for (ModelReport model : report.models()) {
+                Started task = started.get(model.model());
+                judged.add(task != null && passed.containsKey(task.run()) ? judge(task.run(), union).of(model.model()) : model);
+            }
+        } catch (CancellationException e) {
+            report.models().forEach(model -> judged.add(strict && hasPassed(model) ? VacuityVerdict.stopped(model) : model));
+        } finally {
+            tasks.forEach(task -> task.cancel(true));
+        }
+        return new CheckReport(judged, report.duration().plusNanos(System.nanoTime() - start));
+    }
+
+    private ModelReport judge(VacuityRun run, Union union) throws IOException {
+        ModelReport report = Objects.requireNonNull(passed.get(run));
+        Union.Member member = strict ? union.withUnfinished(member(run), report.model().moduleName()) : member(run);
+        Union.Findings findings = union.findings(member);
+        return strict ? VacuityVerdict.strict(report, member, findings) : VacuityVerdict.warning(report, member, findings);
+    }
+
+    /** Returns whether checking another model may remove a finding from a judged report. */
+    public boolean mayChange(ModelReport report, Model other) throws IOException {
+        Started task = started.get(report.model());
+        List<Finding> findings = report.findings().stream().filter(finding -> Acceptance.OF_ANALYSIS.contains(finding.kind())
+                || finding.kind() == FindingKind.OBSOLETE_ACCEPTANCE).toList();
+        return task != null && passed.containsKey(task.run()) && !findings.isEmpty() && mayPass(other) && Files.isReadable(other.module())
+                && Files.isReadable(other.config().source()) && task.run().shares(findings, other);
+    }
+
+    private static boolean hasPassed(ModelReport report) {
+        return report.verdict() == ModelVerdict.AS_EXPECTED && report.outcome().map(Outcome::kind)
+                .filter(kind -> kind == ResultKind.SUCCESS || kind == ResultKind.NO_VIOLATION_FOUND).isPresent();
+    }
+
+    private void collect(ModelReport report) throws IOException, InterruptedException {
+        Started task = started.get(report.model());
+        if (task != null && hasPassed(report)) {
+            await(task.task());
+            passed.putIfAbsent(task.run(), report);
+        }
+    }
+
+    /** Searches on where that may change a finding. Small models come first, because their witnesses are the cheapest. */
+    private void resume() throws IOException, InterruptedException {
+        Union union = new Union(passed.keySet().stream().map(this::member).toList());
+        for (VacuityRun run : passed.keySet().stream().sorted(Comparator.comparingLong(each -> outcome(each).millis())).toList()) {
+            Set<String> keys = union.pending(member(run));
+            if (strict ? !keys.isEmpty() : union.awaits(member(run))) {
+                await(submit(() -> {
+                    run.resume(keys, outcome(run), strict);
+                    return run;
+                }));
+                union.include(member(run));
+            }
+        }
+    }
+
+    private Outcome outcome(VacuityRun run) {
+        return Objects.requireNonNull(passed.get(run)).outcome().orElseThrow();
+    }
+
+    private Union.Member member(VacuityRun run) {
+        return run.member(outcome(run));
+    }
+
+    private static void await(Future<?> task) throws IOException, InterruptedException {
+        try {
+            task.get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException failure) {
+                throw failure;
+            } else if (e.getCause() instanceof RuntimeException failure) {
+                throw failure;
+            }
+            throw new IllegalStateException(e.getCause());
+        }
+    }
+}

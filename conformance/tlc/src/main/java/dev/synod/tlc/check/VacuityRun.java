@@ -1,0 +1,159 @@
+package dev.synod.tlc.check;
+
+import dev.synod.spec.analysis.Exercise;
+import dev.synod.spec.analysis.ModelFacts;
+import dev.synod.spec.analysis.VacuityAnalysis;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
+import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.Search;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.vacuity.Acceptance;
+import dev.synod.tlc.vacuity.ExerciseCache;
+import dev.synod.tlc.vacuity.ModelFiles;
+import dev.synod.tlc.vacuity.Union;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The vacuity analysis of one model of a check, with its time limits and its record. One thread uses it at a time. */
+@NullMarked
+final class VacuityRun {
+
+    /** The processor time of the analysis beside the check. */
+    private static final Duration BESIDE = Duration.ofMillis(300);
+    /** Afterwards it may take this share of the check's time, if that is enough to get further. */
+    private static final double SHARE = 0.05;
+    private static final Duration WORTH_STARTING = Duration.ofMillis(150);
+    /** A strict analysis may have to search without the model's symmetry. */
+    private static final int STRICT_FACTOR = 20;
+    private static final int GENERATED_BEHAVIOURS = 100;
+
+    private final Model given;
+    private final ModelRun run;
+    private final CheckSettings settings;
+    private final ExerciseCache cache;
+    private final Supplier<Review> review;
+    private @Nullable ModelFiles files;
+    private @Nullable VacuityAnalysis analysis;
+    private @Nullable Exercise exercise;
+    private boolean recalled;
+    private boolean searched;
+
+    /** The review is asked for only if a recorded analysis has to be continued. */
+    VacuityRun(Model given, ModelRun run, CheckSettings settings, InputDigest inputs, Supplier<Review> review) {
+        this.given = given;
+        this.run = run;
+        this.settings = settings;
+        this.review = review;
+        this.cache = new ExerciseCache(settings.work().resolve("vacuity").resolve(WorkFiles.nameOf(given) + ".json"), inputs.hash());
+    }
+
+    /** Analyzes the model briefly, or recalls its analysis if the model is up to date. */
+    void begin(Optional<Review> running) throws IOException {
+        files = new ModelFiles(given, settings.library());
+        exercise = running.isPresent() ? null : cache.find(ResultCache.Mapper.JSON).orElse(null);
+        recalled = exercise != null;
+        if (!recalled) {
+            attempt(() -> explore(running.orElseGet(review)));
+        }
+    }
+
+    private Exercise explore(Review of) {
+        Optional<ModelFacts> facts = of.facts();
+        if (facts.isEmpty()) {
+            return Exercise.undecided(given.moduleName(), of.failure());
+        }
+        analysis = facts.get().vacuity();
+        return run.search() instanceof Search.Exhaustive ? analysis.explore(BESIDE) : simulate(analysis, BESIDE);
+    }
+
+    private Exercise simulate(VacuityAnalysis loaded, Duration time) {
+        if (run.search() instanceof Search.Simulation random) {
+            return loaded.simulate(random.behaviours(), random.depth(), random.seed(), time);
+        }
+        Search.Generation generation = (Search.Generation) run.search();
+        return loaded.simulate(GENERATED_BEHAVIOURS, generation.depth(), generation.seed(), time);
+    }
+
+    /** Searches on for the witnesses of some keys, once, after the check has passed. */
+    void resume(Set<String> keys, Outcome outcome, boolean strict) throws IOException {
+        // The search takes all cores, of which the check may have had only some.
+        double cores = Math.min(1, (double) outcome.workers() / settings.cores());
+        Duration time = strict ? settings.timeLimit().orElse(Duration.ofMillis(outcome.millis() * STRICT_FACTOR).plusMinutes(1))
+                : Duration.ofMillis(Math.round(outcome.millis() * SHARE * cores));
+        if (searched || !strict && (recalled || time.compareTo(WORTH_STARTING) < 0)) {
+            return;
+        }
+        searched = true;
+        if (recalled) {
+            attempt(() -> explore(review.get()));
+        }
+        VacuityAnalysis loaded = analysis;
+        if (loaded != null) {
+            boolean valid = Stream.of(FindingKind.INVALID_REDUCTION, FindingKind.UNTESTED_REDUCTION, FindingKind.UNCONFIRMED_RESULT)
+                    .allMatch(kind -> Doubts.warning(outcome, kind).isEmpty());
+            VacuityAnalysis.Resources resources = new VacuityAnalysis.Resources(time, settings.cores(), memory(), settings.work(),
+                    run.diskReserve());
+            attempt(() -> run.search() instanceof Search.Exhaustive ? loaded.search(keys::contains, valid, resources)
+                    : simulate(loaded, time));
+        }
+        analysis = null;
+    }
+
+    private long memory() {
+        long allowed = (long) settings.options().memoryMegabytes().orElse(Integer.MAX_VALUE) << 20;
+        return Math.min(allowed, Runtime.getRuntime().maxMemory() / 2);
+    }
+
+    /** A part of the analysis. */
+    private interface Step {
+        Exercise run() throws InterruptedException;
+    }
+
+    /** Takes and records the result of a step. A fault of the analysis must not cost the result of the check. */
+    private void attempt(Step step) throws IOException {
+        try {
+            exercise = step.run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return;
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            exercise = Exercise.undecided(given.moduleName(), Objects.requireNonNullElse(e.getMessage(), e.toString()));
+        }
+        if (exercise.pending().isEmpty()) {
+            analysis = null;
+        }
+        if (run.search() instanceof Search.Exhaustive && !Thread.currentThread().isInterrupted()) {
+            cache.record(ResultCache.Mapper.JSON, exercise);
+        }
+    }
+
+    /** Returns the analysis so far, with those warnings of the check that are about vacuity too. */
+    Union.Member member(Outcome outcome) {
+        Exercise known = Objects.requireNonNull(exercise);
+        List<Exercise.Gap> gaps = new ArrayList<>(known.gaps());
+        Remarks.copyOf(outcome.warnings()).findings().stream().filter(finding -> Acceptance.OF_CHECKS.contains(finding.kind()))
+                .forEach(finding -> gaps.add(Exercise.Gap.of(given.moduleName(), finding)));
+        return new Union.Member(files(), new Exercise(gaps, known.exercised(), known.pending(), known.unexamined()));
+    }
+
+    ModelFiles files() {
+        return Objects.requireNonNull(files);
+    }
+
+    /** Returns whether another model has a file that one of some findings of this model is in. */
+    boolean shares(List<Finding> findings, Model other) throws IOException {
+        ModelFiles theirs = new ModelFiles(other, settings.library());
+        return findings.stream().anyMatch(finding -> theirs.shares(finding, files()));
+    }
+}

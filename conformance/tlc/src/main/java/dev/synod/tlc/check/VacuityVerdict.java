@@ -1,0 +1,61 @@
+package dev.synod.tlc.check;
+
+import dev.synod.spec.analysis.Exercise;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.finding.Severity;
+import dev.synod.tlc.vacuity.Acceptance;
+import dev.synod.tlc.vacuity.Union;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Puts vacuity findings into the report of a model that has passed. */
+@NullMarked
+final class VacuityVerdict {
+
+    private VacuityVerdict() { }
+
+    /** Returns a report with the findings as warnings. */
+    static ModelReport warning(ModelReport report, Union.Member member, Union.Findings findings) {
+        List<Finding> warnings = new ArrayList<>(findings.faulty());
+        findings.open().forEach(gap -> warnings.add(gap.finding()));
+        warnings.addAll(findings.accepted());
+        return with(report, member, report.verdict(), List.of(), warnings);
+    }
+
+    /** Returns a report that fails if there is a finding. It is undecided if the findings all come from an incomplete analysis. */
+    static ModelReport strict(ModelReport report, Union.Member member, Union.Findings findings) {
+        List<Finding> reasons = new ArrayList<>();
+        findings.faulty().forEach(finding -> reasons.add(finding.as(Severity.ERROR)));
+        for (Exercise.Gap gap : findings.open()) {
+            Finding found = gap.finding();
+            reasons.add(new Finding(found.kind(), Severity.ERROR, found.place(), found.message(),
+                    "To accept it, write " + Acceptance.template(found.kind().id(), gap.subject())));
+        }
+        boolean certain = !findings.faulty().isEmpty() || findings.open().stream().anyMatch(Exercise.Gap::certain);
+        ModelVerdict failure = certain ? ModelVerdict.UNEXPECTED : ModelVerdict.UNDECIDED;
+        return with(report, member, reasons.isEmpty() ? report.verdict() : failure, reasons.stream().distinct().toList(),
+                findings.accepted());
+    }
+
+    /** Returns the report of a model whose analysis was stopped. */
+    static ModelReport stopped(ModelReport report) {
+        Finding stopped = Exercise.Gap.undecided(report.model().moduleName(), "the check was stopped").finding();
+        return new ModelReport(report.model(), ModelVerdict.UNDECIDED, Remarks.of(List.of(stopped)), report.notes(), report.outcome(),
+                report.upToDate(), report.result(), report.log());
+    }
+
+    private static ModelReport with(ModelReport report, Union.Member member, ModelVerdict verdict, List<Finding> reasons,
+            List<Finding> more) {
+        Outcome outcome = report.outcome().orElseThrow();
+        List<Finding> warnings = new ArrayList<>(Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING));
+        // These are among the new findings, or are replaced by one with a position.
+        member.exercise().gaps().forEach(gap -> warnings.removeIf(warning -> warning.kind() == gap.finding().kind()));
+        more.stream().distinct().forEach(warnings::add);
+        return new ModelReport(report.model(), verdict, Remarks.copyOf(report.reasons()).plus(Remarks.of(reasons)), report.notes(),
+                Optional.of(outcome.with(outcome.properties(), Remarks.of(warnings))), report.upToDate(), report.result(), report.log());
+    }
+}

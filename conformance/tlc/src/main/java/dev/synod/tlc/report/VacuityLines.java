@@ -1,0 +1,63 @@
+package dev.synod.tlc.report;
+
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.finding.Severity;
+import dev.synod.tlc.Words;
+import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.vacuity.Acceptance;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Keeps the vacuity findings in a text report short. The other formats have them all. */
+@NullMarked
+final class VacuityLines {
+
+    private static final int MOST_OF_A_MODEL = 4;
+
+    private VacuityLines() { }
+
+    /** Returns the lines for the warnings of one model. */
+    static List<String> of(List<Finding> warnings) {
+        List<Finding> gaps = warnings.stream()
+                .filter(warning -> Acceptance.OF_ANALYSIS.contains(warning.kind()) && warning.severity() != Severity.NOTE).toList();
+        List<Finding> hidden = gaps.size() <= MOST_OF_A_MODEL ? List.of() : varied(gaps).subList(MOST_OF_A_MODEL - 1, gaps.size());
+        List<String> lines = new ArrayList<>();
+        warnings.stream().filter(warning -> warning.kind() != FindingKind.ACCEPTED_FINDING && !hidden.contains(warning))
+                .forEach(warning -> lines.add(warning.labelled().replaceAll("\\s+", " ")));
+        if (!hidden.isEmpty()) {
+            lines.add("warning: " + hidden.size() + " more vacuity findings; the JSON report and a strict check list them all");
+        }
+        return lines;
+    }
+
+    /** Puts the first finding of each kind first, so that many dead actions do not hide a hollow property. */
+    private static List<Finding> varied(List<Finding> gaps) {
+        Set<FindingKind> seen = EnumSet.noneOf(FindingKind.class);
+        List<Finding> first = new ArrayList<>();
+        List<Finding> rest = new ArrayList<>();
+        gaps.forEach(gap -> (seen.add(gap.kind()) ? first : rest).add(gap));
+        first.addAll(rest);
+        return first;
+    }
+
+    /** Returns whether a model has failed only because the check is strict. Its reasons are the findings then. */
+    static boolean isOnlyFault(ModelReport report) {
+        return report.outcome().isPresent() && Remarks.copyOf(report.reasons()).findings().stream().map(Finding::kind)
+                .anyMatch(kind -> Acceptance.OF_ANALYSIS.contains(kind) || Acceptance.OF_CHECKS.contains(kind)
+                        || kind == FindingKind.OBSOLETE_ACCEPTANCE || kind == FindingKind.INVALID_ACCEPTANCE);
+    }
+
+    /** Returns the line that counts the accepted findings, if there are any. */
+    static Optional<String> accepted(CheckReport report) {
+        long count = report.models().stream().flatMap(model -> model.findings().stream())
+                .filter(finding -> finding.kind() == FindingKind.ACCEPTED_FINDING).map(Finding::place).distinct().count();
+        return count == 0 ? Optional.empty() : Optional.of("note: " + Words.of(count, "vacuity finding") + " accepted");
+    }
+}

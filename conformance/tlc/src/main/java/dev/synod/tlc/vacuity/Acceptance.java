@@ -1,0 +1,79 @@
+package dev.synod.tlc.vacuity;
+
+import dev.synod.spec.analysis.Exercise;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.tlc.Words;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** A comment in a configuration or module that accepts the findings of one kind about one definition or module. */
+@NullMarked
+public record Acceptance(Path file, Place place, FindingKind kind, String subject, String reason) {
+
+    /** The kinds that loading or the model checker finds, and that also mean that a property checks little. */
+    public static final Set<FindingKind> OF_CHECKS = Set.of(FindingKind.CONSTANT_PROPERTY, FindingKind.INITIAL_PROPERTY,
+            FindingKind.TAUTOLOGY, FindingKind.VACUOUS_LIVENESS, FindingKind.PERHAPS_VACUOUS_LIVENESS);
+
+    /** The kinds that the vacuity analysis finds. */
+    public static final Set<FindingKind> OF_ANALYSIS = Set.of(FindingKind.DEAD_ACTION, FindingKind.DEAD_BRANCH, FindingKind.UNUSED_ACTION,
+            FindingKind.VACUOUS_CONDITION, FindingKind.EMPTY_DOMAIN, FindingKind.ABSENT_VALUE, FindingKind.LIVENESS_UNDER_CONSTRAINT,
+            FindingKind.FALSE_INSTANCE_ASSUMPTION, FindingKind.RANDOM_VALUE, FindingKind.VACUITY_UNDECIDED);
+
+    private static final Pattern MARK = Pattern.compile("(?i)\\bsynod\\h*:\\h*accept\\b(.*?)(?:\\*+\\)|$)");
+    private static final Pattern FORM = Pattern.compile("\\h+(\\S+)\\h+(\\S+?)\\h*:\\h*(\\H.*?)\\h*");
+    private static final String PLACEHOLDER = "REASON";
+
+    /** Returns the comment that accepts a finding. */
+    public static String template(String id, String subject) {
+        return "\\* synod: accept " + id + " " + subject + ": " + PLACEHOLDER;
+    }
+
+    /** Reads the acceptances in the text of a file, and reports those that are malformed. */
+    static List<Acceptance> in(Path file, String text, Consumer<Finding> malformed) {
+        List<Acceptance> found = new ArrayList<>();
+        String name = file.toString().endsWith(".tla") ? file.getFileName().toString() : Words.path(file);
+        List<String> lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            Matcher mark = MARK.matcher(lines.get(i));
+            while (mark.find()) {
+                parse(file, new Place(name, i + 1, mark.start() + 1), mark.group(1), malformed).ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    private static Optional<Acceptance> parse(Path file, Place place, String text, Consumer<Finding> malformed) {
+        Matcher form = FORM.matcher(text);
+        if (!form.matches() || form.group(3).equals(PLACEHOLDER)) {
+            malformed.accept(Finding.of(FindingKind.INVALID_ACCEPTANCE, place, "an acceptance needs an id, a name and a reason on one line",
+                    "Write " + template("ID", "NAME")));
+            return Optional.empty();
+        }
+        List<FindingKind> kinds = Stream.concat(OF_ANALYSIS.stream(), OF_CHECKS.stream()).sorted().toList();
+        Optional<FindingKind> kind = kinds.stream().filter(known -> known.id().equals(form.group(1))).findFirst();
+        if (kind.isEmpty()) {
+            malformed.accept(Finding.of(FindingKind.INVALID_ACCEPTANCE, place, form.group(1) + " is not the id of a vacuity finding",
+                    "Use one of " + kinds.stream().map(FindingKind::id).collect(Collectors.joining(", "))));
+        }
+        return kind.map(known -> new Acceptance(file, place, known, form.group(2), form.group(3)));
+    }
+
+    boolean isInModule() {
+        return file.toString().endsWith(".tla");
+    }
+
+    boolean accepts(Exercise.Gap gap) {
+        return gap.finding().kind() == kind && gap.subject().equals(subject);
+    }
+}

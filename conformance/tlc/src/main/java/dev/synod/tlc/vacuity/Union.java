@@ -1,0 +1,126 @@
+package dev.synod.tlc.vacuity;
+
+import dev.synod.spec.analysis.Exercise;
+import dev.synod.spec.analysis.Exercise.Gap;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** What some models exercise together, and which findings are left for each. */
+@NullMarked
+public final class Union {
+
+    /** One model, with all of its findings. */
+    public record Member(ModelFiles files, Exercise exercise) { }
+
+    /**
+     * What is reported for one model.
+     *
+     * @param open     the findings that no other model makes up for and that are not accepted
+     * @param accepted a note for each accepted finding
+     * @param faulty   the acceptances that are obsolete or malformed
+     */
+    public record Findings(List<Gap> open, List<Finding> accepted, List<Finding> faulty) { }
+
+    private final List<Member> members;
+    private final Set<String> exercised = new HashSet<>();
+
+    /** Combines models. */
+    public Union(List<Member> members) {
+        this.members = List.copyOf(members);
+        members.forEach(this::include);
+    }
+
+    /** Adds what a model has exercised in a longer search. */
+    public void include(Member member) {
+        member.exercise().exercised().forEach(key -> exercised.add(member.files().qualified(key)));
+    }
+
+    /** Returns the keys that no model has exercised, and that a longer search of one may. */
+    public Set<String> pending(Member member) {
+        return member.exercise().pending().stream().filter(key -> !exercised.contains(member.files().qualified(key)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether a longer search of a model may change a finding that is not accepted, of this or another model. */
+    public boolean awaits(Member member) {
+        Set<String> pending = pending(member).stream().map(member.files()::qualified).collect(Collectors.toSet());
+        return !pending.isEmpty() && members.stream().anyMatch(other -> other.exercise().gaps().stream()
+                .anyMatch(gap -> pending.contains(other.files().qualified(gap.key())) && acceptance(other, gap).isEmpty()));
+    }
+
+    /** Returns a model with a finding that its search is unfinished, if it is and no other finding says so. */
+    public Member withUnfinished(Member member, String module) throws IOException {
+        Exercise known = member.exercise();
+        if (pending(member).isEmpty() || !remaining(member).stream().allMatch(Gap::certain)) {
+            return member;
+        }
+        List<Gap> gaps = new ArrayList<>(known.gaps());
+        gaps.add(Gap.undecided(module, "its search did not cover all states"));
+        return new Member(member.files(), new Exercise(gaps, known.exercised(), known.pending(), known.unexamined()));
+    }
+
+    /** Returns what is reported for a model. */
+    public Findings findings(Member member) throws IOException {
+        Findings all = new Findings(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(member.files().malformed));
+        for (Gap gap : remaining(member)) {
+            Finding found = gap.finding();
+            acceptance(member, gap).ifPresentOrElse(acceptance -> all.accepted().add(Finding.of(FindingKind.ACCEPTED_FINDING, found.place(),
+                    found.message() + "; accepted as " + found.kind().id() + ": " + acceptance.reason(), "")), () -> all.open().add(gap));
+        }
+        for (Acceptance acceptance : member.files().acceptances) {
+            if (isObsolete(acceptance, member)) {
+                all.faulty().add(Finding.of(FindingKind.OBSOLETE_ACCEPTANCE, acceptance.place(), "the acceptance is obsolete: there is no"
+                        + " finding " + acceptance.kind().id() + " about " + acceptance.subject(), "Remove it, or correct its id or name"));
+            }
+        }
+        return all;
+    }
+
+    private static Optional<Acceptance> acceptance(Member member, Gap gap) {
+        return member.files().acceptances.stream().filter(acceptance -> acceptance.accepts(gap)).findFirst();
+    }
+
+    private List<Gap> remaining(Member member) throws IOException {
+        List<Gap> gaps = new ArrayList<>();
+        for (Gap gap : member.exercise().gaps()) {
+            if (!exercised.contains(member.files().qualified(gap.key())) && !isUsedElsewhere(gap, member)) {
+                gaps.add(gap);
+            }
+        }
+        return gaps;
+    }
+
+    private boolean isUsedElsewhere(Gap gap, Member member) throws IOException {
+        return gap.finding().kind() == FindingKind.UNUSED_ACTION && Mentions.exist(gap.subject(), gap.finding().place().file(),
+                members.stream().map(Member::files).filter(files -> files.shares(gap.finding(), member.files()))
+                        .flatMap(ModelFiles::folders).distinct().toList());
+    }
+
+    /** An acceptance in a configuration is judged by its model alone, so that this can be checked with or without the others. */
+    private boolean isObsolete(Acceptance acceptance, Member member) throws IOException {
+        if (acceptance.kind() == FindingKind.VACUITY_UNDECIDED && !member.exercise().pending().isEmpty()) {
+            return false;
+        } else if (!acceptance.isInModule()) {
+            return isAnalyzed(member) && member.exercise().gaps().stream().noneMatch(acceptance::accepts)
+                    && !(member.exercise().unexamined().contains(acceptance.subject()) && !member.exercise().pending().isEmpty());
+        }
+        for (Member other : members) {
+            if (other.files().acceptances.contains(acceptance) && remaining(other).stream().anyMatch(acceptance::accepts)) {
+                return false;
+            }
+        }
+        return isAnalyzed(member) && !member.exercise().unexamined().contains(acceptance.subject());
+    }
+
+    private static boolean isAnalyzed(Member member) {
+        return member.exercise().gaps().stream().noneMatch(gap -> gap.finding().kind() == FindingKind.VACUITY_UNDECIDED);
+    }
+}
