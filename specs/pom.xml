@@ -14,6 +14,8 @@
   <description>The TLA+ specifications of distributed algorithms, with their models.</description>
   <properties>
     <synod.brief>true</synod.brief>
+    <!-- The brief report would not show the findings. Run synod check with the strict option after changing a specification. -->
+    <synod.vacuity>false</synod.vacuity>
     <synod.failing>${models.failing}</synod.failing>
   </properties>
   <build>
@@ -49,6 +51,7 @@
         <synod.check.skip>false</synod.check.skip>
         <synod.failing>true</synod.failing>
         <synod.brief>false</synod.brief>
+        <synod.vacuity>true</synod.vacuity>
       </properties>
     </profile>
   </profiles>

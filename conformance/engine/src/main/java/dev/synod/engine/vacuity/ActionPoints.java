@@ -41,8 +41,6 @@ final class ActionPoints {
     private final Set<Definition> opaque = new HashSet<>();
     /** The actions that the current branch applies in each of its steps. */
     private List<Definition> applied = new ArrayList<>();
-    /** Where the finding about the current branch would be. */
-    private Position place = Position.NONE;
 
     ActionPoints(Model model, Source source, Runnable checkSize) {
         this.source = source;
@@ -75,9 +73,7 @@ final class ActionPoints {
     /** Adds the points in a branch, and its own if it is to be reported. */
     private void branch(Expr action, @Nullable Definition named, boolean reported, Surroundings around, Probe before) {
         List<Definition> outerApplied = applied;
-        Position outerPlace = place;
         applied = new ArrayList<>();
-        place = named == null ? action.position() : named.position();
         int first = points.size();
         Probe taken = taken(around.completed(action), walk(action, around, before));
         Point own = branchPoint(action, taken);
@@ -95,7 +91,6 @@ final class ActionPoints {
             points.add(own);
         }
         applied = outerApplied;
-        place = outerPlace;
     }
 
     private Point branchPoint(Expr branch, Probe taken) {
@@ -166,19 +161,18 @@ final class ActionPoints {
     private Probe exists(Expr.Bind bind, Surroundings around, Probe before) {
         Surroundings inside = around;
         Probe last = before;
-        Position from = place;
         for (Expr.Range range : bind.ranges()) {
             inside = inside.over(range);
             last = last.child(Probe.Mode.ACTION, inside.reached(Logic.TRUE), wording -> "the set "
-                    + source.quote(Objects.requireNonNull(range.set()), from) + wording.isAlways("empty") + around.qualifier());
+                    + source.quote(Objects.requireNonNull(range.set()), wording.place()) + wording.isAlways("empty")
+                    + around.qualifier());
         }
         return walk(bind.body(), inside, last);
     }
 
     private Probe guard(Expr condition, boolean value, Surroundings around, Probe before) {
-        Position from = place;
         return before.child(Probe.Mode.ACTION, around.reached(value ? condition : Logic.not(condition)),
-                wording -> source.quote(condition, from) + wording.isNever(Boolean.toString(value)) + around.qualifier());
+                wording -> source.quote(condition, wording.place()) + wording.isNever(Boolean.toString(value)) + around.qualifier());
     }
 
     /** Adds the points of an arm, which is an action, or else a value in an assignment. */
@@ -233,7 +227,8 @@ final class ActionPoints {
         }
         Expr variable = assignment.parts().get(0).parts().get(0);
         for (Logic.Arm arm : Logic.arms(value)) {
-            if (!isPartOf(variable, arm.value())) {
+            // An arm that is only a parameter has the position of the argument, which is no branch.
+            if (value.position().contains(arm.value().position()) && !isPartOf(variable, arm.value())) {
                 arm(value, arm, assignment, around, before);
             }
         }
@@ -241,8 +236,7 @@ final class ActionPoints {
 
     /** Returns whether a value is a variable or one of its elements, which is how an assignment says "no change". */
     private static boolean isPartOf(Expr variable, Expr value) {
-        return value.position().equals(Position.NONE) || Exprs.same(variable, value)
-                || value instanceof Expr.Index index && isPartOf(variable, index.function());
+        return Exprs.same(variable, value) || value instanceof Expr.Index index && isPartOf(variable, index.function());
     }
 
     /** Returns whether the constants give a condition some value. A branch that they turn off is off on purpose. */

@@ -6,6 +6,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,16 +33,17 @@ final class Gaps {
 
     List<Exercise.Gap> all() {
         List<List<Point>> missed = byKey.values().stream()
-                .filter(same -> same.stream().noneMatch(point -> point.probe.witnessed) && same.stream().anyMatch(Point::isOutermostGap))
-                .toList();
+                .filter(same -> isMissed(same.get(0)) && same.stream().anyMatch(Point::isOutermostGap)).toList();
         Set<Probe> ofDeadActions = missed.stream().flatMap(List::stream)
                 .filter(point -> point.kind == FindingKind.DEAD_ACTION && point.isOutermostGap()).map(point -> point.probe)
                 .collect(Collectors.toSet());
         List<Exercise.Gap> gaps = new ArrayList<>();
+        Set<String> said = new HashSet<>();
         for (List<Point> same : missed) {
             Point point = same.stream().filter(Point::isOutermostGap).findFirst().orElseThrow();
             // The place where a dead action is applied needs no finding of its own.
-            if (point.kind != FindingKind.DEAD_BRANCH || !ofDeadActions.contains(point.probe)) {
+            boolean implied = point.kind == FindingKind.DEAD_BRANCH && ofDeadActions.contains(point.probe);
+            if (!implied && said.add(point.position + point.message.apply(new Wording(true, point.position)))) {
                 gaps.add(gap(point, same));
             }
         }
@@ -50,12 +52,16 @@ final class Gaps {
 
     private Exercise.Gap gap(Point point, List<Point> same) {
         boolean certain = same.stream().noneMatch(Point::isPending);
-        Wording wording = certain ? Wording.COMPLETE : Wording.PARTIAL;
+        Wording wording = new Wording(certain, point.position);
         String owner = source.owner(point.position);
         String message = point.usage.isEmpty() ? ofAction(point, same, wording) : ofProperty(point, owner, wording);
         String remedy = certain ? "Correct it, or check a model that exercises it" : "";
         return new Exercise.Gap(point.key, owner,
                 Finding.of(point.kind, Place.of(point.position), message + (certain ? "" : ", in " + searched), remedy), certain);
+    }
+
+    private boolean isMissed(Point point) {
+        return byKey.getOrDefault(point.key, List.of()).stream().noneMatch(same -> same.probe.witnessed);
     }
 
     private String ofAction(Point point, List<Point> same, Wording wording) {
@@ -65,10 +71,10 @@ final class Gaps {
                 + (reasons.size() == 1 && !reasons.get(0).isEmpty() ? ": " + reasons.get(0) : "");
     }
 
-    private static String ofProperty(Point point, String owner, Wording wording) {
+    private String ofProperty(Point point, String owner, Wording wording) {
         String where = point.usage.equals(owner) ? owner : owner + " (used by " + point.usage + ")";
-        Optional<Point> detail = point.parts.stream().filter(part -> !part.probe.witnessed && part.probe.obstacle().equals(part.probe))
-                .filter(part -> !part.position.equals(point.position) && (wording == Wording.PARTIAL || !part.isPending())).findFirst();
+        Optional<Point> detail = point.parts.stream().filter(part -> isMissed(part) && part.probe.obstacle().equals(part.probe))
+                .filter(part -> !part.position.equals(point.position) && (!wording.complete() || !part.isPending())).findFirst();
         String hint = Stream.concat(Stream.of(point), point.parts.stream()).filter(part -> !part.probe.witnessed).map(part -> part.hint)
                 .filter(text -> !text.isEmpty()).findFirst().orElse("");
         return "in " + where + ", " + point.message.apply(wording) + detail.map(part -> "; " + part.message.apply(wording)).orElse("")

@@ -11,6 +11,7 @@ import dev.synod.spec.analysis.VacuityAnalysis;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.finding.Severity;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -40,7 +41,6 @@ public final class ModelVacuity implements VacuityAnalysis {
     /** A sample is worth reporting if it has so many states, and is so many times as large as it was at its last witness. */
     private static final int LEAST_SAMPLE = 500;
     private static final int PATIENCE = 3;
-    private static final int MOST_NAMED = 5;
     private static final Set<String> WITH_FILES = Set.of("IOUtils", "Json", "CSV");
 
     private final Model model;
@@ -134,7 +134,8 @@ public final class ModelVacuity implements VacuityAnalysis {
         Optional<String> stopped = Optional.empty();
         try {
             if (failure.isEmpty()) {
-                stopped = refutation.decide(allPoints().filter(point -> !exercised.contains(point.key) && wanted.test(point.key)).toList());
+                stopped = refutation.decide(allPoints().filter(point -> !exercised.contains(point.key) && wanted.test(point.key))
+                        .flatMap(Point::withEnclosing).distinct().toList());
             }
         } catch (EvalException | LimitException e) {
             fail(e);
@@ -182,7 +183,8 @@ public final class ModelVacuity implements VacuityAnalysis {
         Set<String> pending = new HashSet<>();
         if (failure.isEmpty()) {
             cuts.stream().filter(cut -> cut.probe.witnessed).forEach(cut -> gaps.add(Exercise.Gap.of(source.owner(cut.position),
-                    Finding.of(cut.kind, Place.of(cut.position), cut.message.apply(Wording.COMPLETE), "Bound the model in its actions"))));
+                    Finding.of(cut.kind, Place.of(cut.position), cut.message.apply(new Wording(true, cut.position)),
+                            "Bound the model in its actions"))));
             gaps.addAll(missed());
             allPoints().filter(point -> point.isPending() && !exercised.contains(point.key)).forEach(point -> pending.add(point.key));
         }
@@ -190,19 +192,15 @@ public final class ModelVacuity implements VacuityAnalysis {
         return new Exercise(gaps.stream().distinct().toList(), exercised, pending, unexamined(exercised));
     }
 
-    /** Returns the findings about the points without a witness. A sample that was still yielding witnesses gets only a note. */
+    /** Returns the findings about the points without a witness. A sample that was still yielding witnesses gives only notes. */
     private List<Exercise.Gap> missed() {
         String sample = "a sample of " + Words.of(states, "state") + simulationSeed.map(seed -> " (seed " + seed + ")").orElse("");
         List<Exercise.Gap> gaps = new Gaps(source, points, sample).all();
         if (finished || states >= Math.max(LEAST_SAMPLE, PATIENCE * witnesses.lastFoundAt())) {
             return gaps;
         }
-        List<String> names = gaps.stream().filter(gap -> !gap.certain()).map(Exercise.Gap::subject).distinct().toList();
-        Finding note = Exercise.Gap.undecided(source.spec.name(), sample + " does not exercise all of "
-                + names.stream().limit(MOST_NAMED).collect(Collectors.joining(", ")) + (names.size() > MOST_NAMED ? " and others" : "")
-                + "; a strict check searches until its time limit").finding();
-        // The note stays as long as one of the keys has no witness in any model.
-        return gaps.stream().map(gap -> gap.certain() ? gap : new Exercise.Gap(gap.key(), source.spec.name(), note, false)).toList();
+        return gaps.stream().map(gap -> gap.certain() ? gap
+                : new Exercise.Gap(gap.key(), gap.subject(), gap.finding().as(Severity.NOTE), false)).toList();
     }
 
     private Set<String> unexamined(Set<String> exercised) {

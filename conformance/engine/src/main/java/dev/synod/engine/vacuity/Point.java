@@ -2,8 +2,10 @@ package dev.synod.engine.vacuity;
 
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.resolved.Position;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -39,12 +41,16 @@ final class Point {
 
     /** Returns whether the point has no witness, though all around it have one. */
     boolean isOutermostGap() {
-        for (Point outer = enclosing; outer != null; outer = outer.enclosing) {
-            if (!outer.probe.witnessed) {
-                return false;
-            }
+        return !probe.witnessed && withEnclosing().skip(1).allMatch(outer -> outer.probe.witnessed);
+    }
+
+    /** Returns this point and those around it, innermost first. */
+    Stream<Point> withEnclosing() {
+        List<Point> all = new ArrayList<>();
+        for (Point outer = this; outer != null; outer = outer.enclosing) {
+            all.add(outer);
         }
-        return !probe.witnessed;
+        return all.stream();
     }
 
     boolean isPending() {

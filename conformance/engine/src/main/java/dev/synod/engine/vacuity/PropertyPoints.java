@@ -123,7 +123,7 @@ final class PropertyPoints {
             Expr operand = operands.get(i);
             // Where the last operand is reached, it decides the formula.
             reached = i == operands.size() - 1 ? reached.as(at.role()) : reached;
-            if (at.role().favours(!neutral) && operand.level().atMost(Level.STATE)) {
+            if (hasRival(operand, operands) && at.role().favours(!neutral) && operand.level().atMost(Level.STATE)) {
                 // The other operands are no conditions here: that not all are neutral together is what the property says.
                 Point point = truth(neutral ? "the conjunct " : "the disjunct ", operand, neutral, any);
                 explain(point, operand, reached);
@@ -133,6 +133,11 @@ final class PropertyPoints {
             }
             reached = reached.onlyIf(neutral ? operand : Logic.not(operand));
         }
+    }
+
+    /** Returns whether another operand depends on the state or on a bound identifier, and so could have mattered. */
+    private static boolean hasRival(Expr operand, List<Expr> operands) {
+        return operands.stream().filter(other -> !Logic.isFixed(other)).count() > (Logic.isFixed(operand) ? 0 : 1);
     }
 
     private void implication(Expr antecedent, Expr consequent, Occurrence at) {
@@ -256,7 +261,7 @@ final class PropertyPoints {
             return;
         }
         Expr listed = Logic.unfolded(right);
-        if (!equation && listed.is(Builtin.SET)) {
+        if (!equation && listed.is(Builtin.SET) && !Logic.isFixed(left)) {
             listed.parts().forEach(element -> value(op, Logic.op(Builtin.EQUAL, left, element), element, at.as(matched)));
         } else {
             Expr match = Logic.op(equation ? Builtin.EQUAL : Builtin.IN, left, right);

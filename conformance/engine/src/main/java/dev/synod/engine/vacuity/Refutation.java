@@ -54,7 +54,8 @@ final class Refutation {
     Optional<String> decide(List<Point> points) throws InterruptedException {
         Invariance invariance = new Invariance(model);
         while (true) {
-            List<Probe> probes = points.stream().filter(Point::isPending).map(point -> point.probe.obstacle()).distinct().toList();
+            List<Probe> probes = points.stream().filter(Point::isPending).map(point -> point.probe.obstacle()).distinct()
+                    .filter(witnesses::isActive).toList();
             Duration left = resources.time().minusNanos(System.nanoTime() - start);
             if (probes.isEmpty() || left.isNegative()) {
                 return Optional.empty();

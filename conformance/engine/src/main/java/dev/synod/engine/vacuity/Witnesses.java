@@ -11,17 +11,19 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates the active probes on states, and retires each at its first witness. */
 @NullMarked
 final class Witnesses {
+
+    private static final int PRUNE_EVERY = 8;
 
     /** A state with the length of the behaviour that reached it. */
     record Node(State state, int level) { }
@@ -30,9 +32,12 @@ final class Witnesses {
     private final Evaluator evaluator;
     private final ModelEvaluator steps;
     private final State unknown;
-    private final List<Probe> active;
+    private final Probe root;
+    private final List<Point> open;
+    private final List<Probe> active = new ArrayList<>();
     private Optional<String> problem = Optional.empty();
     private int found;
+    private int foundAtPruning;
     private long expansions;
     private long lastFoundAt;
 
@@ -42,20 +47,28 @@ final class Witnesses {
         evaluator.watch().checkModel(new Anomalies());
         steps = new ModelEvaluator(model, evaluator);
         unknown = model.engine().unknown();
-        Set<Probe> needed = new HashSet<>();
-        for (Point point : points) {
-            for (Point outer = point; outer != null; outer = outer.enclosing) {
-                needed.add(outer.probe);
-            }
-        }
-        prune(root, needed);
-        active = new ArrayList<>(root.children);
+        this.root = root;
+        this.open = new ArrayList<>(points);
+        prune();
+        active.addAll(root.children);
+    }
+
+    /** Drops the probes that can change no finding, because other occurrences of their points have a witness. */
+    private void prune() {
+        Set<String> exercised = open.stream().filter(point -> point.probe.witnessed).map(point -> point.key).collect(Collectors.toSet());
+        open.removeIf(point -> exercised.contains(point.key));
+        prune(root, open.stream().flatMap(Point::withEnclosing).map(point -> point.probe).collect(Collectors.toSet()));
+        foundAtPruning = found;
     }
 
     /** Removes the probes that lead to no point, and returns whether this one is such. */
-    private static boolean prune(Probe probe, Set<Probe> needed) {
+    private boolean prune(Probe probe, Set<Probe> needed) {
         probe.children.removeIf(child -> prune(child, needed));
-        return probe.children.isEmpty() && !needed.contains(probe);
+        boolean needless = probe.children.isEmpty() && !needed.contains(probe);
+        if (needless) {
+            active.remove(probe);
+        }
+        return needless;
     }
 
     /** Makes evaluations throw a {@link LimitException} after some time. */
@@ -70,6 +83,10 @@ final class Witnesses {
 
     boolean isLate() {
         return evaluator.watch().isLate();
+    }
+
+    boolean isActive(Probe probe) {
+        return active.contains(probe);
     }
 
     boolean isDone() {
@@ -115,7 +132,9 @@ final class Witnesses {
         evaluator.watch().level(node.level());
         steps.successors(node.state(), to -> !successors.add(to));
         successors.forEach(model::requireComplete);
-        expansions++;
+        if (++expansions % PRUNE_EVERY == 0 && found > foundAtPruning) {
+            prune();
+        }
         test(node, successors);
         List<Node> kept = new ArrayList<>();
         for (State to : successors) {

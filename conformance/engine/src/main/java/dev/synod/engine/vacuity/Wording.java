@@ -1,26 +1,17 @@
 package dev.synod.engine.vacuity;
 
+import dev.synod.spec.resolved.Position;
 import org.jspecify.annotations.NullMarked;
 
-/** The words of a finding, which depend on whether the search was complete. */
+/** The words of a finding, which depend on whether the search was complete, and on where the finding is. */
 @NullMarked
-enum Wording {
-    COMPLETE("never ", "always "),
-    PARTIAL("not ", "");
-
-    private final String never;
-    private final String always;
-
-    Wording(String never, String always) {
-        this.never = never;
-        this.always = always;
-    }
+record Wording(boolean complete, Position place) {
 
     String isNever(String what) {
-        return " is " + never + what;
+        return (complete ? " is never " : " is not ") + what;
     }
 
     String isAlways(String what) {
-        return " is " + always + what;
+        return (complete ? " is always " : " is ") + what;
     }
 }

@@ -3,6 +3,7 @@ package dev.synod.spec.analysis;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.finding.Severity;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
@@ -26,6 +27,11 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
      * @param certain false if the search was incomplete
      */
     public record Gap(String key, String subject, Finding finding, boolean certain) {
+
+        /** Returns whether the search ended too early for this to be more than a note. */
+        public boolean tentative() {
+            return !key.isEmpty() && finding.severity() == Severity.NOTE;
+        }
 
         /** Returns a finding that does not depend on a search. */
         public static Gap of(String subject, Finding finding) {

@@ -5,6 +5,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.finding.Severity;
+import dev.synod.tlc.Words;
 import dev.synod.tlc.vacuity.Acceptance;
 import dev.synod.tlc.vacuity.Union;
 import java.util.ArrayList;
@@ -21,7 +22,13 @@ final class VacuityVerdict {
     /** Returns a report with the findings as warnings. */
     static ModelReport warning(ModelReport report, Union.Member member, Union.Findings findings) {
         List<Finding> warnings = new ArrayList<>(findings.faulty());
-        findings.open().forEach(gap -> warnings.add(gap.finding()));
+        findings.open().stream().filter(gap -> !gap.tentative()).forEach(gap -> warnings.add(gap.finding()));
+        List<Finding> tentative = findings.open().stream().filter(Exercise.Gap::tentative).map(Exercise.Gap::finding).toList();
+        if (!tentative.isEmpty()) {
+            warnings.add(Finding.of(FindingKind.VACUITY_UNDECIDED, tentative.get(0).place(), "the vacuity analysis ran out of time with "
+                    + Words.of(tentative.size(), "part") + " not exercised; first, " + tentative.get(0).message(),
+                    "A strict check finishes it"));
+        }
         warnings.addAll(findings.accepted());
         return with(report, member, report.verdict(), List.of(), warnings);
     }

@@ -20,11 +20,13 @@ public final class ModelFiles {
 
     final List<Acceptance> acceptances = new ArrayList<>();
     final List<Finding> malformed = new ArrayList<>();
+    final boolean deep;
     private final Map<String, Path> modules = new HashMap<>();
     private final Path config;
 
     /** Reads the files of a model as the user wrote it. */
     public ModelFiles(Model model, List<Path> library) throws IOException {
+        deep = model.deep();
         config = model.config().source().toAbsolutePath().normalize();
         ModuleScan.texts(model.module(), library).forEach((file, text) -> {
             // The modules in a jar have only a name.

@@ -4,6 +4,7 @@ import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.analysis.Exercise.Gap;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Severity;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,6 +32,7 @@ public final class Union {
 
     private final List<Member> members;
     private final Set<String> exercised = new HashSet<>();
+    private final Set<String> exercisedQuickly = new HashSet<>();
 
     /** Combines models. */
     public Union(List<Member> members) {
@@ -40,7 +42,11 @@ public final class Union {
 
     /** Adds what a model has exercised in a longer search. */
     public void include(Member member) {
-        member.exercise().exercised().forEach(key -> exercised.add(member.files().qualified(key)));
+        List<String> keys = member.exercise().exercised().stream().map(member.files()::qualified).toList();
+        exercised.addAll(keys);
+        if (!member.files().deep) {
+            exercisedQuickly.addAll(keys);
+        }
     }
 
     /** Returns the keys that no model has exercised, and that a longer search of one may. */
@@ -59,7 +65,7 @@ public final class Union {
     /** Returns a model with a finding that its search is unfinished, if it is and no other finding says so. */
     public Member withUnfinished(Member member, String module) throws IOException {
         Exercise known = member.exercise();
-        if (pending(member).isEmpty() || !remaining(member).stream().allMatch(Gap::certain)) {
+        if (pending(member).isEmpty() || !remaining(member, exercised).stream().allMatch(Gap::certain)) {
             return member;
         }
         List<Gap> gaps = new ArrayList<>(known.gaps());
@@ -70,10 +76,17 @@ public final class Union {
     /** Returns what is reported for a model. */
     public Findings findings(Member member) throws IOException {
         Findings all = new Findings(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(member.files().malformed));
-        for (Gap gap : remaining(member)) {
+        for (Gap gap : remaining(member, exercised)) {
             Finding found = gap.finding();
-            acceptance(member, gap).ifPresentOrElse(acceptance -> all.accepted().add(Finding.of(FindingKind.ACCEPTED_FINDING, found.place(),
-                    found.message() + "; accepted as " + found.kind().id() + ": " + acceptance.reason(), "")), () -> all.open().add(gap));
+            Optional<Acceptance> acceptance = acceptance(member, gap);
+            if (acceptance.isPresent()) {
+                all.accepted().add(Finding.of(FindingKind.ACCEPTED_FINDING, found.place(),
+                        found.message() + "; accepted as " + found.kind().id() + ": " + acceptance.get().reason(), ""));
+            } else if (gap.certain() && isUnsettledElsewhere(gap, member)) {
+                all.open().add(new Gap(gap.key(), gap.subject(), found.as(Severity.NOTE), false));
+            } else {
+                all.open().add(gap);
+            }
         }
         for (Acceptance acceptance : member.files().acceptances) {
             if (isObsolete(acceptance, member)) {
@@ -84,14 +97,20 @@ public final class Union {
         return all;
     }
 
+    /** Returns whether another model, whose search ended early, may well exercise what a finding is about. */
+    private boolean isUnsettledElsewhere(Gap gap, Member member) {
+        return members.stream().anyMatch(other -> other.exercise().pending().contains(gap.key())
+                && other.files().shares(gap.finding(), member.files()) && other.exercise().gaps().stream().anyMatch(Gap::tentative));
+    }
+
     private static Optional<Acceptance> acceptance(Member member, Gap gap) {
         return member.files().acceptances.stream().filter(acceptance -> acceptance.accepts(gap)).findFirst();
     }
 
-    private List<Gap> remaining(Member member) throws IOException {
+    private List<Gap> remaining(Member member, Set<String> witnessed) throws IOException {
         List<Gap> gaps = new ArrayList<>();
         for (Gap gap : member.exercise().gaps()) {
-            if (!exercised.contains(member.files().qualified(gap.key())) && !isUsedElsewhere(gap, member)) {
+            if (!witnessed.contains(member.files().qualified(gap.key())) && !isUsedElsewhere(gap, member)) {
                 gaps.add(gap);
             }
         }
@@ -113,7 +132,9 @@ public final class Union {
                     && !(member.exercise().unexamined().contains(acceptance.subject()) && !member.exercise().pending().isEmpty());
         }
         for (Member other : members) {
-            if (other.files().acceptances.contains(acceptance) && remaining(other).stream().anyMatch(acceptance::accepts)) {
+            // A check without the deep models needs the acceptance even if one of them has a witness.
+            Set<String> witnessed = other.files().deep ? exercised : exercisedQuickly;
+            if (other.files().acceptances.contains(acceptance) && remaining(other, witnessed).stream().anyMatch(acceptance::accepts)) {
                 return false;
             }
         }
