@@ -74,7 +74,7 @@ public final class ModelVacuity implements VacuityAnalysis {
         if (!model.behaviour().next().isEmpty() && failure.isEmpty()) {
             points.addAll(new ActionPoints(model, source, this::checkSize).of(model.behaviour().next().get(0).expr(), root));
             points.addAll(new PropertyPoints(source, new Vocabulary(model, configuration), root, this::checkSize)
-                    .of(model.engine(), configuration));
+                    .of(model, configuration));
         }
         if (!model.liveness().isEmpty()) {
             model.constraints().forEach(constraint -> cuts.add(cut(constraint, Probe.Mode.STATE, root)));
@@ -214,6 +214,10 @@ public final class ModelVacuity implements VacuityAnalysis {
         points.stream().filter(point -> !exercised.contains(point.key) && !point.isOutermostGap())
                 .forEach(point -> names.add(source.owner(point.position)));
         cuts.stream().filter(Point::isPending).forEach(cut -> names.add(source.owner(cut.position)));
+        if (model.liveness().isEmpty()) {
+            Stream.concat(model.constraints().stream(), model.actionConstraints().stream())
+                    .forEach(constraint -> names.add(source.owner(constraint.position())));
+        }
         return names;
     }
 }

@@ -1,6 +1,5 @@
 package dev.synod.engine.vacuity;
 
-import dev.synod.engine.Engine;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.vacuity.Occurrence.Role;
 import dev.synod.spec.Builtin;
@@ -10,16 +9,19 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Level;
+import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,6 +37,7 @@ final class PropertyPoints {
     private final Probe root;
     private final Runnable checkSize;
     private final List<Point> points = new ArrayList<>();
+    private final Set<Definition> actions = new HashSet<>();
     private String property = "";
 
     PropertyPoints(Source source, Vocabulary vocabulary, Probe root, Runnable checkSize) {
@@ -44,11 +47,12 @@ final class PropertyPoints {
         this.checkSize = checkSize;
     }
 
-    List<Point> of(Engine engine, Configuration configuration) {
+    List<Point> of(Model model, Configuration configuration) {
+        model.behaviour().next().forEach(next -> actions.addAll(NextRelation.actions(next.expr())));
         for (Keyword keyword : List.of(Keyword.INVARIANT, Keyword.PROPERTY)) {
             for (String name : configuration.names(keyword)) {
                 property = name;
-                walk(Model.formula(engine, name), new Occurrence(Surroundings.NONE,
+                walk(Model.formula(model.engine(), name), new Occurrence(Surroundings.NONE,
                         keyword == Keyword.INVARIANT ? Probe.Mode.STATE : Probe.Mode.INITIAL, root, null, Role.ASSERTED, null));
             }
         }
@@ -63,7 +67,7 @@ final class PropertyPoints {
         Definition callee = Logic.callee(expr);
         if (callee != null) {
             // A refinement need not take every step that the abstract specification allows.
-            if (callee.level() != Level.ACTION || !callee.name().contains("!")) {
+            if (!isStepOfSpecification(callee)) {
                 walk(Exprs.unfold(callee, expr.parts()), at.through(expr));
             }
         } else if (expr instanceof Expr.Let let) {
@@ -79,6 +83,10 @@ final class PropertyPoints {
         } else if (expr instanceof Expr.Call || expr instanceof Expr.Index || expr instanceof Expr.Fields) {
             operands(expr, at);
         }
+    }
+
+    private boolean isStepOfSpecification(Definition callee) {
+        return callee.level() == Level.ACTION && (callee.name().contains("!") || callee.name().equals("Next") || actions.contains(callee));
     }
 
     /** Returns the set of the indices that SelectSeq keeps. */

@@ -68,7 +68,7 @@ public final class Vacuity {
 
     /** Starts on a model, unless it is expected to fail. The review is that of a model that is being run, and not up to date. */
     void begin(OptionedModel model, VacuityRun run, Optional<Review> running) {
-        if (enabled && mayPass(model.given())) {
+        if (enabled && isAnalyzed(model.given())) {
             Started task = new Started(run, submit(() -> {
                 run.begin(running);
                 return run;
@@ -78,9 +78,11 @@ public final class Vacuity {
         }
     }
 
-    private static boolean mayPass(Model model) {
+    private static boolean isAnalyzed(Model model) {
         ExpectedResult expected = model.expectation().result();
-        return model.refusal().isEmpty() && (expected == ExpectedResult.SUCCESS || expected == ExpectedResult.UNKNOWN);
+        // The explorer's model only counts states, and has no file of the user's in which to accept a finding.
+        boolean generated = model.config().line().isPresent() && model.sibling().isEmpty();
+        return model.refusal().isEmpty() && !generated && (expected == ExpectedResult.SUCCESS || expected == ExpectedResult.UNKNOWN);
     }
 
     private Future<?> submit(Callable<?> task) {
@@ -132,7 +134,7 @@ public final class Vacuity {
         Started task = started.get(report.model());
         List<Finding> findings = report.findings().stream().filter(finding -> Acceptance.OF_ANALYSIS.contains(finding.kind())
                 || finding.kind() == FindingKind.OBSOLETE_ACCEPTANCE).toList();
-        return task != null && passed.containsKey(task.run()) && !findings.isEmpty() && mayPass(other) && Files.isReadable(other.module())
+        return task != null && passed.containsKey(task.run()) && !findings.isEmpty() && isAnalyzed(other) && Files.isReadable(other.module())
                 && Files.isReadable(other.config().source()) && task.run().shares(findings, other);
     }
 
