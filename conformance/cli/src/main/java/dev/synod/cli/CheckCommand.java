@@ -31,6 +31,7 @@ import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.check.WorkFiles;
 import dev.synod.tlc.download.ToolsSetting;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.report.CoverageReport;
 import dev.synod.tlc.report.JUnitReport;
@@ -45,6 +46,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -236,6 +238,7 @@ final class CheckCommand implements Callable<Integer> {
         }
         List<Model> found = ModelFinder.filter(all, models);
         if (export != null) {
+            found = found.stream().filter(model -> ModelExtras.of(model).exclusion().isEmpty()).toList();
             found.stream().filter(model -> model.refusal().isPresent()).findFirst().ifPresent(model -> {
                 throw new UnusableInputException("--export", model.refusal().get(), "models that can be checked",
                         "correct it, or choose the others with --model");
@@ -296,7 +299,10 @@ final class CheckCommand implements Callable<Integer> {
             Path config = written.get(at);
             out.println(Words.path(config) + ": " + model.expectation().result().label()
                     + model.expectation().violates().map(name -> ", violates " + name).orElse(""));
-            out.println("  in " + shell(config.getParent()) + ": java -cp tla2tools.jar tlc2.TLC -workers 1 -config "
+            Map<Boolean, String> forJava = TlcOptions.parse("options", ModelExtras.of(model).options()).words().stream().collect(
+                    Collectors.partitioningBy(word -> word.startsWith("-X"), Collectors.mapping(word -> " " + word, Collectors.joining())));
+            out.println("  in " + shell(config.getParent()) + ": java" + forJava.get(true) + " -cp tla2tools.jar tlc2.TLC -workers 1"
+                    + forJava.get(false) + " -config "
                     + config.getFileName() + " " + model.module().getFileName());
         }
         out.println(Words.of(found.size(), "model") + " in " + Words.path(export));

@@ -12,7 +12,8 @@ import picocli.CommandLine.Spec;
 /** The command without a subcommand, which lists the subcommands. */
 @Command(name = "synod", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
         description = "Checks Java programs against their TLA+ specifications.",
-        subcommands = {ListCommand.class, CheckCommand.class, TlcCommands.Tlc.class, TlcCommands.Worker.class,
+        subcommands = {ListCommand.class, CheckCommand.class, AdoptCommand.class,
+            TlcCommands.Tlc.class, TlcCommands.Worker.class,
             RunCommand.class, ClusterCommand.class, ReplayCommand.class, LinearizeCommand.class,
             DraftCommand.class, ConvertCommand.class, ExploreCommand.class, ProveCommand.class,
             ModuleCommands.Parse.class, ModuleCommands.Translate.class, ModuleCommands.Typeset.class, AuditCommand.class, RecordCommand.class,

@@ -136,7 +136,7 @@ class EveryEntryPointTest {
             "it loads no specification", "list run worker generate-completion",
             "it gives the answer of a stock tool", "tlc parse translate typeset",
             "it writes files for another entry point, and gives no verdict", "draft convert new",
-            "it loads by the code of replay, check or explore", "cluster kv record report bench",
+            "it loads by the code of replay, check or explore", "cluster kv record report bench adopt",
             "it loads by the code of grade", "course watch",
             "it only configures another annotation", "@Runs @Topologies @Blocking @Caller @From @FromSpec @ToSpec @Refuses @Weight");
 

@@ -41,6 +41,7 @@ class EveryGoalTest {
 
     private static final Map<String, List<String>> OTHERS = Map.of(
             "it loads no specification", List.of("run"),
+            "it checks by the code of check", List.of("adopt"),
             "it gives the answer of a stock tool", List.of("parse", "translate", "typeset"),
             "it runs the command's Audit on every algorithm of the plugin, which is too slow for each row", List.of("audit"),
             "it shows recorded results, and validates traces by the code of replay", List.of("report"));

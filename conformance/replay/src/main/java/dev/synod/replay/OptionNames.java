@@ -23,9 +23,10 @@ public final class OptionNames {
 
     /** The parameters of the Maven goals. */
     public static final OptionNames MAVEN = new OptionNames(REPLAY + " " + CHECK + " spec tla2tools checkpoint resume workers memory"
-            + " threshold only limit max-states cores show-killed keep accept-failures expect-failure",
+            + " threshold only limit max-states cores show-killed keep accept-failures accept",
             OptionStyle.MAVEN::name, Map.of("library", "synod.libraryPath", "option", "synod.options", "graphs", "the goal graph",
-                    "within", "synod.timeLimit"));
+                    "within", "synod.timeLimit",
+                    "exclude", "synod.exclusion", "no-deadlock", "synod.deadlock=false"));
     /** The attributes of {@code @Conforms}. */
     public static final OptionNames CONFORMS = new OptionNames(REPLAY + " library", OptionNames::attribute,
             Map.of("spec", attribute("module")));

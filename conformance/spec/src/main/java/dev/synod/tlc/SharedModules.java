@@ -33,7 +33,7 @@ public final class SharedModules {
      *
      * @param module the module's file
      * @param given  the folders and jars that were named, which come first
-     * @return these, and the shared folders that there are; never null
+     * @return these, those that a manifest lists, and the shared folders that there are; never null
      */
     public static List<Path> library(Path module, List<Path> given) {
         List<Path> library = new ArrayList<>(given);
@@ -43,6 +43,7 @@ public final class SharedModules {
                 && Files.isRegularFile(own.resolveSibling("versions.json"))) {
             own = own.getParent().getParent();
         }
+        ManifestLibrary.of(own).stream().filter(folder -> !library.contains(folder)).forEach(library::add);
         Path above = own;
         for (int i = 0; i < LEVELS && above != null && above.getParent() != null; i++, above = above.getParent()) {
             Path shared = above.resolveSibling(FOLDER);

@@ -21,6 +21,7 @@ import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.manifest.SearchMode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +48,8 @@ record Baseline(ModelRow row, @Nullable Subject subject) {
         List<Finding> findings = new ArrayList<>();
         ExpectedResult expected = model.expectation().result();
         if (model.refusal().isPresent()) {
-            return without(model, ModelVerdict.UNUSABLE, model.refusal().get(), findings);
+            boolean excluded = ModelExtras.of(model).exclusion().isPresent();
+            return without(model, excluded ? ModelVerdict.SKIPPED : ModelVerdict.UNUSABLE, model.refusal().get(), findings);
         } else if (expected != ExpectedResult.SUCCESS && expected != ExpectedResult.UNKNOWN) {
             return without(model, ModelVerdict.SKIPPED, "it is expected to fail", findings);
         } else if (!(model.mode() instanceof SearchMode.Exhaustive)) {

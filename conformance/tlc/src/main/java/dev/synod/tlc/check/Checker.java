@@ -16,6 +16,7 @@ import dev.synod.tlc.graph.SvgDrawing;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelConfig;
+import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.manifest.SearchMode;
 import dev.synod.tlc.manifest.Workers;
 import dev.synod.tlc.process.ClassDataArchive;
@@ -328,7 +329,12 @@ public final class Checker {
 
     private ModelReport check(Model model) throws IOException, InterruptedException {
         if (model.refusal().isPresent()) {
-            return ModelReport.unusable(model, model.refusal().get());
+            return ModelExtras.of(model).exclusion().isPresent() ? ModelReport.skipped(model, model.refusal().get())
+                    : ModelReport.unusable(model, model.refusal().get());
+        }
+        List<Finding> missing = PinnedProperties.missing(model);
+        if (!missing.isEmpty()) {
+            return ModelReport.refused(model, ModelVerdict.UNEXPECTED, missing);
         }
         if (model.mode() instanceof SearchMode.Symbolic) {
             return ModelReport.skipped(model, "symbolic: for Apalache, which is not run here");

@@ -11,6 +11,7 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.manifest.SearchMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -144,6 +145,9 @@ public final class ModelExport {
                 node.put("workers", "auto");
             }
         });
+        if (!ModelExtras.of(model).options().isEmpty()) {
+            node.putObject("synod").put("options", ModelExtras.of(model).options());
+        }
         return node;
     }
 

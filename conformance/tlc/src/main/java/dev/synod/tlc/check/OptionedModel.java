@@ -16,6 +16,7 @@ import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelConfig;
+import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.manifest.SearchMode;
 import dev.synod.tlc.manifest.ToolboxOptions;
 import java.io.IOException;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param given   the model as the user wrote it
  * @param model   the model that TLC checks
- * @param options those of its Toolbox file, if it has one, and then those of the check
+ * @param options those of its Toolbox file or manifest, and then those of the check
  */
 @NullMarked
 record OptionedModel(Model given, Model model, TlcOptions options) {
@@ -125,7 +126,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
 
     /** Returns a report that says what the options left unchecked. It is undecided if that is something that its verdict would claim. */
     ModelReport qualified(ModelReport report, CheckSettings settings) {
-        List<Finding> notes = new ArrayList<>();
+        List<Finding> notes = notesOfExtras();
         List<String> omitted = omitted();
         omitted.forEach(what -> notes.add(limited(what)));
         List<String> ignored = options.ignored(settings.options().search());
@@ -150,6 +151,21 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
                 report.upToDate(), report.result(), report.log());
     }
 
+    private List<Finding> notesOfExtras() {
+        ModelExtras extras = ModelExtras.of(given);
+        List<Finding> notes = new ArrayList<>();
+        if (extras.paired()) {
+            notes.add(Finding.of(FindingKind.PAIRED_MODULE, "checked with " + given.module().getFileName()
+                    + ", the module that has the configuration's names"));
+        }
+        if (!extras.options().isEmpty()) {
+            notes.add(Finding.of(FindingKind.CHECKER_NOTE, "checked with the manifest's options " + extras.options()));
+        }
+        PinnedProperties.unpinned(given).values().forEach(names -> notes.add(Finding.of(FindingKind.CHECKER_NOTE,
+                "the manifest does not pin " + String.join(", ", names) + " yet; run synod check --pin")));
+        return notes;
+    }
+
     private static Finding limited(String what) {
         return Finding.of(FindingKind.LIMITED_CHECK, "limited check: " + what);
     }
@@ -169,7 +185,8 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
     }
 
     private boolean skipsDeadlock() {
-        return !options.checksDeadlock() && ConfigFile.parse(given.config().text()).deadlock();
+        return !options.checksDeadlock() && TlcOptions.ofManifest(given).checksDeadlock()
+                && ConfigFile.parse(given.config().text()).deadlock();
     }
 
     private static boolean isWithoutViolation(ResultKind kind) {

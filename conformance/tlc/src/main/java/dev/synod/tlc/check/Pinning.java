@@ -1,16 +1,17 @@
 package dev.synod.tlc.check;
 
 import dev.synod.files.OutputFile;
+import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.JsonText;
+import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.manifest.SearchMode;
 import dev.synod.tlc.manifest.Workers;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * Writes the results of a check into the manifests as expectations, so that people write only what they mean: the result and the
@@ -71,7 +75,7 @@ public final class Pinning {
         }
         for (Map.Entry<Path, JsonText> file : pinning.files.entrySet()) {
             String edited = file.getValue().edited();
-            if (!edited.equals(Files.readString(file.getKey(), StandardCharsets.UTF_8))) {
+            if (!edited.equals(SourceText.read(file.getKey()))) {
                 OutputFile.writeString(file.getKey(), edited);
             }
         }
@@ -88,7 +92,7 @@ public final class Pinning {
         if (report.outcome().isEmpty() || model.manifest().isEmpty()) {
             boolean unseen = report.outcome().isEmpty();
             refuse(model, unseen ? report.verdict() : ModelVerdict.UNUSABLE,
-                    unseen ? String.join("; ", report.reasons()) : "no manifest lists it");
+                    unseen ? String.join("; ", report.reasons()) : "no manifest lists it; synod adopt writes one");
             return;
         }
         Outcome outcome = report.outcome().get();
@@ -102,20 +106,32 @@ public final class Pinning {
                 .toAbsolutePath().normalize();
         JsonText json = files.get(file);
         if (json == null) {
-            json = new JsonText(Files.readString(file, StandardCharsets.UTF_8));
+            json = new JsonText(SourceText.read(file));
             files.put(file, json);
         }
         JsonText.Node entry = entry(json.root(), model).orElseThrow(() -> new UnusableInputException(file.toString(),
                 "no entry of " + model.shortName(), "the entry that it had when the check began", "check again"));
-        List<String> changes = figures(json, entry, model, outcome);
+        List<String> changes = new ArrayList<>();
+        for (Map.Entry<String, Long> figure : figures(model, outcome).entrySet()) {
+            set(json, entry, figure.getKey(), figure.getValue().toString(), changes);
+        }
         boolean timed = model.runtime().isPresent();
         if (!timed || !changes.isEmpty()) {
-            Duration runtime = Duration.ofSeconds(Math.max(1, (millis(outcome) + 999) / 1000));
-            set(json, entry, "runtime", '"' + ModelExport.clock(runtime) + '"', changes);
+            set(json, entry, "runtime", '"' + runtime(outcome) + '"', changes);
         }
+        pinNames(json, entry, model, changes);
         if (!changes.isEmpty()) {
             messages.add(model.name() + ": " + String.join(", ", changes) + ", in " + Words.path(file));
         }
+    }
+
+    /** Adds new invariants and properties. A model that has lost a pinned one has failed, and does not get here. */
+    private static void pinNames(JsonText json, JsonText.Node entry, Model model, List<String> changes) {
+        PinnedProperties.unpinned(model).forEach((key, names) -> {
+            json.set(entry.field("synod").orElseThrow(), key, ModelExtras.checkedBy(model).get(key).stream()
+                    .collect(Collectors.joining("\", \"", "[\"", "\"]")), List.of());
+            changes.add(key + " " + String.join(" ", names));
+        });
     }
 
     /** Returns the time that one worker takes on a quiet machine, in milliseconds. */
@@ -129,23 +145,31 @@ public final class Pinning {
         messages.add(model.name() + ": not pinned: " + reason);
     }
 
-    private List<String> figures(JsonText json, JsonText.Node entry, Model model, Outcome outcome) {
-        List<String> changes = new ArrayList<>();
+    /** Returns the runtime to record, as a manifest has it. */
+    @API(status = API.Status.INTERNAL)
+    public static String runtime(Outcome outcome) {
+        return ModelExport.clock(Duration.ofSeconds(Math.max(1, (millis(outcome) + 999) / 1000)));
+    }
+
+    /** Returns the figures of an outcome that another run would repeat, by their keys in a manifest. */
+    @API(status = API.Status.INTERNAL)
+    public static Map<String, Long> figures(Model model, Outcome outcome) {
+        Map<String, Long> figures = new LinkedHashMap<>();
         boolean complete = outcome.kind() == ResultKind.SUCCESS;
         boolean one = outcome.workers() == 1 && model.workers().map(Workers.of(1)::equals).orElse(true);
         boolean steady = model.mode() instanceof SearchMode.Exhaustive && outcome.distinct() != null
                 && (complete || one && (outcome.kind() == ResultKind.SAFETY_FAILURE
                         || outcome.kind() == ResultKind.DEADLOCK_FAILURE));
         if (!steady) {
-            return changes;
+            return figures;
         }
-        set(json, entry, "distinctStates", outcome.distinct().toString(), changes);
-        set(json, entry, "totalStates", outcome.generated().toString(), changes);
+        figures.put("distinctStates", outcome.distinct());
+        figures.put("totalStates", outcome.generated());
         if (one && outcome.depth() != null) {
-            set(json, entry, "stateDepth", outcome.depth().toString(), changes);
-            set(json, entry, "workers", "1", changes);
+            figures.put("stateDepth", outcome.depth().longValue());
+            figures.put("workers", 1L);
         }
-        return changes;
+        return figures;
     }
 
     private static void set(JsonText json, JsonText.Node entry, String key, String value, List<String> changes) {
@@ -173,11 +197,13 @@ public final class Pinning {
                     .filter(item -> item.field("name").map(name -> model.shortName().equals(name.scalar())).orElse(false))
                     .findFirst();
         }
-        return root.field("modules").stream().flatMap(modules -> modules.items().stream())
-                .flatMap(module -> module.field("models").stream())
-                .flatMap(models -> models.items().stream())
-                .filter(item -> item.field("path").map(path -> Path.of(path.scalar()).getFileName().toString()
-                        .equals(model.config().fileName())).orElse(false))
-                .findFirst();
+        // Configurations in different folders may have one name, and several modules may share one.
+        List<JsonText.Node> entries = root.field("modules").stream().flatMap(modules -> modules.items().stream())
+                .flatMap(module -> module.field("models").stream()).flatMap(models -> models.items().stream()).toList();
+        List<Model> listed = ManifestReader.read(model.manifest().orElseThrow()).listed();
+        return IntStream.range(0, Math.min(entries.size(), listed.size()))
+                .filter(at -> listed.get(at).module().equals(model.module()) && listed.get(at).config().equals(model.config())
+                        && listed.get(at).mode().equals(model.mode()))
+                .mapToObj(entries::get).findFirst();
     }
 }

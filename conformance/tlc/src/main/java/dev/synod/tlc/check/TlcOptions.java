@@ -4,6 +4,7 @@ import dev.synod.tlc.Search;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelExtras;
 import dev.synod.tlc.manifest.ToolboxOptions;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -16,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +88,30 @@ public final class TlcOptions {
     /** Returns the options that a model's own files give it. */
     public static TlcOptions of(Model model) {
         Path source = model.config().source();
-        return parse(source.toString(), ToolboxOptions.of(source)).fromFile();
+        return parse(source.toString(), ToolboxOptions.of(source)).fromFile().with(ofManifest(model).words);
+    }
+
+    static TlcOptions ofManifest(Model model) {
+        String source = model.manifest().map(Words::path).orElse("") + ": the options of " + model.shortName();
+        return parse(source, ModelExtras.of(model).options()).forManifest();
+    }
+
+    /** Returns these options, or throws an {@link UnusableInputException} for one that a manifest cannot hold. */
+    @API(status = API.Status.INTERNAL)
+    public TlcOptions forManifest() {
+        Stream<String> changing = Stream.of("-inv", "-simulate", "-continue", "-dfid").filter(words::contains);
+        Stream.concat(changing, unsafe()).findFirst().ifPresent(word -> {
+            throw refused(word, "an option that a manifest can hold", switch (word) {
+                case "-inv" -> "write INVARIANT in the configuration";
+                case "-simulate" -> "give the model the mode simulate in the manifest";
+                default -> "leave it out here, and pass it to each check";
+            });
+        });
+        return this;
+    }
+
+    private Stream<String> unsafe() {
+        return Stream.concat(unknown.stream(), passed.stream().filter(word -> word.matches("-[XD].*") && !STACK.matcher(word).matches()));
     }
 
     /** Returns these options with the deadlock check turned off, unless {@code check} is true. */
@@ -142,10 +167,9 @@ public final class TlcOptions {
 
     /** Refuses what a model's own file must not decide, because it could run programs or lift a permission. */
     TlcOptions fromFile() {
-        Stream.concat(unknown.stream(), passed.stream().filter(word -> word.matches("-[XD].*") && !STACK.matcher(word).matches()))
-                .findFirst().ifPresent(word -> {
-                    throw refused(word, "an option that a model's file may set", "remove it there, and pass it with --tlc-options");
-                });
+        unsafe().findFirst().ifPresent(word -> {
+            throw refused(word, "an option that a model's file may set", "remove it there, and pass it with --tlc-options");
+        });
         return this;
     }
 

@@ -144,6 +144,11 @@ public final class LocatedJson {
         return content instanceof String text ? '"' + text + '"' : content.toString();
     }
 
+    /** Returns another string at this place, such as the key of this value. */
+    LocatedJson withText(String text) {
+        return new LocatedJson(file, path, location, text);
+    }
+
     boolean isObject() {
         return content instanceof Map;
     }

@@ -1,5 +1,6 @@
 package dev.synod.tlc.manifest;
 
+import dev.synod.spec.finding.Attachments;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads {@code manifest.json} in the schema of {@code tlaplus/Examples}, and the siblings of its models, which stand in
@@ -26,21 +29,24 @@ import java.util.stream.IntStream;
  * <p>The schema allows no other keys than its own, and neither does this reader: a misspelt key would be an
  * expectation that nobody checks. The one exception is {@code synod}, an object in a model, with {@code violates}, the
  * name of the property that a failing model has to violate, and {@code deep}, which overrides the schema's convention
- * that a model is small when its {@code runtime} is at most 30 seconds.
+ * that a model is small when its {@code runtime} is at most 30 seconds. It also has the {@link ModelExtras}. At the top level,
+ * {@code synod} has {@code exclude} and {@code library}.
  */
 public final class ManifestReader {
 
     /** The name of a manifest's file. */
     public static final String FILE_NAME = "manifest.json";
 
-    private static final Set<String> MANIFEST_KEYS = Set.of("sources", "authors", "tags", "modules");
+    private static final Set<String> MANIFEST_KEYS = Set.of("sources", "authors", "tags", "modules", "synod");
     private static final String ACTION_COMPOSITION = "action composition";
     private static final Set<String> FEATURES = Set.of("pluscal", ACTION_COMPOSITION);
     private static final Set<String> MODULE_KEYS = Set.of("path", "features", "models", "proof");
     private static final Set<String> MODEL_KEYS = Set.of("path", "runtime", "mode", "result", "distinctStates",
             "totalStates", "stateDepth", "workers", "synod");
     /** The first release wrote {@code explorer}. It has no effect now: the explorer's model is made from the algorithm's code. */
-    private static final Set<String> SYNOD_KEYS = Set.of("deep", "explorer", "violates");
+    private static final Set<String> SYNOD_KEYS = Set.of("deep", "explorer", "violates", "options", ModelExtras.INVARIANTS,
+            ModelExtras.PROPERTIES);
+    private static final Attachments<Manifest, List<Model>> EXCLUDED = new Attachments<>();
 
     private final Path file;
     private final Map<Path, Duration> proofRuntimes = new HashMap<>();
@@ -81,7 +87,51 @@ public final class ManifestReader {
             throw new UnusableInputException(file.toString(), "no readable file", "a manifest",
                     "correct the path");
         }
-        return manifest(LocatedJson.read(file, bytes));
+        LocatedJson json = LocatedJson.read(file, bytes);
+        Manifest manifest = manifest(json);
+        LocatedJson synod = json.fields().get("synod");
+        Map<String, LocatedJson> own = synod == null ? Map.of() : ModelFields.known(synod, Set.of("exclude", "library"));
+        if (own.containsKey("library")) {
+            own.get("library").items().forEach(this::requireFolder);
+        }
+        return own.containsKey("exclude") ? EXCLUDED.attach(manifest, exclusions(manifest, own.get("exclude"))) : manifest;
+    }
+
+    /** Returns a model with a refusal for each configuration that a manifest excludes. */
+    static List<Model> excluded(Manifest manifest) {
+        return EXCLUDED.of(manifest).orElse(List.of());
+    }
+
+    private void requireFolder(LocatedJson path) {
+        if (!Files.isDirectory(resolve(file.toAbsolutePath().normalize().getParent(), path))) {
+            throw path.not("the path of a folder, from the manifest's own");
+        }
+    }
+
+    private List<Model> exclusions(Manifest manifest, LocatedJson json) {
+        List<Model> excluded = new ArrayList<>();
+        json.fields().forEach((path, reason) -> {
+            Path config = resolve(file.toAbsolutePath().normalize().getParent(), reason.withText(path));
+            if (!path.endsWith(".cfg") || !Files.isRegularFile(config)) {
+                throw reason.wrong('"' + path + "\", but there is no such configuration", "the path of one, from the manifest's folder",
+                        "correct the path, or remove the exclusion");
+            } else if (reason.text().isBlank()) {
+                throw reason.not("the reason why the configuration is not checked");
+            } else if (manifest.listed().stream().anyMatch(model -> model.config().source().equals(config))) {
+                throw reason.wrong("a configuration that is both listed and excluded", "one of the two", "remove one");
+            }
+            Model model = Model.of(Path.of(config.toString().replaceFirst("cfg$", "tla")), config, Expectation.success());
+            excluded.add(new ModelExtras("", Map.of(), Optional.of(reason.text()), false)
+                    .attachTo(model.refused("excluded: " + reason.text())));
+        });
+        return excluded;
+    }
+
+    private static ModelExtras extras(Map<String, LocatedJson> own) {
+        Map<String, List<String>> pinned = new TreeMap<>();
+        Stream.of(ModelExtras.INVARIANTS, ModelExtras.PROPERTIES).filter(own::containsKey)
+                .forEach(key -> pinned.put(key, own.get(key).items().stream().map(LocatedJson::text).toList()));
+        return new ModelExtras(own.containsKey("options") ? own.get("options").text().strip() : "", pinned, Optional.empty(), false);
     }
 
     private Manifest manifest(LocatedJson json) {
@@ -186,9 +236,10 @@ public final class ManifestReader {
         }
         Expectation expectation = new Expectation(result, violates, ModelFields.count(fields.get("distinctStates")),
                 ModelFields.count(fields.get("totalStates")), ModelFields.depth(fields.get("stateDepth")));
-        return new Model(Model.nameOf(config), module, ModelConfig.of(config), mode, expectation, runtime,
+        Model model = new Model(Model.nameOf(config), module, ModelConfig.of(config), mode, expectation, runtime,
                 ModelFields.workers(fields.get("workers")), deep, Optional.of(file), composesActions, root,
                 Optional.empty());
+        return synod == null ? model : extras(synod.fields()).attachTo(model);
     }
 
     private static Optional<String> violates(LocatedJson json, ExpectedResult result) {

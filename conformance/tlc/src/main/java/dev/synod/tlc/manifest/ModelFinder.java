@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** Finds the models that a path stands for. */
 public final class ModelFinder {
@@ -107,16 +108,21 @@ public final class ModelFinder {
      *
      * <p>In a folder without a manifest every configuration that none names is a model that has to succeed. Its module is the one of the
      * same name beside it, or else the one with the longest name that the configuration's begins with:
-     * {@code MCQueue_Small.cfg} is a model of {@code MCQueue.tla}.
+     * {@code MCQueue_Small.cfg} is a model of {@code MCQueue.tla}. If there is none, it is the one module that has its names.
      *
      * @param path the path
      * @return the models, at least one; never null
      * @throws UnusableInputException if the path stands for no model
      */
     public static List<Model> models(Path path) {
-        return find(path, (config, reason) -> {
+        List<Model> found = find(path, (config, reason) -> {
             throw reason;
         });
+        List<Model> models = found.stream().filter(model -> ModelExtras.of(model).exclusion().isEmpty()).toList();
+        if (models.isEmpty() && !found.isEmpty()) {
+            throw new UnusableInputException(path.toString(), "only configurations that a manifest excludes", "a model", "name another");
+        }
+        return models;
     }
 
     /**
@@ -169,8 +175,8 @@ public final class ModelFinder {
         requireFile(module, MODULE, "a module");
         requireFile(config, CONFIG, "a configuration");
         Model plain = successful(module, config);
-        return nearestManifest(plain.config().source()).stream().flatMap(manifest -> manifest.listed().stream())
-                .filter(model -> model.module().equals(plain.module()) && model.config().source().equals(plain.config().source()))
+        return EnclosingManifests.modelsOf(config).stream()
+                .filter(model -> model.module().equals(plain.module()) && model.refusal().isEmpty())
                 .findFirst().orElse(plain);
     }
 
@@ -181,10 +187,10 @@ public final class ModelFinder {
         }
     }
 
-    private static List<Manifest> nearestManifest(Path config) {
-        return Stream.iterate(config.getParent(), folder -> folder != null, Path::getParent)
-                .map(folder -> folder.resolve(ManifestReader.FILE_NAME)).filter(file -> Files.isRegularFile(file) && names(file, config))
-                .limit(1).map(ManifestReader::read).toList();
+    /** Returns the configurations of TLC below a folder, in the order of their paths. */
+    @API(status = API.Status.INTERNAL)
+    public static List<Path> configurationsBelow(Path folder, Predicate<Path> skipped) {
+        return files(folder.toAbsolutePath().normalize(), CONFIG, skipped).stream().filter(config -> isModel(config, false)).toList();
     }
 
     /**
@@ -221,6 +227,7 @@ public final class ModelFinder {
         }
         List<Path> configs = files(read.isEmpty() ? path : path.toAbsolutePath().normalize(), CONFIG, skipped);
         List<Model> models = new ArrayList<>(read.stream().flatMap(manifest -> manifest.models().stream()).toList());
+        read.forEach(manifest -> models.addAll(ManifestReader.excluded(manifest)));
         models.addAll(unlisted(configs.stream().filter(config -> !broken.containsKey(manifestBeside(config))).toList(), read, stray));
         for (Map.Entry<Path, UnusableInputException> manifest : broken.entrySet()) {
             if (models.isEmpty() && !isAnotherPrograms(manifest.getKey())) {
@@ -271,7 +278,8 @@ public final class ModelFinder {
         if (name.endsWith(".json")) {
             boolean siblings = name.equals(SiblingsReader.FILE_NAME);
             Manifest manifest = ManifestReader.read(siblings ? path.resolveSibling(ManifestReader.FILE_NAME) : path);
-            return Stream.concat((siblings ? manifest.siblings().models() : manifest.models()).stream(),
+            return Stream.concat(siblings ? manifest.siblings().models().stream()
+                            : Stream.concat(manifest.models().stream(), ManifestReader.excluded(manifest).stream()),
                     beside(manifest).stream().map(config -> stray.apply(config, notListed(manifest.file(), config)))).toList();
         }
         throw new UnusableInputException(path.toString(), "a file of another kind",
@@ -281,22 +289,13 @@ public final class ModelFinder {
 
     /** Returns the models of one configuration, with the results that the nearest manifest expects if it lists them. */
     private static List<Model> configured(Path config, BiFunction<Path, UnusableInputException, Model> stray) {
-        List<Manifest> nearest = nearestManifest(config);
-        List<Model> models = Stream.concat(nearest.stream().flatMap(manifest -> manifest.listed().stream())
-                .filter(model -> model.config().source().equals(config)), unlisted(List.of(config), nearest, stray).stream()).toList();
+        List<Model> listed = EnclosingManifests.modelsOf(config);
+        List<Model> models = listed.isEmpty() ? unlisted(List.of(config), List.of(), stray) : listed;
         if (models.isEmpty()) {
             throw new UnusableInputException(config.toString(), "a file that configures no model", "a configuration for TLC",
                     "name another file");
         }
         return models;
-    }
-
-    private static boolean names(Path manifest, Path config) {
-        try {
-            return SourceText.read(manifest).contains(config.getFileName().toString());
-        } catch (IOException unreadable) {
-            return false;
-        }
     }
 
     private static Model launched(Path launch, BiFunction<Path, UnusableInputException, Model> stray) {
@@ -384,29 +383,37 @@ public final class ModelFinder {
     }
 
     private static Set<Path> named(Manifest manifest) {
-        return manifest.listed().stream().map(model -> model.config().source()).collect(Collectors.toSet());
+        return EnclosingManifests.entries(manifest).map(model -> model.config().source()).collect(Collectors.toSet());
     }
 
     /** Returns a model for each configuration that no manifest names. */
     private static List<Model> unlisted(List<Path> configs, List<Manifest> manifests,
             BiFunction<Path, UnusableInputException, Model> stray) {
         Set<Path> named = manifests.stream().flatMap(manifest -> named(manifest).stream()).collect(Collectors.toSet());
-        return configs.stream().filter(config -> !named.contains(config) && isModel(config, manifests.isEmpty())).map(config -> {
-            Path manifest = config.resolveSibling(ManifestReader.FILE_NAME);
-            if (Files.exists(manifest)) {
-                return stray.apply(config, notListed(manifest, config));
-            }
-            return moduleBeside(config).map(module -> successful(module, config)).orElseGet(() -> stray.apply(config,
-                    new UnusableInputException(config.toString(), "no module beside it with a name that its own begins with",
-                            nameOf(config) + MODULE,
-                            "name the module too, rename one of them, or write a " + ManifestReader.FILE_NAME + " that says which is which")));
+        ModulePairing pairing = new ModulePairing(List.of(), module -> List.of());
+        return configs.stream().filter(config -> !named.contains(config) && isModel(config, manifests.isEmpty())).flatMap(config -> {
+            List<Model> above = EnclosingManifests.withExtras(config);
+            return above.isEmpty() ? Stream.of(unlisted(config, pairing, stray)) : above.stream();
         }).toList();
+    }
+
+    private static Model unlisted(Path config, ModulePairing pairing, BiFunction<Path, UnusableInputException, Model> stray) {
+        Path manifest = config.resolveSibling(ManifestReader.FILE_NAME);
+        if (Files.exists(manifest)) {
+            return stray.apply(config, notListed(manifest, config));
+        }
+        try {
+            return moduleBeside(config).map(module -> successful(module, config))
+                    .orElseGet(() -> ModelExtras.PAIRED.attachTo(successful(pairing.moduleOf(config), config)));
+        } catch (UnusableInputException e) {
+            return stray.apply(config, e);
+        }
     }
 
     private static UnusableInputException notListed(Path manifest, Path config) {
         return new UnusableInputException(manifest.toString(), "nothing about " + config.getFileName() + ", beside it",
                 "every configuration in its folder: an unlisted configuration is not checked",
-                "list it, state it in " + SiblingsReader.FILE_NAME + " and remove it, or remove it");
+                "remove it, or list or exclude it with synod adopt");
     }
 
     /** Returns whether a file is a model's configuration: neither another program's, nor the constants of a proof's examples. */
@@ -448,7 +455,7 @@ public final class ModelFinder {
             throw new UnusableInputException(path.toString(), "no " + config.getFileName() + " beside the module",
                     "a configuration of the same name", "add it, name a configuration too, or name a manifest");
         }
-        return successful(path, config);
+        return EnclosingManifests.withExtras(config).isEmpty() ? successful(path, config) : model(path, config);
     }
 
     private static Model successful(Path module, Path config) {

@@ -207,12 +207,14 @@ public final class SiblingsReader {
         String text = "\\* " + name.text() + ", a sibling of " + of.shortName() + "; made from " + FILE_NAME + ".\n"
                 + "\\* " + story + '\n' + statements.text();
         Path folder = file.toAbsolutePath().normalize().getParent();
-        return new Model(Model.nameOf(folder, name.text()), module,
+        Model sibling = new Model(Model.nameOf(folder, name.text()), module,
                 new ModelConfig(name.text(), file, OptionalInt.of((int) json.line()), Optional.of(text)),
                 fields.containsKey(MODE) ? ModelFields.mode(fields.get(MODE)) : new SearchMode.Exhaustive(),
                 expectation(result, violates, fields), runtime,
                 ModelFields.workers(fields.get(ModelFields.WORKERS)), deep(fields, runtime), Optional.of(manifest.file()),
                 of.composesActions(), manifest.root(), Optional.of(new Model.Sibling(of.shortName(), story)));
+        String options = ModelExtras.of(of).options();
+        return ModelExtras.withOptions(fields.containsKey(DEADLOCK) ? options.replace("-deadlock", "").strip() : options).attachTo(sibling);
     }
 
     private Model of(LocatedJson json) {

@@ -1,0 +1,239 @@
+package dev.synod.tlc.adopt;
+
+import dev.synod.tlc.ConfigFile;
+import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
+import dev.synod.tlc.adopt.AdoptionReport.Row;
+import dev.synod.tlc.adopt.AdoptionReport.Status;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.check.ResultKind;
+import dev.synod.tlc.manifest.EnclosingManifests;
+import dev.synod.tlc.manifest.Expectation;
+import dev.synod.tlc.manifest.ExpectedResult;
+import dev.synod.tlc.manifest.Manifest;
+import dev.synod.tlc.manifest.ManifestReader;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelExtras;
+import dev.synod.tlc.manifest.ModulePairing;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Pairs each configuration of a suite with its module, checks it with TLC, and records the result, for any front end. */
+@NullMarked
+public final class Adoption {
+    /** Models are first tried for this long in shared JVMs, because most take less time than a JVM needs to start. */
+    private static final Duration BRIEF = Duration.ofSeconds(10);
+    private static final Expectation ANYTHING =
+            new Expectation(ExpectedResult.UNKNOWN, Optional.empty(), OptionalLong.empty(), OptionalLong.empty(), OptionalInt.empty());
+
+    private final Suite suite;
+    private final AdoptionRequest request;
+    private final CheckSettings settings;
+    private final CheckListener listener;
+    private final ModulePairing pairing;
+    private final Map<Path, Row> rows = new TreeMap<>();
+    private final Map<Path, ManifestAdditions> manifests = new TreeMap<>();
+
+    /**
+     * A configuration with its module.
+     *
+     * @param root    where the paths of its manifest begin
+     * @param folders what the manifest must list as its library
+     */
+    private record Pair(Path config, Path module, Path manifest, Path root, List<Path> folders) { }
+
+    private Adoption(Suite suite, AdoptionRequest request, CheckSettings settings, CheckListener listener) {
+        this.suite = suite;
+        this.request = request;
+        this.settings = settings;
+        this.listener = new SearchProgress(listener);
+        pairing = new ModulePairing(suite.modules(), module -> library(suite.foldersNeededBy(module, settings.library())));
+    }
+
+    /**
+     * Adopts the configurations that no manifest has yet.
+     *
+     * @throws UnusableInputException if a manifest that mentions a configuration is invalid; nothing is written then
+     */
+    public static AdoptionReport run(Suite suite, AdoptionRequest request, CheckSettings settings, CheckListener listener)
+            throws IOException, InterruptedException {
+        return new Adoption(suite, request, settings, listener).run();
+    }
+
+    private AdoptionReport run() throws IOException, InterruptedException {
+        Map<List<Path>, List<Pair>> byLibrary = new LinkedHashMap<>();
+        for (Path config : Stream.concat(request.selected().stream(), request.exclusions().keySet().stream()).distinct().toList()) {
+            pair(config).ifPresent(pair -> byLibrary.computeIfAbsent(pair.folders(), folders -> new ArrayList<>()).add(pair));
+        }
+        Map<Pair, ModelReport> results = new LinkedHashMap<>();
+        Duration first = settings.timeLimit().filter(limit -> limit.compareTo(BRIEF) < 0).orElse(BRIEF);
+        for (List<Pair> pairs : byLibrary.values()) {
+            Map<Pair, ModelReport> brief = check(pairs, Optional.of(first), true);
+            results.putAll(brief);
+            brief.values().removeIf(report -> report.outcome().filter(outcome -> outcome.kind() == ResultKind.LIMIT_REACHED).isEmpty());
+            if (!brief.isEmpty() && !settings.timeLimit().equals(Optional.of(first))) {
+                results.putAll(check(List.copyOf(brief.keySet()), settings.timeLimit(), false));
+            }
+        }
+        // The manifests are read only now, so that an edit during a long run is not lost.
+        for (Map.Entry<Pair, ModelReport> result : results.entrySet()) {
+            rows.put(result.getKey().config(), record(result.getKey(), result.getValue()));
+        }
+        for (Row row : rows.values()) {
+            if (row.status() == Status.EXCLUDED) {
+                additions(manifestForExclusion(row.config())).exclude(row.config(), row.detail());
+            }
+        }
+        if (!request.dryRun()) {
+            for (ManifestAdditions manifest : manifests.values()) {
+                manifest.write();
+            }
+        }
+        return new AdoptionReport(List.copyOf(rows.values()), List.copyOf(manifests.keySet()), request.dryRun());
+    }
+
+    /** Returns the pair to check, or else notes why there is none. */
+    private Optional<Pair> pair(Path config) throws IOException {
+        Optional<Model> known = EnclosingManifests.modelsOf(config).stream()
+                .filter(model -> model.refusal().isPresent() || suite.namedModule().map(model.module()::equals).orElse(true)).findFirst();
+        String exclusion = request.exclusions().get(config);
+        if (known.isPresent()) {
+            return notRun(config, Status.KEPT, known.get().refusal().orElse(known.get().expectation().result().label()));
+        } else if (exclusion != null) {
+            return notRun(config, Status.EXCLUDED, exclusion);
+        }
+        try {
+            Path module = suite.namedModule().orElseGet(() -> pairing.moduleOf(config));
+            Path manifest = manifestFor(config, module);
+            return Optional.of(new Pair(config, module, manifest, new ManifestAdditions(manifest).root(),
+                    suite.foldersNeededBy(module, settings.library())));
+        } catch (UnusableInputException e) {
+            return notRun(config, Status.UNUSABLE,
+                    e.where().equals(Words.path(config)) ? e.found() + "; " + e.remedy() : String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<Pair> notRun(Path config, Status status, String reason) {
+        rows.put(config, new Row(config, status, reason, Optional.empty()));
+        return Optional.empty();
+    }
+
+    /** Returns the manifest that has the module already, or else that of the nearest folder which contains both files. */
+    private static Path manifestFor(Path config, Path module) {
+        Path beside = config.resolveSibling(ManifestReader.FILE_NAME);
+        if (Files.exists(beside)) {
+            return beside;
+        }
+        return EnclosingManifests.mentioning(module).filter(manifest -> config.startsWith(manifest.file().resolveSibling(""))
+                        && manifest.modules().stream().anyMatch(listed -> listed.file().equals(module))).map(Manifest::file).findFirst()
+                .or(() -> above(config).filter(module::startsWith).findFirst().map(folder -> folder.resolve(ManifestReader.FILE_NAME)))
+                .orElse(beside);
+    }
+
+    /** Returns the manifest beside the nearest modules, if there is or will be one, or else one beside the configuration. */
+    private Path manifestForExclusion(Path config) {
+        Path beside = config.resolveSibling(ManifestReader.FILE_NAME);
+        return above(config).map(folder -> folder.resolve(ManifestReader.FILE_NAME)).filter(file -> manifests.containsKey(file)
+                || Files.exists(file) && (file.equals(beside) || hasModulesBeside(file))).findFirst().orElse(beside);
+    }
+
+    private boolean hasModulesBeside(Path file) {
+        return suite.modules().stream().anyMatch(module -> Objects.equals(module.getParent(), file.getParent()));
+    }
+
+    private static Stream<Path> above(Path file) {
+        return Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent);
+    }
+
+    private List<Path> library(List<Path> folders) {
+        return Stream.concat(settings.library().stream(), folders.stream()).distinct().toList();
+    }
+
+    /** Checks pairs that have the same library, as they will be checked once a manifest lists them. */
+    private Map<Pair, ModelReport> check(List<Pair> pairs, Optional<Duration> limit, boolean brief) throws InterruptedException {
+        List<Model> models = pairs.stream().map(pair -> model(pair, brief)).toList();
+        CheckReport report = new Checker(new CheckSettings(settings.tools(), library(pairs.get(0).folders()), true, true, limit,
+                settings.workers(), settings.heapMegabytes(), settings.cores(), settings.work(), settings.options()), listener)
+                .check(models);
+        Map<Pair, ModelReport> results = new LinkedHashMap<>();
+        for (int i = 0; i < pairs.size(); i++) {
+            results.put(pairs.get(i), report.models().get(i).of(models.get(i)));
+        }
+        return results;
+    }
+
+    private Model model(Pair pair, boolean brief) {
+        Model plain = Model.of(pair.module(), pair.config(), ANYTHING);
+        boolean deadlock = !Files.isReadable(pair.config()) || ConfigFile.read(pair.config()).deadlock();
+        String options = request.options().words().stream().filter(word -> deadlock || !word.equals("-deadlock"))
+                .collect(Collectors.joining(" "));
+        return ModelExtras.withOptions(options).attachTo(new Model(plain.name(), plain.module(), plain.config(), plain.mode(), ANYTHING,
+                brief ? Optional.of(Duration.ZERO) : Optional.empty(), Optional.empty(), false, Optional.empty(), false, pair.root(),
+                Optional.empty()));
+    }
+
+    private Row record(Pair pair, ModelReport report) throws IOException {
+        Optional<ExpectedResult> result = ModelEntry.result(report);
+        if (result.isEmpty()) {
+            boolean error = report.verdict() == ModelVerdict.UNUSABLE || report.verdict() == ModelVerdict.AS_EXPECTED;
+            return new Row(pair.config(), error ? Status.UNUSABLE : Status.UNDECIDED, problem(report), Optional.of(report));
+        }
+        Outcome outcome = report.outcome().orElseThrow();
+        Status status = status(pair.config(), report, result.get());
+        if (status == Status.RECORDED || status == Status.EXPECTED_FAILURE) {
+            ManifestAdditions manifest = additions(pair.manifest());
+            manifest.addModel(report.model(), ModelEntry.fields(report.model(), outcome, result.get(), library(pair.folders())));
+            pair.folders().forEach(manifest::addLibrary);
+        }
+        String detail = result.get().label() + (outcome.properties().isEmpty() ? "" : " of " + String.join(" or ", outcome.properties()))
+                + (outcome.distinct() == null ? "" : ", " + Words.of(outcome.distinct(), "state"))
+                + (ModelExtras.checkedBy(report.model()).values().stream().allMatch(List::isEmpty) ? "; it names no property" : "");
+        return new Row(pair.config(), status, detail, Optional.of(report));
+    }
+
+    private Status status(Path config, ModelReport report, ExpectedResult result) {
+        boolean named = request.accepted().contains(config);
+        if (!named && ModelEntry.isDoubtful(report, result)) {
+            return Status.DOUBTFUL;
+        } else if (result == ExpectedResult.SUCCESS) {
+            return Status.RECORDED;
+        }
+        return named || request.acceptFailures() ? Status.EXPECTED_FAILURE : Status.FAILING;
+    }
+
+    private static String problem(ModelReport report) {
+        return report.outcome().filter(outcome -> outcome.message() != null)
+                .map(outcome -> outcome.kind().label() + (outcome.place() == null ? "" : " at " + outcome.place())
+                        + ": " + outcome.message())
+                .orElse(String.join("; ", report.reasons()));
+    }
+
+    private ManifestAdditions additions(Path file) throws IOException {
+        ManifestAdditions known = manifests.get(file);
+        if (known == null) {
+            known = new ManifestAdditions(file);
+            manifests.put(file, known);
+        }
+        return known;
+    }
+}

@@ -1,0 +1,20 @@
+package dev.synod.tlc.adopt;
+
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.result.Progress;
+import org.jspecify.annotations.NullMarked;
+
+/** Passes on the progress of searches, but not their verdicts: while nothing is expected, a failure would be called ok. */
+@NullMarked
+record SearchProgress(CheckListener listener) implements CheckListener {
+    @Override
+    public void running(Model model) {
+        listener.running(model);
+    }
+
+    @Override
+    public void progress(Model model, Progress progress) {
+        listener.progress(model, progress);
+    }
+}

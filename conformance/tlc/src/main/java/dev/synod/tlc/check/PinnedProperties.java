@@ -1,0 +1,48 @@
+package dev.synod.tlc.check;
+
+import dev.synod.spec.config.ConfigParser;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelExtras;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/** Compares the names that a manifest pins with those in the configuration. State counts do not change if a property is deleted. */
+@NullMarked
+final class PinnedProperties {
+    private PinnedProperties() { }
+
+    /** Returns a finding for each pinned name that is no longer checked. */
+    static List<Finding> missing(Model model) {
+        List<Finding> findings = new ArrayList<>();
+        Map<String, List<String>> pinned = ModelExtras.of(model).pinned();
+        checked(model).forEach((key, names) -> pinned.getOrDefault(key, List.of()).stream().filter(name -> !names.contains(name))
+                .forEach(name -> findings.add(Finding.of(FindingKind.MISSING_PROPERTY, Place.of(model.config().place()),
+                        name + " is not checked, but the manifest pins it under \"" + key + '"',
+                        "Restore it, or remove it from the manifest too"))));
+        return findings;
+    }
+
+    /** Returns the names that are checked and not pinned yet, under the keys that the manifest has. */
+    static Map<String, List<String>> unpinned(Model model) {
+        Map<String, List<String>> added = new TreeMap<>();
+        Map<String, List<String>> pinned = ModelExtras.of(model).pinned();
+        checked(model).forEach((key, names) ->
+                added.put(key, names.stream().filter(name -> !pinned.getOrDefault(key, names).contains(name)).toList()));
+        added.values().removeIf(List::isEmpty);
+        return added;
+    }
+
+    /** Returns nothing if nothing is pinned, or if the configuration has an error, which its check reports. */
+    private static Map<String, List<String>> checked(Model model) {
+        boolean comparable = !ModelExtras.of(model).pinned().isEmpty() && Files.isReadable(model.config().source())
+                && ConfigParser.parse(model.config().text()).problem().isEmpty();
+        return comparable ? ModelExtras.checkedBy(model) : Map.of();
+    }
+}
