@@ -16,4 +16,8 @@ Four == <<"p1", "p2", "p3", "p4">>
 OneOrder    == {"retreat"}
 TwoOrders   == {"attack", "retreat"}
 ThreeOrders == {"attack", "retreat", "wait"}
+
+\* synod: accept vacuous-condition SeenByAll: the second case takes three orders; the models have two
+\* synod: accept vacuous-condition SameInTheEnd: with two orders, the second case implies the first
+\* synod: accept vacuous-condition SilentInTheEnd: the first disjunct only keeps the second one defined
 =============================================================================

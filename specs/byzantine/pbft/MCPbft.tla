@@ -131,4 +131,9 @@ ClientSymmetry == Permutations(Client)
 Never(p)        == FALSE
 NeverThis(p, m) == FALSE
 Silence(p, Q)   == {}
+
+\* synod: accept dead-action Betray: the quick models that pass have Sayable <- Silence
+\* synod: accept dead-action Ask: all requests of the quick models are in the initial state
+\* synod: accept dead-branch Settle: in no quick model does a replica lag behind a stable checkpoint
+\* synod: accept vacuous-condition CommittedIsKept: no quick model prepares a committed number again
 =============================================================================

@@ -175,4 +175,6 @@ FirstChangeOfView ==
        /\ wants[p] = 0 /\ Hates("r1", 0) \in msgs
        /\ IF hates[p] = {} THEN Hate(p) ELSE ReceiveHate(p, Hates("r1", 0))
   \/ \E m \in Arriving(msgs) : ReceiveViewChange("r2", m) \/ BeginView("r2", m)
+
+\* synod: accept dead-branch Run: the steps from 42 on are possible only under the published rule
 =============================================================================

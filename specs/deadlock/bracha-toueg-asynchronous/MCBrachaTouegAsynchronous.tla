@@ -64,4 +64,6 @@ doneOnce_ReceiveNotify(p, q, m) ==
 answersAfterGrants_Answer(p, q) ==
   /\ Answers(p, q)
   /\ UNCHANGED <<reduction, late>>
+
+\* synod: accept dead-branch IsAnswered: in the quick models no answer reaches a process that runs
 =============================================================================

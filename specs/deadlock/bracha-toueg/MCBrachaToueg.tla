@@ -76,4 +76,6 @@ doneOnce_ReceiveNotify(p, q, m) ==
 \* No mistake, but false: that others can tell, too, when all for whom they wait are done.
 OthersCanTell ==
   LET D == Deadlocked IN \A p \in Process : NotifyIsOver(p) /\ granter[p] = NONE => p \in D
+
+\* synod: accept absent-value IsWhite: the graph is static here, so no answer is ever under way
 =============================================================================

@@ -32,4 +32,6 @@ leavesWithALock_Leave(p) ==
   /\ pc[p] = "inside"
   /\ owner' = Written(owner, Second(p), FREE)
   /\ pc' = [pc EXCEPT ![p] = "outside"]
+
+\* synod: accept vacuous-condition WaitsFor: in the same order, neither waits for its second lock
 =============================================================================

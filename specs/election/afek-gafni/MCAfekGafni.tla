@@ -18,4 +18,6 @@ Four  == {n1, n2, n3, n4}
 TwoIdentities   == {(n1 :> 1) @@ (n2 :> 2)}
 ThreeIdentities == {(n1 :> 1) @@ (n2 :> 2) @@ (n3 :> 3)}
 FourIdentities  == {(n1 :> 1) @@ (n2 :> 2) @@ (n3 :> 3) @@ (n4 :> 4)}
+
+\* synod: accept dead-branch ReceiveConcede: with three nodes, no larger claim overtakes a concession
 =============================================================================

@@ -64,4 +64,6 @@ passesItselfOn_Relay(p, q, m) ==
                                       ELSE Sent(Received(chan, q, p, m), p, Succ[p], m)
   /\ UNCHANGED <<id, status, leader, tid, ntid>>
 
+\* synod: accept dead-branch ReceiveFirst: in the rings of the quick models, the winner is no longer active
+\* synod: accept dead-branch ReceiveSecond: in the rings of the quick models, the winner is no longer active
 =============================================================================

@@ -95,4 +95,7 @@ Staged ==
 StagedSpec == Init /\ [][Staged]_vars /\ WF_vars(Staged)
 
 TwoAreInside == <>(~ MutualExclusion)
+
+\* synod: accept dead-action Yield: in the quick models, only obliging processes get an Inquire
+\* synod: accept dead-branch ReceiveInquire: in the quick models, each Inquire is obeyed at once
 =============================================================================

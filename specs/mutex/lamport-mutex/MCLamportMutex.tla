@@ -45,4 +45,6 @@ NobodyIsStuck ==
     \E p \in Process :
       \/ ENABLED Enter(p) \/ ENABLED Exit(p)
       \/ \E q \in Process : Arriving(chan, q, p) # {}
+
+\* synod: accept vacuous-condition Precedes: NothingEarlierOnTheWay holds without breaking a tie
 =============================================================================

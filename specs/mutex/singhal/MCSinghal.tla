@@ -38,4 +38,6 @@ FifoUnderWay(c, q, p)     == Fifo!UnderWay(c, q, p)
 FifoSent(c, p, q, m)      == Fifo!Sent(c, p, q, m)
 FifoSentToAll(c, p, Q, m) == Fifo!SentToAll(c, p, Q, m)
 FifoReceived(c, q, p, m)  == Fifo!Received(c, q, p, m)
+
+\* synod: accept vacuous-condition OldRequestsTellNothing: in no quick model does one meet the token
 =============================================================================

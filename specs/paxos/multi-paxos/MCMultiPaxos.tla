@@ -110,4 +110,11 @@ SlotsStepAsVoting ==
 HolesSpec == AfterTwoProposals(c1, c2) /\ [][Next]_vars
 LedSpec   == AfterAProposal /\ [][Next]_vars
 TwiceSpec == AfterTwoProposals(c1, c1) /\ [][Next]_vars
+
+\* synod: accept dead-action ReceiveNack: no quick model that passes sends a Nack
+\* synod: accept dead-action ReceiveHeartbeat: the quick models turn off SendHeartbeat
+\* synod: accept vacuous-condition ExactlyOnce: the quick models that check it fill one slot
+\* synod: accept vacuous-condition SafeVotes: the quick models that check it vote for one command
+\* synod: accept vacuous-condition Ordering: the quick models that check it fill one slot
+\* synod: accept liveness-under-constraint OneSlot: progress is checked for the first slot only
 =============================================================================

@@ -71,4 +71,6 @@ NoNews(p, m) == FALSE
 
 \* No action and no property tells one decree from another.
 DecreeSymmetry == Permutations(Decree)
+
+\* synod: accept vacuous-condition I2: in the quick models, no priest tries a ballot after beginning one
 =============================================================================

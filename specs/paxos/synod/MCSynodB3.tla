@@ -83,4 +83,6 @@ ScriptedNext ==
 ScriptedSpec == ScriptedInit /\ [][ScriptedNext]_<<vars, at>>
 
 \* Were the script to get stuck half-way, TLC would report a deadlock.
+
+\* synod: accept dead-branch Script: the quick models that pass follow only its first eleven steps
 =============================================================================

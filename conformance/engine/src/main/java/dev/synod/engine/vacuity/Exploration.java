@@ -9,6 +9,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -34,17 +35,22 @@ final class Exploration {
     private final Witnesses witnesses;
     private final boolean byLevel;
     private final boolean viewHasLevel;
-    private final long deadline;
+    private final Random order = new Random(SEED);
     private final Set<Long> seen = new HashSet<>();
     private final Set<Long> expanded = new HashSet<>();
     private final List<Node> waiting = new ArrayList<>();
     private int taken;
+    private boolean allInitial;
+    private long deadline;
 
-    /** The limit is processor time, so that the result depends little on what else the machine does. */
-    Exploration(Model model, Witnesses witnesses, Duration time) {
+    Exploration(Model model, Witnesses witnesses) {
         this.witnesses = witnesses;
         byLevel = model.asksForLevel();
         viewHasLevel = model.view() != null && Logic.reaches(model.view(), part -> part instanceof Expr.Call call && call.asksForLevel());
+    }
+
+    /** Limits the next search. The limit is processor time, so that the result depends little on what else the machine does. */
+    void allow(Duration time) {
         deadline = clock() + time.toNanos();
         witnesses.limit(time.multipliedBy(SLOWDOWN));
     }
@@ -64,10 +70,10 @@ final class Exploration {
         return expanded.size();
     }
 
-    /** Searches from the initial states, and returns whether it has expanded every state. */
+    /** Searches on from the initial states, and returns whether it has expanded every state. */
     boolean all() {
-        boolean whole = begin();
-        return spread() && whole;
+        allInitial = allInitial || begin();
+        return spread() && allInitial;
     }
 
     /** Searches from a state within the constraints. */
@@ -95,18 +101,18 @@ final class Exploration {
     }
 
     private boolean spread() {
-        Random random = new Random(SEED);
         while (taken < waiting.size() && seen.size() < MOST_KEPT && !isOver()) {
             // Half of the paths begin at the oldest state. Levels are right only in breadth-first order.
-            if (!byLevel && random.nextBoolean()) {
-                follow(waiting.get(random.nextInt(taken, waiting.size())), random);
+            if (!byLevel && order.nextBoolean()) {
+                follow(waiting.get(order.nextInt(taken, waiting.size())));
             }
-            follow(waiting.get(taken++), random);
+            follow(waiting.get(taken++));
         }
         return expanded.size() == seen.size();
     }
 
-    private void follow(Node start, Random random) {
+    private void follow(Node start) {
+        long preference = order.nextLong();
         Node node = start;
         for (int length = 0; length < LONGEST_PATH && !expanded.contains(identity(node)); length++) {
             List<Node> next = witnesses.expand(node);
@@ -116,8 +122,32 @@ final class Exploration {
             if (byLevel || next.isEmpty() || isOver()) {
                 return;
             }
-            node = next.get(random.nextInt(next.size()));
+            node = preferred(node, next, preference);
         }
+    }
+
+    /**
+     * Chooses a successor by a random ranking of the sets of variables that steps change. With uniform choices, nearly every path would
+     * take an abort or a crash before the protocol ends.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    private Node preferred(Node from, List<Node> successors, long preference) {
+        Collections.shuffle(successors, order);
+        Value[] before = from.state().toArray();
+        Node best = successors.get(0);
+        long highest = Long.MIN_VALUE;
+        for (Node successor : successors) {
+            Value[] after = successor.state().toArray();
+            long rank = preference;
+            for (int i = 0; i < before.length; i++) {
+                rank = before[i] == after[i] ? rank : Value.mix(rank + i);
+            }
+            if (rank > highest) {
+                highest = rank;
+                best = successor;
+            }
+        }
+        return best;
     }
 
     /** Follows random behaviours of at most so many states, and returns whether there was time for all. */

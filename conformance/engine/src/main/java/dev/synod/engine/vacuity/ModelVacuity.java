@@ -20,10 +20,12 @@ import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Words;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -50,6 +52,8 @@ public final class ModelVacuity implements VacuityAnalysis {
     /** The points that say that a constraint is false. Here it is a witness that makes a finding. */
     private final List<Point> cuts = new ArrayList<>();
     private final Witnesses witnesses;
+    /** Many models may wait for a longer search. If memory is short, that begins again. */
+    private SoftReference<Exploration> explored = new SoftReference<>(null);
     /** Why the states cannot be searched. */
     private Optional<String> failure = Optional.empty();
     private Optional<Long> simulationSeed = Optional.empty();
@@ -63,8 +67,8 @@ public final class ModelVacuity implements VacuityAnalysis {
         model = ModelLoader.load(modules, configuration);
         source = new Source(model.engine(), configuration);
         Probe root = Probe.root();
-        if (modules.hasJavaOverrides(source.spec)) {
-            failure = Optional.of("the model has operators in Java");
+        if (modules.hasJavaOverrides(source.spec) && modules.libraries().refused(source.spec.sources().keySet()).isPresent()) {
+            failure = Optional.of("the model has Java operators with side effects");
         } else {
             known.addAll(new InstanceAssumptions(model.engine(), source).gaps());
             failure = source.used.stream().map(Definition::source).filter(used -> used.builtIn() && WITH_FILES.contains(used.module()))
@@ -115,7 +119,9 @@ public final class ModelVacuity implements VacuityAnalysis {
     }
 
     private Exercise exploring(Duration time, Consumer<Exploration> task) {
-        Exploration exploration = new Exploration(model, witnesses, time);
+        Exploration exploration = Objects.requireNonNullElseGet(explored.get(), () -> new Exploration(model, witnesses));
+        explored = new SoftReference<>(exploration);
+        exploration.allow(time);
         try {
             if (failure.isEmpty()) {
                 task.accept(exploration);

@@ -118,7 +118,8 @@ final class Refutation {
             last = node;
         }
         if (last != null && !model.asksForLevel()) {
-            Exploration nearby = new Exploration(model, witnesses, NEARBY);
+            Exploration nearby = new Exploration(model, witnesses);
+            nearby.allow(NEARBY);
             witnesses.limit(left);
             nearby.from(last);
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface VacuityAnalysis {
 
-    /** Explores the states of an exhaustive check for some processor time. That settles a small model, and most of a large one. */
+    /** Explores the states of an exhaustive check for some processor time. A second call continues the first. */
     Exercise explore(Duration time);
 
     /** Follows random behaviours as a simulation does, for at most some processor time. */

@@ -30,10 +30,11 @@ import org.jspecify.annotations.Nullable;
 final class VacuityRun {
 
     /** The processor time of the analysis beside the check. */
-    private static final Duration BESIDE = Duration.ofMillis(300);
-    /** Afterwards it may take this share of the check's time, if that is enough to get further. */
-    private static final double SHARE = 0.05;
-    private static final Duration WORTH_STARTING = Duration.ofMillis(150);
+    private static final Duration BESIDE = Duration.ofMillis(250);
+    /** A long check allows it this share of its time in all. */
+    private static final double SHARE = 0.06;
+    /** The engine's own search is faster than the exploration, but begins again and has to warm up. */
+    private static final Duration WORTH_A_SEARCH = Duration.ofMillis(700);
     /** A strict analysis may have to search without the model's symmetry. */
     private static final int STRICT_FACTOR = 20;
     private static final int GENERATED_BEHAVIOURS = 100;
@@ -90,8 +91,8 @@ final class VacuityRun {
         // The search takes all cores, of which the check may have had only some.
         double cores = Math.min(1, (double) outcome.workers() / settings.cores());
         Duration time = strict ? settings.timeLimit().orElse(Duration.ofMillis(outcome.millis() * STRICT_FACTOR).plusMinutes(1))
-                : Duration.ofMillis(Math.round(outcome.millis() * SHARE * cores));
-        if (searched || !strict && (recalled || time.compareTo(WORTH_STARTING) < 0)) {
+                : Duration.ofMillis(Math.round(outcome.millis() * SHARE * cores)).minus(BESIDE);
+        if (searched || !strict && (recalled || time.isNegative())) {
             return;
         }
         searched = true;
@@ -99,13 +100,16 @@ final class VacuityRun {
             attempt(() -> explore(review.get()));
         }
         VacuityAnalysis loaded = analysis;
-        if (loaded != null) {
+        if (loaded != null && !(run.search() instanceof Search.Exhaustive)) {
+            attempt(() -> simulate(loaded, time));
+        } else if (loaded != null && !strict && time.compareTo(WORTH_A_SEARCH) < 0) {
+            attempt(() -> loaded.explore(time));
+        } else if (loaded != null) {
             boolean valid = Stream.of(FindingKind.INVALID_REDUCTION, FindingKind.UNTESTED_REDUCTION, FindingKind.UNCONFIRMED_RESULT)
                     .allMatch(kind -> Doubts.warning(outcome, kind).isEmpty());
             VacuityAnalysis.Resources resources = new VacuityAnalysis.Resources(time, settings.cores(), memory(), settings.work(),
                     run.diskReserve());
-            attempt(() -> run.search() instanceof Search.Exhaustive ? loaded.search(keys::contains, valid, resources)
-                    : simulate(loaded, time));
+            attempt(() -> loaded.search(keys::contains, valid, resources));
         }
         analysis = null;
     }

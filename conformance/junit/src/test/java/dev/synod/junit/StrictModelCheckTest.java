@@ -1,0 +1,59 @@
+package dev.synod.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.tlc.check.ModelReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class StrictModelCheckTest {
+
+    private static final String SPECS = "target/strict-models";
+
+    @BeforeAll
+    static void writeModels() throws IOException {
+        Path folder = Files.createDirectories(Path.of(SPECS));
+        Files.writeString(folder.resolve("Tank.tla"), """
+                ---- MODULE Tank ----
+                CONSTANT Levels
+                VARIABLE level
+                Init == level = 0
+                Spill == level = 2 /\\ level' = 0
+                Next == level' \\in Levels \\/ Spill
+                ====
+                """);
+        Files.writeString(folder.resolve("Tank.cfg"), "INIT Init NEXT Next CONSTANT Levels = {1}");
+        Files.writeString(folder.resolve("Wide.tla"), "---- MODULE Wide ----\nEXTENDS Tank\n====\n");
+        Files.writeString(folder.resolve("Wide.cfg"), "INIT Init NEXT Next CONSTANT Levels = {1, 2}");
+    }
+
+    static final class Alone {
+
+        @ModelCheck(value = SPECS + "/Tank.tla", engine = "synod", strict = true)
+        void holds() {
+        }
+    }
+
+    @Test
+    void aDeadActionFails() {
+        assertThat(Kit.failures(Kit.run("junit-jupiter", Alone.class))).singleElement()
+                .satisfies(failure -> assertThat(failure).hasMessageContaining("Spill is never taken"));
+    }
+
+    static final class Together {
+
+        @ModelCheck(value = {SPECS + "/Tank.tla", SPECS + "/Wide.tla"}, engine = "synod", strict = true)
+        void holds(ModelReport report) {
+            assertThat(report.findings()).noneMatch(finding -> finding.kind() == FindingKind.DEAD_ACTION);
+        }
+    }
+
+    @Test
+    void aLaterModelCountsForAnEarlierOne() {
+        Kit.run("junit-jupiter", Together.class).testEvents().assertStatistics(tests -> tests.started(2).succeeded(2));
+    }
+}
