@@ -112,6 +112,7 @@ final class Exploration {
     }
 
     private void follow(Node start) {
+        boolean uniform = order.nextBoolean();
         long preference = order.nextLong();
         Node node = start;
         for (int length = 0; length < LONGEST_PATH && !expanded.contains(identity(node)); length++) {
@@ -122,13 +123,13 @@ final class Exploration {
             if (byLevel || next.isEmpty() || isOver()) {
                 return;
             }
-            node = preferred(node, next, preference);
+            node = uniform ? next.get(order.nextInt(next.size())) : preferred(node, next, preference);
         }
     }
 
     /**
-     * Chooses a successor by a random ranking of the sets of variables that steps change. With uniform choices, nearly every path would
-     * take an abort or a crash before the protocol ends.
+     * Chooses a successor by a random ranking of the sets of variables that steps change. With uniform choices alone, nearly every path
+     * would take an abort or a crash before the protocol ends.
      */
     @SuppressWarnings("ReferenceEquality")
     private Node preferred(Node from, List<Node> successors, long preference) {
