@@ -37,7 +37,7 @@ final class MutateModels {
     private double threshold = 100;
 
     @Option(names = "--max-states", paramLabel = "N", description = "The number of states after which a mutant is undecided. "
-            + "Default: ten times the model's, and at least 50000")
+            + "Default: five times the model's, and at least 50000")
     private @Nullable Long maxStates;
 
     @Option(names = "--no-deadlock", description = "Do not check for deadlock, like TLC's -deadlock.")

@@ -44,7 +44,7 @@ public final class MutateMojo extends AbstractSelectionMojo {
     @Parameter(property = "synod.limit")
     private @Nullable Integer limit;
 
-    /** The number of states after which a mutant is undecided. Ten times the model's and at least 50,000, if not set. */
+    /** The number of states after which a mutant is undecided. Five times the model's and at least 50,000, if not set. */
     @Parameter(property = "synod.maxStates")
     private @Nullable Long maxStates;
 

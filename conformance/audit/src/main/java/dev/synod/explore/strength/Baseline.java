@@ -96,6 +96,7 @@ record Baseline(ModelRow row, @Nullable Subject subject) {
         } else if (trial.status() == Trial.Status.INVALID) {
             return without(model, ModelVerdict.UNDECIDED, trial.detail(), findings);
         }
+        ModelExtras.pairing(model).ifPresent(findings::add);
         ModelMutants mutants = loader.mutants();
         if (!mutants.leftOut().isEmpty()) {
             findings.add(Finding.of(FindingKind.LIMITED_CHECK, "modules of a library or inside another file are not mutated: "

@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class ModelMutation {
     private static final long PROGRESS_NANOS = Duration.ofSeconds(10).toNanos();
+    /** Divisors of the limit on states. A hidden property usually fails early in some mutant, so all get a short search first. */
+    private static final List<Integer> DEEPENING = List.of(100, 10, 1);
 
     private final MutationSettings settings;
     private final Consumer<String> progress;
@@ -114,8 +116,10 @@ public final class ModelMutation {
         for (Subject subject : subjects) {
             killed.add(kill(subject, subject.mutants().stream().filter(mutant -> selected.contains(new Id(mutant))).toList()));
         }
-        for (int i = 0; i < subjects.size(); i++) {
-            uncover(subjects.get(i), killed.get(i));
+        for (int divisor : DEEPENING) {
+            for (int i = 0; i < subjects.size(); i++) {
+                killed.set(i, uncover(subjects.get(i), killed.get(i), divisor));
+            }
         }
         List<PropertyRow> caught = new ArrayList<>();
         properties.forEach((property, known) ->
@@ -173,21 +177,26 @@ public final class ModelMutation {
         return properties.computeIfAbsent(property, absent -> new Catches());
     }
 
-    /** Finds, for each property that has caught nothing, the first killed mutant that it catches alone. */
-    private void uncover(Subject subject, List<ModelMutant> killed) throws IOException, InterruptedException {
+    /** Finds, for each property that has caught nothing, a killed mutant that it catches alone. Returns those that reach the limit. */
+    private List<ModelMutant> uncover(Subject subject, List<ModelMutant> killed, int divisor) throws IOException, InterruptedException {
+        Set<ModelMutant> unfinished = new LinkedHashSet<>();
         Map<String, Catches> checked = new LinkedHashMap<>();
         subject.loader().properties().forEach(property -> checked.put(property.name(), catches(property)));
         inParallel("killed mutants of " + subject.model().name() + ", with the properties that caught nothing", killed, mutant -> {
             List<String> idle = checked.entrySet().stream().filter(entry -> entry.getValue().none()).map(Map.Entry::getKey).toList();
-            return idle.isEmpty() ? Map.<String, Trial>of() : subject.judge().alone(mutant, idle);
+            return idle.isEmpty() ? Map.<String, Trial>of() : subject.judge().alone(mutant, idle, divisor);
         }, (mutant, trials) -> trials.forEach((name, trial) -> {
             Catches known = Objects.requireNonNull(checked.get(name));
             if (known.none() && trial.property().isPresent()) {
                 known.hidden = mutant;
             } else if (trial.status() == Status.UNDECIDED) {
-                known.undecided.add(new Id(mutant));
+                unfinished.add(mutant);
+                if (divisor == 1) {
+                    known.undecided.add(new Id(mutant));
+                }
             }
         }));
+        return List.copyOf(unfinished);
     }
 
     private interface Task<T, R> {

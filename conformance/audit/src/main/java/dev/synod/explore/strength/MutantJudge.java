@@ -58,7 +58,7 @@ final class MutantJudge {
         if (same && !seesActions) {
             return equivalent;
         }
-        Trial trial = search(model);
+        Trial trial = search(model, limits);
         if (trial.status() != Status.SURVIVED) {
             return trial;
         } else if (same) {
@@ -74,14 +74,18 @@ final class MutantJudge {
         };
     }
 
-    /** Returns what each of some properties says about a mutant if no other property, assertion or deadlock ends the search. */
-    Map<String, Trial> alone(ModelMutant mutant, List<String> properties) throws IOException, InterruptedException {
+    /**
+     * Returns what each of some properties says about a mutant if no other property, assertion or deadlock ends the search.
+     *
+     * @param divisor by how much to lower the limit on states
+     */
+    Map<String, Trial> alone(ModelMutant mutant, List<String> properties, int divisor) throws IOException, InterruptedException {
         Map<String, Trial> trials = new LinkedHashMap<>();
         List<String> open = new ArrayList<>(properties);
         Trial last = guarded(() -> {
             Model model = loader.loadWithoutAssertions(mutant);
             while (true) {
-                Trial trial = search(checking(model, open));
+                Trial trial = search(checking(model, open), limits.dividedBy(divisor));
                 if (trial.status() != Status.KILLED || open.size() == 1 || !open.remove(trial.detail())) {
                     return trial;
                 }
@@ -93,8 +97,8 @@ final class MutantJudge {
     }
 
     /** Searches a model. A property that cannot be evaluated does not hide the others. */
-    private Trial search(Model model) throws InterruptedException {
-        SearchResult found = limits.search(model, state -> { });
+    private Trial search(Model model, SearchLimits within) throws InterruptedException {
+        SearchResult found = within.search(model, state -> { });
         Trial trial = Trial.of(found);
         List<String> names = Stream.concat(model.checks().stream().map(Model.Check::name),
                 model.liveness().stream().map(Model.Temporal::name)).distinct().toList();
@@ -102,7 +106,7 @@ final class MutantJudge {
             return trial;
         }
         for (String name : names) {
-            Trial single = search(checking(model, List.of(name)));
+            Trial single = search(checking(model, List.of(name)), within);
             if (single.status() == Status.KILLED) {
                 return single;
             }

@@ -15,22 +15,27 @@ import dev.synod.files.OutputFile;
 import dev.synod.spec.analysis.ReductionTest;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.library.BundledModules;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.sany.ModuleFiles;
 import dev.synod.spec.sany.ResolvedReader;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.TlaSource;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,6 +52,7 @@ final class MutantLoader {
     private final ModelLoader loader;
     private final Configuration configuration;
     private final Model original;
+    private final Map<ModelMutant, SoftReference<ResolvedSpec>> parsed = new HashMap<>();
 
     /**
      * Loads the unchanged model, with the exceptions of {@link ModelLoader#check}.
@@ -120,13 +126,34 @@ final class MutantLoader {
     }
 
     private synchronized ResolvedSpec parse(ModelMutant mutant) throws IOException {
-        // The scratch folder is searched first, and keeps the unpacked standard modules for the next mutant.
-        Path edited = OutputFile.writeString(scratch.resolve(mutant.file().getFileName()), mutant.text());
-        try {
-            return ResolvedReader.read(ModuleSource.name(module), new ModuleFiles(scratch, source.places(), source.libraries()::read),
-                    ModelLoader.overrides(configuration), false);
-        } finally {
-            Files.delete(edited);
+        SoftReference<ResolvedSpec> kept = parsed.get(mutant);
+        ResolvedSpec spec = kept == null ? null : kept.get();
+        if (spec == null) {
+            for (Map.Entry<String, List<String>> other : original.engine().spec().sources().entrySet()) {
+                if (!BundledModules.has(other.getKey()) && !Files.exists(scratch.resolve(other.getKey() + ".tla"))) {
+                    stage(other.getKey(), String.join("\n", other.getValue()));
+                }
+            }
+            Path edited = stage(mutant.position().module(), mutant.text());
+            try {
+                spec = ResolvedReader.read(ModuleSource.name(module), new ModuleFiles(scratch, source.places(), source.libraries()::read),
+                        ModelLoader.overrides(configuration), false);
+            } finally {
+                Files.delete(edited);
+            }
+            parsed.put(mutant, new SoftReference<>(spec));
         }
+        return spec;
+    }
+
+    /** Puts a module where the parser looks first. Comments, which take much of its time, are left out; all else keeps its position. */
+    private Path stage(String name, String text) throws IOException {
+        Path file = scratch.resolve(name + ".tla");
+        Files.deleteIfExists(file);
+        StringBuilder code = new StringBuilder(TlaSource.ofModule(text));
+        for (int tab = text.indexOf('\t'); tab >= 0; tab = text.indexOf('\t', tab + 1)) {
+            code.setCharAt(tab, '\t');
+        }
+        return OutputFile.writeString(file, code.toString().lines().map(String::stripTrailing).collect(Collectors.joining("\n", "", "\n")));
     }
 }

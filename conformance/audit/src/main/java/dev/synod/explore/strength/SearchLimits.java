@@ -24,7 +24,7 @@ record SearchLimits(long states, Duration time) {
     private static final long ORIGINAL_STATES = 1_000_000;
     private static final Duration ORIGINAL_TIME = Duration.ofMinutes(5);
     private static final long LEAST_STATES = 50_000;
-    private static final int STATE_FACTOR = 10;
+    private static final int STATE_FACTOR = 5;
     private static final Duration LEAST_TIME = Duration.ofSeconds(10);
     private static final int TIME_FACTOR = 20;
 
@@ -41,6 +41,11 @@ record SearchLimits(long states, Duration time) {
     private SearchLimits unlessSet(MutationSettings settings) {
         return new SearchLimits(Objects.requireNonNullElse(settings.maxStates(), states),
                 Objects.requireNonNullElse(settings.timeLimit(), time));
+    }
+
+    /** Returns limits with a fraction of the states. */
+    SearchLimits dividedBy(int divisor) {
+        return new SearchLimits(Math.max(1, states / divisor), time);
     }
 
     /** Searches with one worker, so that the first violation is always the same. */

@@ -154,10 +154,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
     private List<Finding> notesOfExtras() {
         ModelExtras extras = ModelExtras.of(given);
         List<Finding> notes = new ArrayList<>();
-        if (extras.paired()) {
-            notes.add(Finding.of(FindingKind.PAIRED_MODULE, "checked with " + given.module().getFileName()
-                    + ", the module that has the configuration's names"));
-        }
+        ModelExtras.pairing(given).ifPresent(notes::add);
         if (!extras.options().isEmpty()) {
             notes.add(Finding.of(FindingKind.CHECKER_NOTE, "checked with the manifest's options " + extras.options()));
         }

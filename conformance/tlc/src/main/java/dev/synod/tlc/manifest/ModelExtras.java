@@ -1,6 +1,8 @@
 package dev.synod.tlc.manifest;
 
 import dev.synod.spec.finding.Attachments;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ConfigFile;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,12 @@ public record ModelExtras(String options, Map<String, List<String>> pinned, Opti
     public static Map<String, List<String>> checkedBy(Model model) {
         ConfigFile config = ConfigFile.parse(model.config().text());
         return new TreeMap<>(Map.of(INVARIANTS, config.invariants(), PROPERTIES, config.properties()));
+    }
+
+    /** Returns a note if a model's module was found by its names. */
+    public static Optional<Finding> pairing(Model model) {
+        return !of(model).paired ? Optional.empty() : Optional.of(Finding.of(FindingKind.PAIRED_MODULE,
+                "checked with " + model.module().getFileName() + ", the module that has the configuration's names"));
     }
 
     /** Gives these extras to a model, and returns it. */
