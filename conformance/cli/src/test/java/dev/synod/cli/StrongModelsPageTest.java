@@ -40,7 +40,8 @@ class StrongModelsPageTest {
         List<String> lines = transcript.lines().toList();
         CommandRun run = CommandRun.of(Stream.of(lines.get(0).split(" "))
                 .map(word -> word.endsWith(".tla") ? folder.resolve(word).toString() : word).toList());
-        assertThat(run.out().replace(folder + folder.getFileSystem().getSeparator(), "")).containsSubsequence(lines.subList(1, lines.size()));
+        assertThat(run.out().replace(folder + folder.getFileSystem().getSeparator(), ""))
+                .containsSubsequence(lines.subList(1, lines.size()));
         return run.status();
     }
 

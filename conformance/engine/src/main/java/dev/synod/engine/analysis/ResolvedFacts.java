@@ -102,7 +102,7 @@ final class ResolvedFacts implements ModelFacts {
 
     @Override
     public VacuityAnalysis vacuity() {
-        return new ModelVacuity(source, source.resolve(Overrides.NONE), configuration);
+        return new ModelVacuity(ModelLoader.load(source, configuration), configuration, source);
     }
 
     @Override

@@ -39,6 +39,8 @@ final class ActionPoints {
     private final List<Point> points = new ArrayList<>();
     /** The actions that are also applied where the relation is not divided, such as under a universal quantifier. */
     private final Set<Definition> opaque = new HashSet<>();
+    /** The actions that an action constraint excludes by name, and so on purpose. */
+    private final Set<Definition> forbidden = new HashSet<>();
     /** The actions that the current branch applies in each of its steps. */
     private List<Definition> applied = new ArrayList<>();
 
@@ -51,6 +53,17 @@ final class ActionPoints {
             model.constraints().forEach(constraint -> constraints.add(Logic.op(Builtin.PRIME, constraint)));
         }
         constraints.addAll(model.actionConstraints());
+        model.actionConstraints().stream().flatMap(constraint -> Exprs.conjuncts(Logic.unfolded(constraint)).stream())
+                .filter(conjunct -> conjunct.is(Builtin.NOT)).forEach(negation -> forbid(negation.parts().get(0)));
+    }
+
+    private void forbid(Expr action) {
+        Definition callee = Logic.callee(action);
+        if (callee != null) {
+            forbidden.add(callee);
+        } else if (action.is(Builtin.OR) || action instanceof Expr.Bind bind && bind.binder() == Binder.EXISTS) {
+            action.parts().forEach(this::forbid);
+        }
     }
 
     List<Point> of(Expr next, Probe root) {
@@ -65,7 +78,9 @@ final class ActionPoints {
             return;
         }
         Definition named = named(action);
-        if (named != null || isChoice(action) || Exprs.conjuncts(action).stream().noneMatch(guard -> isSwitched(guard, false))) {
+        if (forbidden.contains(named)) {
+            opaque.addAll(NextRelation.actions(action));
+        } else if (named != null || isChoice(action) || Exprs.conjuncts(action).stream().noneMatch(guard -> isSwitched(guard, false))) {
             branch(action, named, !isChoice(action), around, before);
         }
     }
@@ -178,7 +193,8 @@ final class ActionPoints {
     /** Adds the points of an arm, which is an action, or else a value in an assignment. */
     private void arm(Expr whole, Logic.Arm arm, @Nullable Expr assignment, Surroundings around, Probe before) {
         Expr condition = arm.condition();
-        boolean off = arm.passed().stream().anyMatch(passed -> isSwitched(passed, true)) || condition != null && isSwitched(condition, false);
+        boolean off = arm.passed().stream().anyMatch(passed -> isSwitched(passed, true))
+                || condition != null && isSwitched(condition, false);
         if (off && named(arm.value()) == null) {
             return;
         } else if (condition == null && whole instanceof Expr.Case) {
@@ -254,7 +270,8 @@ final class ActionPoints {
 
     /** Returns whether a branch must not be taken. */
     private static boolean isFailure(Expr branch) {
-        return Exprs.conjuncts(branch).stream().anyMatch(part -> Logic.calls(part, "TLC", "Assert") && part.parts().get(0).is(Builtin.FALSE));
+        return Exprs.conjuncts(branch).stream()
+                .anyMatch(part -> Logic.calls(part, "TLC", "Assert") && part.parts().get(0).is(Builtin.FALSE));
     }
 
     /** Returns the one action that a branch applies, apart from guards and UNCHANGED; null if there is none such. */

@@ -62,7 +62,8 @@ final class Invariance {
         if (symbol instanceof Definition definition) {
             boolean standard = definition.source().builtIn() && (definition.is("TLC", ":>") || definition.is("TLC", "@@")
                     || Set.of("Naturals", "Integers", "Sequences", "FiniteSets", "Bags").contains(definition.source().module()));
-            return standard || !model.engine().isInJava(definition) && (!entered.add(definition) || isSymmetric(definition.body(), entered));
+            return standard
+                    || !model.engine().isInJava(definition) && (!entered.add(definition) || isSymmetric(definition.body(), entered));
         }
         return !(symbol instanceof Symbol.Declared declared) || declared.isVariable();
     }

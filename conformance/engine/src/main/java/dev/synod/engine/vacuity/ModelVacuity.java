@@ -2,7 +2,6 @@ package dev.synod.engine.vacuity;
 
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
-import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
@@ -16,7 +15,6 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.RandomChoices;
-import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Words;
@@ -62,9 +60,9 @@ public final class ModelVacuity implements VacuityAnalysis {
     private boolean finished;
     private int subformulas;
 
-    /** Loads a model. The plain specification is the one without the configuration's overrides. */
-    public ModelVacuity(ModuleSource modules, ResolvedSpec plain, Configuration configuration) {
-        model = ModelLoader.load(modules, configuration);
+    /** Takes a model with what it was loaded from. */
+    public ModelVacuity(Model model, Configuration configuration, ModuleSource modules) {
+        this.model = model;
         source = new Source(model.engine(), configuration);
         Probe root = Probe.root();
         if (modules.hasJavaOverrides(source.spec) && modules.libraries().refused(source.spec.sources().keySet()).isPresent()) {
@@ -74,7 +72,7 @@ public final class ModelVacuity implements VacuityAnalysis {
             failure = source.used.stream().map(Definition::source).filter(used -> used.builtIn() && WITH_FILES.contains(used.module()))
                     .findFirst().map(used -> "the model uses " + used.name() + " of module " + used.module());
         }
-        model.behaviour().next().forEach(next -> known.addAll(UnusedActions.of(plain, source, next.expr())));
+        model.behaviour().next().forEach(next -> known.addAll(UnusedActions.of(modules.root().spec(), source, next.expr())));
         if (!model.behaviour().next().isEmpty() && failure.isEmpty()) {
             points.addAll(new ActionPoints(model, source, this::checkSize).of(model.behaviour().next().get(0).expr(), root));
             points.addAll(new PropertyPoints(source, new Vocabulary(model, configuration), root, this::checkSize)

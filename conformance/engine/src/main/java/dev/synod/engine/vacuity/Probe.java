@@ -1,6 +1,8 @@
 package dev.synod.engine.vacuity;
 
+import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -36,7 +38,7 @@ final class Probe {
     private Probe(@Nullable Probe parent, Mode mode, Expr formula, Function<Wording, String> reason) {
         this.parent = parent;
         this.mode = mode;
-        this.formula = formula;
+        this.formula = mode == Mode.ACTION && formula.level() == Level.ACTION ? Logic.op(Builtin.ENABLED, formula) : formula;
         this.reason = reason;
     }
 

@@ -11,7 +11,6 @@ import dev.synod.engine.vacuity.Witnesses.Node;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.analysis.VacuityAnalysis;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,8 +88,7 @@ final class Refutation {
             };
             Expr formula = probe.formula;
             if (probe.mode == Probe.Mode.ACTION) {
-                formula = Logic.op(Builtin.AND, Logic.and(model.constraints()),
-                        formula.level() == Level.ACTION ? Logic.op(Builtin.ENABLED, formula) : formula);
+                formula = Logic.op(Builtin.AND, Logic.and(model.constraints()), formula);
             }
             Part denial = new Part(when, Logic.not(formula), model.engine().top(), List.of());
             checks.add(new Model.Check(Integer.toString(checks.size()), denial));

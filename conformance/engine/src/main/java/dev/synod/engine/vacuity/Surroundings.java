@@ -54,7 +54,7 @@ record Surroundings(List<Layer> layers) {
 
     /** Returns words that restrict a statement about the subformula to these surroundings; empty if they have no condition. */
     String qualifier() {
-        return layers.stream().anyMatch(Before.class::isInstance) ? " where it is evaluated" : "";
+        return layers.stream().anyMatch(Before.class::isInstance) ? " when the conditions before it hold" : "";
     }
 
     /** Returns what still applies in later states; empty if a quantifier ranges over a set that changes. */

@@ -28,6 +28,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class UnusedActions {
 
+    private static final Pattern THEOREM = Pattern.compile("\\b(THEOREM|LEMMA|COROLLARY|PROPOSITION)\\b");
+
     private UnusedActions() { }
 
     /** The plain specification is the one without the configuration's overrides. */
@@ -44,8 +46,8 @@ final class UnusedActions {
         Set<Position> mentioned = called.stream().map(Definition::position).collect(Collectors.toCollection(HashSet::new));
         List<Exercise.Gap> gaps = new ArrayList<>();
         for (Definition action : defined) {
-            if (action.level() == Level.ACTION && mentioned.add(action.position()) && isWhole(action, plain, next) && addsSteps(action, next)
-                    && isNamedOnce(action, plain)) {
+            if (action.level() == Level.ACTION && mentioned.add(action.position()) && isWhole(action, plain, next)
+                    && addsSteps(action, next) && isNamedOnce(action, plain)) {
                 String name = action.source().name();
                 gaps.add(Exercise.Gap.of(name, Finding.of(FindingKind.UNUSED_ACTION, Place.of(action.position()),
                         "the action " + name + " is defined, but nothing uses it", "Add it to the next-state relation, or remove it")));
@@ -93,9 +95,7 @@ final class UnusedActions {
     /** Theorems and proofs are not in the resolved form, so the text decides. */
     private static boolean isNamedOnce(Definition action, ResolvedSpec plain) {
         String code = TlaSource.ofModule(String.join("\n", plain.sources().getOrDefault(action.position().module(), List.of())));
-        int theorem = Pattern.compile("\\b(THEOREM|LEMMA|COROLLARY|PROPOSITION)\\b").matcher(code).results().map(found -> found.start())
-                .findFirst().orElse(code.length());
-        return theorem == code.length()
-                || Pattern.compile("(?<![\\w\"])" + Pattern.quote(action.source().name()) + "(?![\\w\"])").matcher(code).results().count() < 2;
+        Pattern name = Pattern.compile("(?<![\\w\"])" + Pattern.quote(action.source().name()) + "(?![\\w\"])");
+        return !THEOREM.matcher(code).find() || name.matcher(code).results().count() < 2;
     }
 }

@@ -3,7 +3,6 @@ package dev.synod.engine.vacuity;
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.compile.Anomalies;
-import dev.synod.engine.compile.Context.Item;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
@@ -188,8 +187,7 @@ final class Witnesses {
             return switch (probe.mode) {
                 case INITIAL -> node.level() == 1 && holds(probe, node, unknown);
                 case STATE -> holds(probe, node, unknown);
-                case ACTION -> successors != null && evaluator.nextStates(List.of(new Item(probe.formula, model.engine().top())),
-                        node.state(), unknown, to -> true);
+                case ACTION -> successors != null && holds(probe, node, unknown);
                 case STEP -> successors != null && successors.stream().anyMatch(to -> holds(probe, node, to));
             };
         } catch (EvalException e) {

@@ -2,10 +2,10 @@ package dev.synod.engine.vacuity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.analysis.VacuityAnalysis;
-import dev.synod.spec.resolved.Overrides;
 import dev.synod.tlc.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ class ModelVacuityTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '?', textBlock = """
             A == s = "Busy" /\\ x' = 0 /\\ s' = s | Next == Step \\/ A ; ; the action A is never taken: `s = "Busy"` is never true
-            A == x = 0 /\\ s = "busy" /\\ x' = 1 /\\ s' = s | Next == Step \\/ A ; ; `s = "busy"` is never true where it is evaluated
+            A == x = 0 /\\ s = "busy" /\\ x' = 1 /\\ s' = s | Next == Step \\/ A ; ; `s = "busy"` is never true when the conditions
             A(n) == x = n /\\ x' = 0 /\\ s' = s | Next == Step \\/ A(1) \\/ A(7) ; ; the branch `A(7)` of Next is never taken
             A(n) == x' = n /\\ s' = s | Next == Step \\/ \\E n \\in 5..x : A(n) ; ; the set `5..x` (line 9) is always empty
             A(G(_)) == LET y == x + 1 IN G(y) /\\ x' = 0 /\\ s' = s | Next == Step \\/ A(LAMBDA n : n > 4) ; ; `n > 4` (line 9) is never
@@ -49,6 +49,7 @@ class ModelVacuityTest {
             A == x = 3 /\\ x' = 0 /\\ s' = s | Next == Step \\/ A | C == x < 3 ; CONSTRAINT C ; `x = 3` is never true
             A == x = 3 /\\ x' = 0 /\\ s' = s | Next == Step \\/ A | C == x' < 3 ; ACTION_CONSTRAINT C ; the action A is never taken
             A == x = 3 /\\ x' = 0 /\\ s' = s | Next == Step \\/ A | C == TLCGet("level") < 3 ; CONSTRAINT C ; the action A is never
+            A == x' = 0 /\\ s' = s | Next == Step \\/ A | C == ~A ; ACTION_CONSTRAINT C ;
             Crash == x' = 0 /\\ UNCHANGED s | Next == Step ; ; the action Crash is defined, but nothing uses it
             Grows == x' > x | Reset == x' = 0 | Next == Step ; ;
             Crash == x' = 0 /\\ UNCHANGED s | Next == Step | THEOREM Crash => x' = 0 ; ;
@@ -167,7 +168,8 @@ class ModelVacuityTest {
         Path module = Files.writeString(folder.resolve("M.tla"),
                 "---- MODULE M ----\nEXTENDS Naturals, FiniteSets, Sequences, TLC\n" + definitions.replace(" | ", "\n") + "\n====\n");
         ModuleSource source = ModuleSource.of(module, List.of());
-        return new ModelVacuity(source, source.resolve(Overrides.NONE),
-                Configuration.parse("M.cfg", "CONSTANTS a = a b = b INIT Init NEXT Next " + Objects.toString(config, "")));
+        Configuration configuration =
+                Configuration.parse("M.cfg", "CONSTANTS a = a b = b INIT Init NEXT Next " + Objects.toString(config, ""));
+        return new ModelVacuity(ModelLoader.load(source, configuration), configuration, source);
     }
 }

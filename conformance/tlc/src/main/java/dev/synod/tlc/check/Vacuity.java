@@ -41,7 +41,7 @@ public final class Vacuity {
 
     private final boolean enabled;
     private final boolean strict;
-    private final ThreadPoolExecutor thread;
+    private final ThreadPoolExecutor pool;
     /** By the model as the user wrote it, and as it was checked. */
     private final Map<Model, Started> started = new ConcurrentHashMap<>();
     /** The reports of the models that have passed, without vacuity findings. */
@@ -53,12 +53,12 @@ public final class Vacuity {
         this.enabled = enabled;
         this.strict = strict;
         int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        thread = new ThreadPoolExecutor(threads, threads, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+        pool = new ThreadPoolExecutor(threads, threads, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
             Thread made = new Thread(null, task, "synod-vacuity", STACK_BYTES);
             made.setDaemon(true);
             return made;
         });
-        thread.allowCoreThreadTimeOut(true);
+        pool.allowCoreThreadTimeOut(true);
     }
 
     /** Returns an analysis whose findings are warnings, or failures if it is strict. A strict one is always enabled. */
@@ -86,7 +86,7 @@ public final class Vacuity {
     }
 
     private Future<?> submit(Callable<?> task) {
-        Future<?> future = thread.submit(task);
+        Future<?> future = pool.submit(task);
         tasks.add(future);
         if (stopped) {
             future.cancel(true);
@@ -134,8 +134,8 @@ public final class Vacuity {
         Started task = started.get(report.model());
         List<Finding> findings = report.findings().stream().filter(finding -> Acceptance.OF_ANALYSIS.contains(finding.kind())
                 || finding.kind() == FindingKind.OBSOLETE_ACCEPTANCE).toList();
-        return task != null && passed.containsKey(task.run()) && !findings.isEmpty() && isAnalyzed(other) && Files.isReadable(other.module())
-                && Files.isReadable(other.config().source()) && task.run().shares(findings, other);
+        return task != null && passed.containsKey(task.run()) && !findings.isEmpty() && isAnalyzed(other)
+                && Files.isReadable(other.module()) && Files.isReadable(other.config().source()) && task.run().shares(findings, other);
     }
 
     private static boolean hasPassed(ModelReport report) {
