@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -97,12 +98,13 @@ final class Validation {
             explained.lazySet(events);
             listener.explained(events, session);
         };
-        return watchdog.run(() -> mapAndSearch(reader, counting, again), () -> timedOut(reader.name(), reader.header(),
+        return watchdog.run(() -> mapAndSearch(reader, counting, listener.equals(ReplayListener.NONE), again),
+                () -> timedOut(reader.name(), reader.header(),
                 Math.max(0, explained.get()), explained.get() < 0 ? "loading the specification" : "the step after event "
                 + explained.get()));
     }
 
-    private Outcome mapAndSearch(TraceSource given, ReplayListener listener, @Nullable Supplier<TraceSource> again) {
+    private Outcome mapAndSearch(TraceSource given, ReplayListener listener, boolean verdictOnly, @Nullable Supplier<TraceSource> again) {
         MappedTrace trace;
         SpecChecker.Session session;
         try {
@@ -111,6 +113,10 @@ final class Validation {
             List<TraceEvent> coming = trace.coming();
             SpecEngine engine = trace.spec().engine();
             session = Partition.of(engine.open(name, trace.header()), engine, settings, name, trace.header(), coming);
+            Optional<ReplayResult> history = verdictOnly ? HistoryReplay.of(trace, settings) : Optional.empty();
+            if (history.isPresent()) {
+                return new Outcome(history.get(), false);
+            }
         } catch (SpecException e) {
             String error = given.headerError(e.messageFor(given.headerOrigin()));
             return new Outcome(LoadErrors.noted(ReplayResult.unusable(given.name(), given.header(), error), e), false);

@@ -1,123 +1,277 @@
 package dev.synod.replay.history;
 
+import dev.synod.replay.history.Configurations.Configuration;
+import dev.synod.replay.history.Configurations.Step;
+import dev.synod.replay.history.PendingCalls.Detour;
+import dev.synod.replay.history.Sequential.Role;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Follows all linearizations of a history, event by event. Calls take effect only when a response needs them to. */
+/**
+ * Follows all linearizations of a history, event by event. Calls take effect only when a response needs them to. The package's description
+ * says why each reduction loses nothing.
+ */
 @NullMarked
 final class FrontierSearch<S> {
     private static final int ATTEMPTS = 50;
 
-    /** A state, with the slots of the open calls that have taken effect. */
-    private record Configuration<S>(S state, BitSet done) {}
-
     private final History history;
     private final Sequential<S> specification;
-    private final int width;
-    private long steps;
-    /** The open call in each slot; -1 in a free one. */
-    private final List<Integer> slots = new ArrayList<>();
-    private Map<Configuration<S>, Linearized<S>> frontier = new LinkedHashMap<>();
+    private final Effort effort;
+    /** Whether calls may be reordered. Otherwise a pending call keeps a slot for ever, and no call has a role. */
+    private final boolean reduces;
+    private final boolean overwrites;
+    private final int[] kinds;
+    private final PendingCalls<S> pending;
+    /** The open call in each slot. */
+    private final int[] slots;
+    private final BitSet open = new BitSet();
+    private final BitSet reads = new BitSet();
+    /** The open calls that are always allowed, if the history has an overwrite. */
+    private final BitSet coverable = new BitSet();
+    private List<Configuration<S>> frontier = new ArrayList<>();
+    private int event;
+    private final @Nullable GrowingCounter counter;
+    /** The latest response for whose sake a configuration was dropped ahead of time. A refutation needs the events up to it. */
+    private int foreseen;
 
-    /** Prepares a search that keeps at most {@code width} configurations at one event, and computes at most {@code steps} steps. */
-    FrontierSearch(History history, Sequential<S> specification, int width, long steps) {
+    FrontierSearch(History history, Sequential<S> specification, Effort effort) {
         this.history = history;
         this.specification = specification;
-        this.width = width;
-        this.steps = steps;
+        this.effort = effort;
+        reduces = history.size() > 0 && specification.kind(0) != null && !history.hasTies();
+        overwrites = IntStream.range(0, history.size()).anyMatch(call -> role(call) == Role.OVERWRITE);
+        kinds = reduces ? specification.kinds(history.size()) : new int[0];
+        pending = new PendingCalls<>(specification, effort);
+        slots = new int[history.size()];
+        counter = reduces ? GrowingCounter.of(history, specification) : null;
     }
 
+    private Role role(int call) {
+        return reduces ? specification.role(call) : Role.OTHER;
+    }
+
+    /** Returns the verdict. A refutation counts only if no alternative was {@linkplain Effort#dropped dropped}. */
     Linearizability<S> run() {
-        specification.initial().forEach(state -> frontier.put(new Configuration<>(state, new BitSet()), new Linearized<>(null, -1, state)));
-        for (int event = 0; event < history.events(); event++) {
+        specification.initial().forEach(state -> frontier.add(new Configuration<>(new Step<>(null, -1, 0, state), new BitSet(),
+                new BitSet(), Usage.NONE)));
+        for (; event < history.events(); event++) {
             int call = history.at(event);
-            if (call >= 0 && slots.contains(-1)) {
-                slots.set(slots.indexOf(-1), call);
-            } else if (call >= 0) {
-                slots.add(call);
-            } else {
-                int slot = slots.indexOf(~call);
-                Map<Configuration<S>, Linearized<S>> reached = reach(slot);
-                if (isExhausted(reached)) {
-                    return new Linearizability.Unknown<>(event);
-                }
-                frontier = new LinkedHashMap<>();
-                reached.forEach((configuration, order) -> {
-                    if (configuration.done().get(slot)) {
-                        frontier.putIfAbsent(new Configuration<>(configuration.state(), flipped(configuration.done(), slot)), order);
-                    }
-                });
-                if (frontier.isEmpty()) {
-                    return refuted(event, reached);
-                }
-                slots.set(slot, -1);
+            if (call >= 0) {
+                start(call);
+                continue;
+            }
+            int slot = slotOf(~call);
+            List<Configuration<S>> reached = reach(slot);
+            if (effort.isExhausted()) {
+                return new Linearizability.Unknown<>(event);
+            }
+            end(slot, reached);
+            if (frontier.isEmpty()) {
+                return refuted(reached);
             }
         }
-        Linearized<S> end = ending(frontier);
-        Map<Configuration<S>, Linearized<S>> reached = end == null ? reach(slots.size()) : frontier;
-        end = end == null ? ending(reached) : end;
-        if (end != null) {
-            return new Linearizability.Yes<>(end);
+        Configuration<S> last = ending(frontier);
+        List<Configuration<S>> reached = last == null ? reach(slots.length) : frontier;
+        last = last == null ? ending(reached) : last;
+        if (last != null && !effort.merges()) {
+            return new Linearizability.Yes<>(order(last));
         }
-        return isExhausted(reached) ? new Linearizability.Unknown<>(history.events()) : refuted(history.events(), reached);
+        return last != null || effort.isExhausted() ? new Linearizability.Unknown<>(event) : refuted(reached);
     }
 
-    private @Nullable Linearized<S> ending(Map<Configuration<S>, Linearized<S>> reached) {
-        return reached.values().stream().filter(order -> specification.mayEnd(order.state())).findFirst().orElse(null);
+    private void start(int call) {
+        if (reduces && history.isPending(call)) {
+            pending.add(call);
+            return;
+        }
+        int slot = open.nextClearBit(0);
+        slots[slot] = call;
+        open.set(slot);
+        reads.set(slot, role(call) == Role.READ);
+        coverable.set(slot, overwrites && (role(call) == Role.UPDATE || role(call) == Role.OVERWRITE));
     }
 
-    private Linearizability<S> refuted(int event, Map<Configuration<S>, Linearized<S>> reached) {
-        return new Linearizability.No<>(event, reached.values().stream().limit(ATTEMPTS).toList());
+    private void end(int slot, List<Configuration<S>> reached) {
+        frontier = new ArrayList<>();
+        for (Configuration<S> each : reached) {
+            if (each.satisfied.get(slot)) {
+                frontier.add(new Configuration<>(each.last, with(each.taken, slot, false), with(each.satisfied, slot, false), each.usage));
+            }
+        }
+        open.clear(slot);
+        reads.clear(slot);
+        coverable.clear(slot);
     }
 
-    private boolean isExhausted(Map<Configuration<S>, Linearized<S>> reached) {
-        return reached.size() > width || steps < 0;
+    /** Returns the slot of a call; -1 if it is not open. */
+    private int slotOf(int call) {
+        int slot = open.nextSetBit(0);
+        while (slot >= 0 && slots[slot] != call) {
+            slot = open.nextSetBit(slot + 1);
+        }
+        return slot;
+    }
+
+    private @Nullable Configuration<S> ending(List<Configuration<S>> reached) {
+        return reached.stream().filter(each -> specification.mayEnd(each.last.state)).findFirst().orElse(null);
+    }
+
+    private Linearizability<S> refuted(List<Configuration<S>> reached) {
+        if (foreseen > event) {
+            return new Linearizability.No<>(foreseen, List.of());
+        }
+        int shown = reduces ? 1 : ATTEMPTS;
+        return new Linearizability.No<>(event, reached.stream().limit(effort.merges() ? 0 : shown).map(this::order).toList());
     }
 
     /** Lets open calls take effect in every order, until the one in a slot has. */
-    private Map<Configuration<S>, Linearized<S>> reach(int wanted) {
-        Map<Configuration<S>, Linearized<S>> reached = new LinkedHashMap<>(frontier);
-        Deque<Configuration<S>> left = new ArrayDeque<>(frontier.keySet());
-        while (!left.isEmpty() && !isExhausted(reached)) {
-            Configuration<S> from = left.remove();
-            for (int slot = 0; slot < slots.size() && !from.done().get(wanted); slot++) {
-                int call = slots.get(slot);
-                if (call < 0 || from.done().get(slot) || !isNext(call, from.done())) {
-                    continue;
-                }
-                steps--;
-                for (S state : specification.after(from.state(), call)) {
-                    Configuration<S> to = new Configuration<>(state, flipped(from.done(), slot));
-                    if (reached.putIfAbsent(to, new Linearized<>(Objects.requireNonNull(reached.get(from)), call, state)) == null) {
-                        left.add(to);
-                    }
+    private List<Configuration<S>> reach(int wanted) {
+        Configurations<S> reached = new Configurations<>(coverable, effort);
+        if (counter != null) {
+            counter.at(event);
+        }
+        frontier.forEach(each -> reached.add(withReads(each.last, each.taken, each.satisfied, each.usage)));
+        for (int i = 0; i < reached.all().size() && !effort.isExhausted(); i++) {
+            Configuration<S> from = reached.all().get(i);
+            from.replaced = from.replaced || counter != null && isTooHigh(counter, (Long) from.last.state, from);
+            if (from.replaced || isOver(wanted, from)) {
+                continue;
+            }
+            for (int slot = open.nextSetBit(0); slot >= 0; slot = open.nextSetBit(slot + 1)) {
+                if (!isOver(slot, from) && isNext(slot, from)) {
+                    take(slot, from, slot == wanted, reached);
                 }
             }
         }
-        return reached;
+        reached.all().removeIf(each -> each.replaced);
+        return reached.all();
     }
 
-    private boolean isNext(int call, BitSet done) {
-        for (int earlier : history.before(call)) {
-            int slot = slots.indexOf(earlier);
-            if (slot >= 0 && !done.get(slot)) {
+    private boolean isTooHigh(GrowingCounter bounds, long value, Configuration<S> from) {
+        int missed = bounds.missed(value, slots, open, from.satisfied);
+        foreseen = Math.max(foreseen, missed);
+        return missed >= 0;
+    }
+
+    private boolean isOver(int slot, Configuration<S> from) {
+        return (reads.get(slot) ? from.satisfied : from.taken).get(slot);
+    }
+
+    /** Returns whether no other call has to come first: an earlier one of its thread, or an equal one that ends earlier. */
+    private boolean isNext(int slot, Configuration<S> from) {
+        int call = slots[slot];
+        if (!reduces) {
+            return Arrays.stream(history.before(call)).map(this::slotOf).allMatch(earlier -> earlier < 0 || from.taken.get(earlier));
+        }
+        for (int other = open.nextSetBit(0); other >= 0; other = open.nextSetBit(other + 1)) {
+            if (kinds[slots[other]] == kinds[call] && history.end(slots[other]) < history.end(call) && !isOver(other, from)
+                    && from.satisfied.get(other) == from.satisfied.get(slot)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static BitSet flipped(BitSet set, int bit) {
+    /** Lets a call take effect, at once and after each detour that it may need. */
+    private void take(int slot, Configuration<S> from, boolean returns, Configurations<S> reached) {
+        int call = slots[slot];
+        S before = from.last.state;
+        effort.spend(1);
+        if (counter != null && counter.needs(call) != Long.MAX_VALUE && isTooHigh(counter, counter.needs(call), from)) {
+            return;
+        }
+        boolean canWait = history.isPending(call) || !returns && role(call) != Role.OTHER && specification.isSink(before);
+        for (S state : specification.after(before, call)) {
+            if (!canWait || !state.equals(before)) {
+                reached.add(after(from, slot, state));
+            }
+        }
+        for (Detour<S> detour : pending.before(call, before, from.usage)) {
+            effort.spend(1);
+            for (S state : specification.after(detour.state, call)) {
+                if (!pending.canPostpone(detour, call, state)) {
+                    reached.add(after(after(from, detour), slot, state));
+                }
+            }
+        }
+    }
+
+    private Configuration<S> after(Configuration<S> from, int slot, S state) {
+        BitSet satisfied = with(role(slots[slot]) == Role.OVERWRITE ? covering(from.satisfied) : from.satisfied, slot, true);
+        return withReads(new Step<>(from.last, slots[slot], event, state), with(from.taken, slot, !reads.get(slot)), satisfied, from.usage);
+    }
+
+    private Configuration<S> after(Configuration<S> from, Detour<S> detour) {
+        Deque<Detour<S>> calls = new ArrayDeque<>();
+        for (Detour<S> each = detour; each.previous != null; each = each.previous) {
+            calls.addFirst(each);
+        }
+        Step<S> last = from.last;
+        // A merged detour also stands for others, which may overwrite.
+        boolean covers = effort.merges();
+        for (Detour<S> each : calls) {
+            last = new Step<>(last, each.call, event, each.state);
+            covers |= role(each.call) == Role.OVERWRITE;
+        }
+        return new Configuration<>(last, from.taken, covers ? covering(from.satisfied) : from.satisfied, detour.usage);
+    }
+
+    private BitSet covering(BitSet satisfied) {
+        BitSet more = (BitSet) satisfied.clone();
+        more.or(coverable);
+        return more;
+    }
+
+    /** Returns a configuration in which every read that its state allows has taken effect. */
+    private Configuration<S> withReads(Step<S> step, BitSet taken, BitSet before, Usage usage) {
+        Step<S> last = step;
+        BitSet satisfied = before;
+        for (int slot = reads.nextSetBit(0); slot >= 0; slot = reads.nextSetBit(slot + 1)) {
+            if (!satisfied.get(slot) && !specification.after(step.state, slots[slot]).isEmpty()) {
+                last = new Step<>(last, slots[slot], event, step.state);
+                satisfied = with(satisfied, slot, true);
+            }
+        }
+        return new Configuration<>(last, taken, satisfied, usage);
+    }
+
+    /** Returns the calls of a configuration. One that has returned without being taken comes right before the overwrite that covered it. */
+    private Linearized<S> order(Configuration<S> end) {
+        Deque<Step<S>> steps = new ArrayDeque<>();
+        BitSet placed = new BitSet();
+        Step<S> first = end.last;
+        for (; first.previous != null; first = first.previous) {
+            steps.addFirst(first);
+            placed.set(first.call);
+        }
+        Linearized<S> order = Linearized.from(first.state);
+        int passed = 0;
+        for (Step<S> step : steps) {
+            for (; role(step.call) == Role.OVERWRITE && passed < step.event; passed++) {
+                int call = history.at(passed);
+                if (call >= 0 && !placed.get(call) && history.end(call) < event) {
+                    order = order.then(call, specification.after(order.state(), call).get(0));
+                }
+            }
+            order = order.then(step.call, step.state);
+        }
+        return order;
+    }
+
+    private static BitSet with(BitSet set, int bit, boolean value) {
+        if (set.get(bit) == value) {
+            return set;
+        }
         BitSet copy = (BitSet) set.clone();
-        copy.flip(bit);
+        copy.set(bit, value);
         return copy;
     }
 }

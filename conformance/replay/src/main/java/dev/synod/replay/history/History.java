@@ -76,6 +76,17 @@ public final class History {
                 Arrays.stream(ends).mapToLong(end -> end < event ? end : PENDING).toArray(), before);
     }
 
+    /** Returns the history of some calls, which are numbered anew. This one must not have {@linkplain #hasTies ties}. */
+    public History of(List<Integer> calls) {
+        return new History(calls.stream().mapToLong(this::start).toArray(),
+                calls.stream().mapToLong(call -> isPending(call) ? PENDING : end(call)).toArray(), new int[calls.size()][0]);
+    }
+
+    /** Returns whether some call must precede another one with which it overlaps, because both are of one thread. */
+    public boolean hasTies() {
+        return IntStream.range(0, size()).anyMatch(call -> Arrays.stream(before[call]).anyMatch(earlier -> end(earlier) > start(call)));
+    }
+
     /** Returns the number of calls. */
     public int size() {
         return starts.length;

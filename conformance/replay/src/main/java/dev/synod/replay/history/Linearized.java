@@ -23,6 +23,29 @@ public final class Linearized<S> {
         this.state = state;
     }
 
+    /** Returns the empty sequence in a state. */
+    public static <S> Linearized<S> from(S initial) {
+        return new Linearized<>(null, -1, initial);
+    }
+
+    /** Returns this sequence with one more call. */
+    public Linearized<S> then(int next, S after) {
+        return new Linearized<>(this, next, after);
+    }
+
+    /** Takes some calls in their order, each to the last of its successors; null if one has none. */
+    public static <S> @Nullable Linearized<S> following(List<Integer> calls, Sequential<S> specification) {
+        Linearized<S> order = from(specification.initial().get(0));
+        for (int call : calls) {
+            List<S> after = specification.after(order.state(), call);
+            if (after.isEmpty()) {
+                return null;
+            }
+            order = order.then(call, after.get(after.size() - 1));
+        }
+        return order;
+    }
+
     /** Returns the last call, or -1 if the sequence is empty. */
     public int call() {
         return call;

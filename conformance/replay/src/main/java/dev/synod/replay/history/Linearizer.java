@@ -24,6 +24,8 @@ public final class Linearizer<S> {
     private static final int FEW = 300;
     private static final int ABSTRACT_WIDTH = 3_000;
     private static final int SUSPECTS = 4;
+    /** A step of a {@link Cell} costs so much less than one of a specification that its limits are this many times higher. */
+    private static final int CHEAP = 20;
 
     private final History history;
     private final Sequential<S> specification;
@@ -40,18 +42,71 @@ public final class Linearizer<S> {
 
     /** Returns the verdict. */
     public Linearizability<S> decide() {
-        Linearizability<S> verdict = new FrontierSearch<>(history, specification, Math.min(FEW, candidates), steps(30)).run();
-        if (verdict instanceof Linearizability.Unknown) {
-            Linearized<S> order = guess(history, true);
-            Linearizability<S> refuted = order == null ? refuteAbstractly() : null;
-            order = order == null && refuted == null ? guess(history, false) : order;
-            verdict = order != null ? new Linearizability.Yes<>(order) : refuted != null ? refuted
-                    : new FrontierSearch<>(history, specification, candidates, steps(200) + 20L * candidates).run();
-        }
-        if (verdict instanceof Linearizability.Yes<S> yes) {
-            confirm(yes.order());
+        Linearizability<S> verdict = search();
+        if (verdict instanceof Linearizability.Yes<S> yes && !isLinearization(yes.order())) {
+            throw new IllegalStateException("a linearization was found that its replay does not confirm");
         }
         return verdict;
+    }
+
+    private Linearizability<S> search() {
+        int factor = specification instanceof Cell ? CHEAP : 1;
+        int stale = specification instanceof Cell cell ? cell.staleResponse(history) : -1;
+        GrowingCounter counter = GrowingCounter.of(history, specification);
+        stale = counter != null ? counter.impossibleResponse() : stale;
+        if (stale >= 0) {
+            return refutedAt(stale);
+        }
+        Linearizability<S> verdict = follow(Math.min(FEW * factor, candidates), steps(30 * factor));
+        if (!(verdict instanceof Linearizability.Unknown)) {
+            return verdict;
+        }
+        Linearized<S> order = specification instanceof Cell ? guessByInsertion() : guess(history, true);
+        Linearizability<S> refuted = order == null ? refuteAbstractly() : null;
+        if (refuted != null) {
+            return refuted;
+        }
+        order = order != null ? order : guess(history, false);
+        if (order == null && !(specification instanceof Cell) && history.size() > 0 && specification.kind(0) != null) {
+            order = guessByInsertion();
+        }
+        return order != null ? new Linearizability.Yes<>(order) : follow(candidates, factor * (steps(200) + 20L * candidates));
+    }
+
+    /**
+     * Follows all orders of the calls that have a response. The ways to use the pending calls multiply over a long history, so it keeps a
+     * few of them to find a linearization, and merges them to show that there is none.
+     */
+    private Linearizability<S> follow(int width, long steps) {
+        Linearizability<S> merged = null;
+        Linearizability<S> verdict = new Linearizability.Unknown<>(0);
+        for (int alternatives : new int[] {1, 4, 32, Effort.ALL}) {
+            Effort effort = new Effort(width, steps, alternatives);
+            verdict = new FrontierSearch<>(history, specification, effort).run();
+            if (!(verdict instanceof Linearizability.No<S> stalled) || !effort.dropped) {
+                break;
+            }
+            merged = merged != null ? merged : new FrontierSearch<>(history, specification, new Effort(width, steps, Effort.MERGED)).run();
+            if (merged instanceof Linearizability.No<S> no) {
+                return no.event() == stalled.event() && !stalled.attempts().isEmpty() ? stalled : refutedAt(no.event());
+            }
+        }
+        return specification instanceof Cell && verdict instanceof Linearizability.No<S> no && no.attempts().isEmpty()
+                ? refutedAt(no.event()) : verdict;
+    }
+
+    /** Returns the verdict if a response is known to be impossible: an earlier such response, or this one with an order up to it. */
+    private Linearizability<S> refutedAt(int event) {
+        Linearizability<S> before = new Linearizer<>(history.prefix(event), specification, Math.min(candidates, FEW * CHEAP)).decide();
+        if (before instanceof Linearizability.No) {
+            return before;
+        }
+        return new Linearizability.No<>(event, before instanceof Linearizability.Yes<S> yes ? List.of(yes.order()) : List.of());
+    }
+
+    /** Guesses in the way that suits many overlapping calls on an object with few states; null if that fails. The caller confirms it. */
+    public @Nullable Linearized<S> guessByInsertion() {
+        return InsertionSearch.run(history, specification, steps(100) + 20L * candidates);
     }
 
     /** Returns a linearization if one is found quickly, and otherwise null. The caller confirms it. */
@@ -88,8 +143,9 @@ public final class Linearizer<S> {
             Set<Object> values = new LinkedHashSet<>();
             calls.forEach(call -> values.addAll(specification.values(call)));
             Sequential<S> coarser = tried.add(values) ? specification.tracking(values).orElse(null) : null;
+            Effort effort = new Effort(Math.min(ABSTRACT_WIDTH, candidates), steps(40), Effort.ALL);
             try {
-                if (coarser != null && new FrontierSearch<>(history, coarser, Math.min(ABSTRACT_WIDTH, candidates), steps(40))
+                if (coarser != null && new FrontierSearch<>(history, coarser, effort)
                         .run() instanceof Linearizability.No<S> no) {
                     Linearized<S> attempt = guess(history.prefix(no.event()), true);
                     return new Linearizability.No<>(no.event(), attempt == null ? List.of() : List.of(attempt));
@@ -102,7 +158,7 @@ public final class Linearizer<S> {
     }
 
     /** Replays a linearization against the definition, with nothing of the searches. */
-    void confirm(Linearized<S> order) {
+    public boolean isLinearization(Linearized<S> order) {
         List<Linearized<S>> steps = order.prefixes();
         BitSet done = new BitSet();
         int latestStart = -1;
@@ -114,8 +170,6 @@ public final class Linearizer<S> {
                     && specification.allows(steps.get(i - 1).state(), call, steps.get(i).state());
             done.set(call);
         }
-        if (!right || IntStream.range(0, history.size()).anyMatch(call -> !done.get(call) && !history.isPending(call))) {
-            throw new IllegalStateException("a linearization was found that its replay does not confirm");
-        }
+        return right && IntStream.range(0, history.size()).allMatch(call -> done.get(call) || history.isPending(call));
     }
 }

@@ -1,9 +1,14 @@
 package dev.synod.replay.history;
 
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A sequential specification, applied to the calls of one {@link History}.
@@ -26,6 +31,49 @@ public interface Sequential<S> {
     /** Returns whether the history may end in a state. */
     default boolean mayEnd(S state) {
         return true;
+    }
+
+    /** What is known of a call in every state. Only a deterministic specification may give another role than {@code OTHER}. */
+    enum Role {
+        /** It changes nothing. */
+        READ,
+        /** It is always allowed. */
+        UPDATE,
+        /** It is always allowed, and always leads to the same state. */
+        OVERWRITE,
+        /** Nothing is known. */
+        OTHER
+    }
+
+    /**
+     * Returns a key that is equal for calls with the same steps from every state; null for all calls if that is not known. A specification
+     * that has keys lets a history end in any state.
+     */
+    default @Nullable Object kind(int call) {
+        return null;
+    }
+
+    /** Returns for each call the first one of its kind. */
+    default int[] kinds(int calls) {
+        Map<Object, Integer> first = new HashMap<>();
+        int[] kinds = new int[calls];
+        Arrays.setAll(kinds, call -> first.computeIfAbsent(Objects.requireNonNullElse(kind(call), call), kind -> call));
+        return kinds;
+    }
+
+    /** Returns what is known of a call. */
+    default Role role(int call) {
+        return Role.OTHER;
+    }
+
+    /** Returns whether every {@link Role#UPDATE} keeps a state, and only an {@link Role#OVERWRITE} leaves it. */
+    default boolean isSink(S state) {
+        return false;
+    }
+
+    /** Returns whether a guess may leave out a call that has ended, because its client gave up. */
+    default boolean mayBeLeftOut(int call) {
+        return false;
     }
 
     /** Returns the arguments and the result of a call. They only guide the search. */

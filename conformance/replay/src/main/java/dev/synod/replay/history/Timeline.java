@@ -51,6 +51,13 @@ public record Timeline(String title, List<Span> calls, List<String> explanation,
         return lines;
     }
 
+    /** Returns the bars, and then the explanation. */
+    public List<String> lines() {
+        List<String> lines = labelled("calls", bars());
+        lines.addAll(explanation);
+        return lines;
+    }
+
     /** Returns a line for each step of the interleaving. A thread is named where it takes over. */
     public List<String> steps() {
         int names = interleaving.stream().mapToInt(step -> step.thread().length()).max().orElse(0) + 2;

@@ -1,5 +1,6 @@
 package dev.synod.replay.linearize;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
@@ -11,8 +12,7 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Symbol;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
-import dev.synod.trace.Value.Null;
-import dev.synod.trace.Value.Tup;
+import dev.synod.trace.reader.history.Call;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,17 +29,25 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record ActionCall(String action, List<Plan> plans, List<String> parameters, Map<String, Value> arguments, boolean optional) {
-    /** Finds the action of a call, and gives its parameters the key, the input and the output, in this order. A trace may add its node. */
-    static ActionCall of(RecordedHistory.Entry entry, boolean hasResult, String file, LoadedSpecification specification,
-            TraceHeader header) {
+    /**
+     * Finds the action of a call and its arguments. A trace may add its node. A pending call with an incomplete argument gets no disjuncts,
+     * and so never takes effect.
+     */
+    static ActionCall of(RecordedHistory.Entry entry, LoggedArguments logged, ParameterTypes types, String file,
+            LoadedSpecification specification, TraceHeader header) {
         String action = action(entry, file, specification);
         List<Plan> plans = Objects.requireNonNull(specification.named(action));
         Definition definition = specification.actionDefinition(action);
         List<String> parameters = definition == null ? List.of() : definition.parameters().stream().map(Symbol::name).toList();
         Map<String, Value> arguments = new LinkedHashMap<>();
+        Call call = entry.logged();
+        Map<String, JsonNode> values = call == null ? Map.of() : logged.of(call, entry.line(), action, parameters);
+        if (call != null && values.values().stream().anyMatch(value -> logged.isIncomplete(call, value))) {
+            return new ActionCall(action, List.of(), parameters, arguments, false);
+        }
         try {
-            (entry.named() != null ? entry.named() : positional(entry, hasResult, file, action, parameters))
-                    .forEach((name, value) -> arguments.put(name, specification.values().decode(value)));
+            entry.named().forEach((name, value) -> arguments.put(name, specification.values().decode(value)));
+            values.forEach((name, value) -> arguments.put(name, types.read(value, action, name, entry.line())));
         } catch (SpecException e) {
             boolean isNull = e.getCause() instanceof TraceValues.UndeclaredNull;
             throw new TraceFormatException(file, entry.line(), 0, isNull ? "null" : String.valueOf(e.getMessage()),
@@ -90,40 +98,6 @@ record ActionCall(String action, List<Plan> plans, List<String> parameters, Map<
 
     private static String plain(String name) {
         return name.replace("-", "").replace("_", "");
-    }
-
-    private static Map<String, dev.synod.trace.Value> positional(RecordedHistory.Entry entry, boolean hasResult, String file,
-            String action, List<String> parameters) {
-        List<dev.synod.trace.Value> values = new ArrayList<>();
-        if (entry.key() != null) {
-            values.add(entry.key());
-        }
-        dev.synod.trace.Value input = entry.input();
-        dev.synod.trace.Value output = entry.output();
-        int left = parameters.size() - values.size();
-        if (input instanceof Tup tuple && left > 1 && (tuple.elements().size() == left || tuple.elements().size() == left - 1)) {
-            values.addAll(tuple.elements());
-        } else if (!(input instanceof Null)) {
-            values.add(input);
-        }
-        if (hasResult && !parameters.isEmpty() && values.size() == parameters.size() && !(input instanceof Null)
-                && (output == null || output instanceof Null)) {
-            throw new TraceFormatException(file, entry.line(), 0, "a call of " + action + " whose invocation has the values " + values,
-                    "none for " + parameters.get(parameters.size() - 1) + ", which is the result of other calls",
-                    "Remove the value from the invocation, or give the action one more parameter");
-        }
-        // The completion of a call without a result has no value, or repeats that of the invocation.
-        if (output != null && (values.size() < parameters.size() || !(output instanceof Null || output.equals(input)))) {
-            values.add(output);
-        }
-        if (values.size() > parameters.size() || values.size() < parameters.size() - (output == null ? 1 : 0)) {
-            throw new TraceFormatException(file, entry.line(), 0, "a call with the values " + values,
-                    "one for each parameter of " + action + ", " + parameters, "Give the action a parameter for each argument, and then "
-                            + "one for the result");
-        }
-        Map<String, dev.synod.trace.Value> named = new LinkedHashMap<>();
-        values.forEach(value -> named.put(parameters.get(named.size()), value));
-        return named;
     }
 
     @Override

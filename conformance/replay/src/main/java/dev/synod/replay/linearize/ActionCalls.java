@@ -23,13 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The calls of a history as steps of a model. Hidden actions may happen before each call. */
 @NullMarked
 final class ActionCalls implements Sequential<State> {
-    private static final int MOST_HIDDEN = 100_000;
+    static final int MOST_HIDDEN = 100_000;
     private static final int LARGEST_ENUMERATED = 64;
 
     private final LoadedSpecification specification;
@@ -40,9 +41,20 @@ final class ActionCalls implements Sequential<State> {
     private final List<Plan> hidden;
     /** States that violate one of these are left out. */
     private final List<Expr> invariants;
-    private @Nullable String missed;
+    /** The most states that hidden steps are followed to, before one call. */
+    private final int reach;
+    private final Consumer<String> missed;
+    private final int[] kinds;
+    /** Recent answers. Pending calls make a search ask the same questions at every event. */
+    private final @Nullable Answer[] answers;
 
-    ActionCalls(LoadedSpecification specification, List<State> initial, List<ActionCall> calls, List<Plan> hidden, List<Expr> invariants) {
+    private record Answer(State from, int kind, List<State> to) {}
+
+    /** The last parameter is told why some steps may have been missed, so that a refutation does not count. */
+    ActionCalls(LoadedSpecification specification, List<State> initial, List<ActionCall> calls, List<Plan> hidden, int reach,
+            List<Expr> invariants, Consumer<String> missed) {
+        this.reach = reach;
+        this.missed = missed;
         this.specification = specification;
         this.calls = calls;
         this.hidden = hidden;
@@ -50,11 +62,13 @@ final class ActionCalls implements Sequential<State> {
         this.initial = initial.stream().filter(this::isSafe).toList();
         evaluator = specification.evaluator();
         values = calls.stream().map(call -> List.copyOf(call.arguments().values())).toList();
+        kinds = kinds(calls.size());
+        answers = new Answer[hidden.isEmpty() ? Math.min(16_381, 16 * calls.size() + 1) : 1];
     }
 
-    /** Returns why some steps may have been missed, so that a refutation does not count; null if none was. */
-    @Nullable String missed() {
-        return missed;
+    @Override
+    public ActionCall kind(int call) {
+        return calls.get(call);
     }
 
     @Override
@@ -70,7 +84,16 @@ final class ActionCalls implements Sequential<State> {
     @Override
     public List<State> after(State state, int number) {
         LimitException.checkInterrupt();
-        ActionCall call = calls.get(number);
+        int slot = Math.floorMod(state.hashCode() + kinds[number], answers.length);
+        Answer answer = answers[slot];
+        if (answer == null || answer.kind() != kinds[number] || !answer.from().equals(state)) {
+            answer = new Answer(state, kinds[number], successors(state, calls.get(number)));
+            answers[slot] = answer;
+        }
+        return answer.to();
+    }
+
+    private List<State> successors(State state, ActionCall call) {
         List<State> found = new ArrayList<>(call.optional() ? List.of(state) : List.of());
         for (State from : withHiddenSteps(state)) {
             call.plans().forEach(plan -> steps(plan, call.action(), call.arguments(), from, found));
@@ -103,6 +126,9 @@ final class ActionCalls implements Sequential<State> {
         for (int i = 0; i < reached.size(); i++) {
             if (reached.size() > MOST_HIDDEN) {
                 throw new LimitException("hidden actions reach more than " + MOST_HIDDEN + " states");
+            } else if (reached.size() > reach) {
+                missed.accept("not all hidden steps were tried");
+                break;
             }
             List<State> next = new ArrayList<>();
             for (Plan plan : hidden) {
@@ -144,7 +170,7 @@ final class ActionCalls implements Sequential<State> {
 
             @Override
             public void open(NextRelation.Exists exists, String why) {
-                missed = "not all values of " + exists.names() + " in " + plan.disjunct().name() + " can be tried: " + why;
+                missed.accept("not all values of " + exists.names() + " in " + plan.disjunct().name() + " can be tried: " + why);
             }
         });
     }
@@ -184,13 +210,35 @@ final class ActionCalls implements Sequential<State> {
         @Override
         public void body(ActionInstance instance) {
             branches.of(instance.conjuncts()).forEach(branch -> complete &= branch.stream().filter(branches::isGuard)
-                    .anyMatch(guard -> Boolean.FALSE.equals(branches.truth(guard)) || solves(guard, 0) || solves(guard, 1)));
+                    .anyMatch(guard -> Boolean.FALSE.equals(branches.truth(guard)) || solves(guard, 0) || solves(guard, 1))
+                    || solvesAfterStep(instance, branch));
+        }
+
+        /** Solves an equation such as {@code r = n'} in each state to which the other conjuncts about the step lead. */
+        private boolean solvesAfterStep(ActionInstance instance, List<Item> branch) {
+            for (Item equation : branch) {
+                int side = isResult(equation, 0) ? 0 : 1;
+                if (isResult(equation, side) && !branches.isGuard(equation)) {
+                    List<Item> others = branch.stream().filter(item -> !branches.isGuard(item) && !item.equals(equation)).toList();
+                    Expr result = equation.expr().parts().get(1 - side);
+                    instance.with(others).successors(evaluator, branches.from(), specification.unknown(), to -> {
+                        found.add(evaluator.value(result, equation.context(), branches.from(), to));
+                        return false;
+                    });
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private boolean isResult(Item equation, int side) {
+            return equation.expr().is(Builtin.EQUAL) && equation.expr().parts().get(side) instanceof Expr.Call name
+                    && new Plan.Identifier(quantifier.ids().get(0)).equals(plan.target(action, name.symbol().name()))
+                    && plan.disjunct().calls().stream().anyMatch(call -> call.getKey().operator().parameters().contains(name.symbol()));
         }
 
         private boolean solves(Item guard, int side) {
-            if (!guard.expr().is(Builtin.EQUAL) || !(guard.expr().parts().get(side) instanceof Expr.Call name)
-                    || !new Plan.Identifier(quantifier.ids().get(0)).equals(plan.target(action, name.symbol().name()))
-                    || plan.disjunct().calls().stream().noneMatch(call -> call.getKey().operator().parameters().contains(name.symbol()))) {
+            if (!isResult(guard, side)) {
                 return false;
             }
             Value value = branches.side(guard, 1 - side);

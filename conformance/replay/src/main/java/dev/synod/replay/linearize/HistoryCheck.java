@@ -7,13 +7,16 @@ import dev.synod.engine.model.Model;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.replay.engine.specification.LoadRequests;
 import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.engine.values.TraceValues;
+import dev.synod.replay.history.FailureView;
 import dev.synod.replay.history.History;
 import dev.synod.replay.history.Linearizability;
 import dev.synod.replay.history.Linearized;
-import dev.synod.replay.history.Linearizer;
+import dev.synod.replay.history.Parts;
 import dev.synod.replay.history.Timeline;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.SpecBounds;
@@ -21,7 +24,6 @@ import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.replay.source.SpecSource;
-import dev.synod.spec.resolved.Expr;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
@@ -30,7 +32,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,9 +45,6 @@ import org.jspecify.annotations.Nullable;
 /** Checks one recorded history, and explains the verdict. */
 @NullMarked
 public final class HistoryCheck {
-    /** How many calls that have ended are shown before the one that fails. */
-    private static final int SHOWN = 8;
-
     /**
      * How histories are checked.
      *
@@ -102,9 +100,10 @@ public final class HistoryCheck {
             throw new UnusableInputException(recorded.name(), "\"self\":\"" + self + "\" in the header",
                     "an argument of some action of " + specification.moduleName(), "correct the name");
         }
-        Set<String> withResults = recorded.functionsWithResults();
+        LoggedArguments logged = new LoggedArguments(recorded);
+        ParameterTypes types = new ParameterTypes(specification, recorded.name());
         calls = recorded.calls().stream()
-                .map(entry -> ActionCall.of(entry, withResults.contains(entry.function()), recorded.name(), specification, header))
+                .map(entry -> ActionCall.of(entry, logged, types, recorded.name(), specification, header))
                 .toList();
         history = History.of(recorded.calls().stream().map(RecordedHistory.Entry::interval).toList(), header.options().skew());
         notes = new ArrayList<>(recorded.notes());
@@ -132,21 +131,25 @@ public final class HistoryCheck {
             return result(Verdict.UNKNOWN, "unknown: no call has returned", List.of(), List.of(), null);
         }
         List<String> invariants = specification.configuration().properties().invariants();
-        ActionCalls steps = steps(invariants);
-        Linearizability<State> verdict = new Linearizer<>(history, steps, request.candidates()).decide();
-        if (verdict instanceof Linearizability.Yes<State> yes) {
-            return result(Verdict.LINEARIZABLE, "linearizable, " + Words.of(calls.size(), "call"), List.of(),
-                    yes.order().calls().stream().map(call -> recorded.calls().get(call).line()).toList(), null);
-        } else if (verdict instanceof Linearizability.Unknown<State> unknown) {
+        HistorySearch search = new HistorySearch(specification, history, calls, initial(), request.candidates());
+        HistorySearch.Outcome outcome = search.run(hidden(),
+                invariants.stream().map(name -> Model.formula(specification.engine(), name)).toList());
+        Parts.Part<State> failure = outcome.failure();
+        if (failure == null) {
+            long pending = IntStream.range(0, history.size()).filter(history::isPending).count();
+            return result(Verdict.LINEARIZABLE, "linearizable, " + Words.of(calls.size(), "call"),
+                    pending == 0 ? List.of() : List.of("note      calls without a response, which may have had any result: " + pending),
+                    outcome.order().stream().map(this::line).toList(), null);
+        } else if (failure.verdict() instanceof Linearizability.Unknown) {
             return result(Verdict.UNKNOWN, "unknown: no linearization was found, and too many remain possible at line "
-                    + line(unknown.event()) + ". Raise --candidates, or use distinct values", List.of(), List.of(), null);
-        } else if (steps.missed() != null) {
-            return result(Verdict.UNKNOWN, "unknown: no linearization was found, but " + steps.missed(), List.of(), List.of(), null);
+                    + line(failure.lastCall()) + ". Raise --candidates, or use distinct values", List.of(), List.of(), null);
+        } else if (search.missed() != null) {
+            return result(Verdict.UNKNOWN, "unknown: no linearization was found, but " + search.missed(), List.of(), List.of(), null);
         }
-        return refuted((Linearizability.No<State>) verdict, invariants);
+        return refuted(failure, outcome.key(), invariants);
     }
 
-    private ActionCalls steps(List<String> invariants) {
+    private List<Plan> hidden() {
         List<Plan> hidden = new ArrayList<>();
         Stream.concat(header.hidden().stream(), request.hidden().stream()).distinct().forEach(action -> {
             List<Plan> plans = specification.named(action);
@@ -156,6 +159,10 @@ public final class HistoryCheck {
             }
             hidden.addAll(plans);
         });
+        return hidden;
+    }
+
+    private List<State> initial() {
         List<State> initial = new ArrayList<>(specification.initial());
         header.initial().forEach((name, value) -> {
             if (!specification.variables().containsKey(name)) {
@@ -166,48 +173,41 @@ public final class HistoryCheck {
         if (initial.isEmpty()) {
             throw new SpecException(specification.module() + ": no initial state fits " + recorded.name());
         }
-        List<Expr> formulas = invariants.stream().map(name -> Model.formula(specification.engine(), name)).toList();
-        return new ActionCalls(specification, initial, calls, hidden, formulas);
+        return initial;
     }
 
-    private long line(int event) {
-        int call = history.at(Math.min(event, history.events() - 1));
-        return recorded.calls().get(call < 0 ? ~call : call).line();
+    private long line(int call) {
+        return recorded.calls().get(call).line();
     }
 
-    private Result refuted(Linearizability.No<State> no, List<String> invariants) {
-        int failed = ~history.at(no.event());
+    private Result refuted(Parts.Part<State> part, @Nullable Value key, List<String> invariants) {
+        int failed = part.lastCall();
         ActionCall call = calls.get(failed);
+        FailureView<State> view = new FailureView<>(part, this::thread, each -> calls.get(each).toString());
         List<String> explanation = new ArrayList<>();
-        Linearized<State> attempt = no.attempts().isEmpty() ? null : no.attempts().get(0);
-        if (attempt != null) {
-            List<Integer> order = attempt.calls();
-            List<String> last = order.stream().skip(Math.max(0, order.size() - SHOWN)).map(each -> calls.get(each).toString()).toList();
-            explanation.add("after     " + (last.isEmpty() ? "no call" : (order.size() > SHOWN ? "..., " : "") + String.join(", ", last)));
-            explanation.add("state     " + specification.variables().values().stream().map(variable -> variable.name() + " = "
-                    + ValueText.brief(attempt.state().get(variable))).collect(Collectors.joining(", ")));
-            specification.steps().whyDisabled(attempt.state(), call.action(), call.arguments(), specification.unknown())
+        view.attempt().map(Linearized::state).ifPresent(state -> {
+            explanation.add("state     " + specification.variables().values().stream()
+                    .map(variable -> shown(variable.name(), state.get(variable), key)).collect(Collectors.joining(", ")));
+            specification.steps().whyDisabled(state, call.action(), call.arguments(), specification.unknown())
                     .ifPresent(obstacle -> explanation.addAll(Obstructions.lines(obstacle)));
-            explanation.add("          No other order of the calls explains it either.");
-        }
+        });
         if (!invariants.isEmpty()) {
             explanation.add("note      only states that satisfy " + String.join(", ", invariants) + " count");
         }
-        List<Integer> shown = new ArrayList<>(history.openAt(no.event()));
-        IntStream.range(0, history.size()).filter(each -> history.end(each) < no.event()).boxed()
-                .sorted(Comparator.comparingInt(each -> -history.end(each))).limit(SHOWN).forEach(shown::add);
-        String headline = "not linearizable: line " + line(no.event()) + ", " + call + " by " + thread(failed);
-        Timeline timeline = new Timeline(recorded.name() + ": " + headline, shown.stream().sorted().map(each -> new Timeline.Span(
-                thread(each), calls.get(each).toString(), history.start(each),
-                history.isPending(each) ? History.PENDING : history.end(each), each == failed)).toList(), explanation, List.of());
-        List<String> details = new ArrayList<>(Timeline.labelled("calls", timeline.bars()));
-        details.addAll(explanation);
-        return result(Verdict.NOT_LINEARIZABLE, headline, details, List.of(), timeline);
+        String headline = "not linearizable: line " + line(failed) + ", " + call + " by " + FailureView.threadName(thread(failed));
+        Timeline timeline = view.timeline(recorded.name() + ": " + headline, explanation);
+        return result(Verdict.NOT_LINEARIZABLE, headline, timeline.lines(), List.of(), timeline);
+    }
+
+    /** Shows a variable. Of a history that is split, only the entry at the key is known. */
+    private static String shown(String variable, Value value, @Nullable Value key) {
+        Value entry = key == null ? null : TraceValues.apply(value, key);
+        return key == null || entry == null ? variable + " = " + ValueText.brief(value)
+                : variable + "[" + ValueText.brief(key) + "] = " + ValueText.brief(entry);
     }
 
     private String thread(int call) {
-        String name = Objects.toString(recorded.calls().get(call).interval().thread());
-        return name.chars().allMatch(Character::isDigit) ? "process " + name : name;
+        return Objects.toString(recorded.calls().get(call).interval().thread());
     }
 
     private Result result(Verdict verdict, String headline, List<String> details, List<Long> order, @Nullable Timeline timeline) {

@@ -184,6 +184,7 @@ public final class ReplayJson {
         d.attempts().forEach(a -> attempts.add(of(a)));
         node.put("candidates", d.candidates());
         node.put("orbits", d.orbits());
+        HistoryFailures.of(d).ifPresent(timeline -> node.set("timeline", timeline.json()));
         node.set("before", texts(d.before()));
         ArrayNode possible = node.putArray("possible");
         d.possible().forEach(p -> possible.addObject().put("expression", p.expression()).put("more", p.more())

@@ -2,12 +2,11 @@ package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
-import dev.synod.trace.reader.syntax.Records;
+import dev.synod.trace.reader.history.Operations;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a history of Jepsen, Knossos or porcupine as a trace of the bundled specification of a register or of a map with append.
+ * Presents the {@link Operations} of a history as a trace of the bundled specification of a register or of a map with append.
  *
  * <p>As in Knossos, each call is completed first: it carries its result from the start, a call that failed is dropped, and one with
  * an unknown outcome may take effect at any later time or never. Values are compared by their text.
@@ -34,6 +33,8 @@ final class HistoryReader implements TraceSource {
 
     private final String name;
     private final TraceHeader header;
+    private final Operations operations;
+    private final Map<String, Value> constants;
     private final List<Call> calls = new ArrayList<>();
     /** Each call at its invocation, and again at its completion. */
     private final List<Call> moments = new ArrayList<>();
@@ -87,17 +88,18 @@ final class HistoryReader implements TraceSource {
         }
     }
 
-    HistoryReader(Records records, String name, Map<String, Value> constants) {
-        this.name = name;
-        try (records) {
-            read(records);
-            cutShort = records.cutShort();
-        }
+    HistoryReader(Operations operations, Map<String, Value> constants) {
+        this.operations = operations;
+        this.constants = constants;
+        name = operations.name();
+        cutShort = operations.cutShort();
+        skipped.putAll(operations.skipped());
+        arrange();
         boolean map = !calls.isEmpty() && MAP.contains(calls.get(0).function);
         for (Call call : calls) {
             if (!(map ? MAP : REGISTER).contains(call.function)) {
                 throw error(call.invoked, "the function " + call.function, "only read, write and cas, or only get, put and append",
-                        "For another data type, write a specification and a mapping with \"log\":\"edn\"");
+                        "For another data type, write a sequential specification for synod linearize");
             }
         }
         // The values of jepsen.independent are pairs of a key and a value. A plain read is not invoked with a pair.
@@ -141,43 +143,32 @@ final class HistoryReader implements TraceSource {
         return string != null && string.startsWith(prefix);
     }
 
-    private void read(Records records) {
-        Map<String, Call> open = new HashMap<>();
-        for (JsonNode record = records.next(); record != null; record = records.next()) {
-            String type = record.path("type").asText();
-            JsonNode process = record.path("process");
-            if (record.isTextual() || process.asText().equals("nemesis")) {
-                skipped.merge(record.isTextual() ? "other text" : "of the nemesis", 1L, Long::sum);
-            } else if (!process.isValueNode() || !Set.of("invoke", "ok", "fail", "info").contains(type)) {
-                throw error(records.line(), Printable.line(record.toString(), 80), "an operation with :process, :type and :f",
-                        "A log of other events is read by a mapping (--mapping)");
-            } else if (type.equals("invoke")) {
-                Call call = new Call(record, records.line());
-                if (open.put(call.process, call) != null) {
-                    throw error(records.line(), "a call of process " + call.process + ", whose last call has not returned",
-                            "one call at a time", "Log :info for a call whose outcome is unknown");
-                }
-                calls.add(call);
-                moments.add(call);
-            } else {
-                complete(open.remove(process.asText()), record, records.line());
-            }
-        }
+    /** Returns a reader of the same history, from its start. */
+    HistoryReader again() {
+        return new HistoryReader(operations, constants);
     }
 
-    private void complete(@Nullable Call call, JsonNode record, long at) {
-        if (call == null || !call.function.equals(record.path("f").asText())
-                || record.has("key") && !record.get("key").equals(call.invocation.get("key"))) {
-            throw error(at, "a completion of " + record.path("f").asText() + " by process " + record.path("process").asText(),
-                    "the same call before it", "The history has lost lines; record it again");
-        }
-        call.outcome = record.path("type").asText();
-        call.completed = at;
-        call.returned = record.path("value");
-        if (call.outcome.equals("ok")) {
-            call.value = call.reads() || record.hasNonNull("value") ? record.path("value") : call.value;
+    private void arrange() {
+        List<Map.Entry<Long, Call>> timed = new ArrayList<>();
+        operations.calls().forEach(read -> {
+            Call call = new Call(read.invocation().json(), read.invocation().line());
+            calls.add(call);
+            timed.add(Map.entry(read.start(), call));
+            if (read.completion() != null) {
+                call.outcome = read.last().json().path("type").asText();
+                call.completed = read.last().line();
+                call.returned = read.last().value();
+            }
+            if (read.succeeded()) {
+                call.value = call.reads() || !call.returned.isNull() ? call.returned : call.value;
+                timed.add(Map.entry(read.end(), call));
+            }
+        });
+        timed.sort(Map.Entry.comparingByKey());
+        for (Map.Entry<Long, Call> moment : timed) {
+            Call call = moment.getValue();
             moments.add(call);
-            call.end = moments.size();
+            call.end = call.outcome.equals("ok") ? moments.size() : call.end;
         }
     }
 
@@ -305,6 +296,11 @@ final class HistoryReader implements TraceSource {
     @Override
     public SkippedLines skipped() {
         return new SkippedLines(skipped, Set.of(), null, null);
+    }
+
+    @Override
+    public List<String> notes() {
+        return operations.notes();
     }
 
     @Override

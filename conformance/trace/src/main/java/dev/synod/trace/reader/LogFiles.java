@@ -5,6 +5,7 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.history.Operations;
 import dev.synod.trace.reader.mapping.MappingGap;
 import dev.synod.trace.reader.mapping.MappingUse;
 import dev.synod.trace.reader.syntax.DamagedInput;
@@ -147,8 +148,14 @@ public final class LogFiles {
             case STATES -> ItfReader.of(text, name, constants);
             case SHIVIZ -> part ? new ShiVizCalls(text, name, constants) : Lanes.sorted(new ShiVizCalls(text, name, constants));
             case WRITTEN -> new WrittenRunReader(WholeFile.text(text, name, null), name, constants);
-            case EDN_HISTORY, JSON_HISTORY, LOGGED_HISTORY -> new HistoryReader(operations(text, name, file.format()), name, constants);
+            case EDN_HISTORY, JSON_HISTORY, LOGGED_HISTORY ->
+                    new HistoryReader(Operations.read(operations(text, name, file.format()), name), constants);
         };
+    }
+
+    /** Returns another reader of a trace that is a history in one of Jepsen's formats; empty for any other trace. */
+    public static Optional<TraceSource> history(TraceSource trace) {
+        return ForwardingTrace.origin(trace) instanceof HistoryReader reader ? Optional.of(reader.again()) : Optional.empty();
     }
 
     /** Opens the records of a history in one of Jepsen's formats; empty, with the stream closed, if the file has another format. */

@@ -9,7 +9,6 @@ import dev.synod.replay.engine.values.StateSet;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,17 +59,6 @@ final class CandidateSteps {
         hiddenSteps = new HiddenSteps(specification, hidden, limits, reader, successors, symmetry);
         reduction = assignment.footprints() == null ? null
                 : new HiddenReduction(specification, assignment.footprints(), reader, successors, limits, hidden);
-    }
-
-    /** Returns the states that one hidden step with a further argument reaches. */
-    List<State> hiddenStep(String argument, Value value, List<State> from) {
-        Map<String, Value> arguments = new HashMap<>(hiddenArguments);
-        arguments.put(argument, value);
-        successors.beginCounting();
-        List<State> found = new ArrayList<>();
-        hiddenSteps.take(new HiddenSteps.Layer(ReducedStates.of(from), from, new StateSet(), found, null, false), hidden, arguments,
-                new SearchNotes());
-        return found;
     }
 
     /** Returns the states after an event without those that the reduction makes superfluous. */

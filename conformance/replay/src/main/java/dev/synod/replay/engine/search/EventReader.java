@@ -650,23 +650,23 @@ public final class EventReader {
         return specification.symmetry().blocks(named, strings);
     }
 
-    /** Returns the owner of an event. */
-    public Value whose(DecodedEvent event) {
-        return event.args().getOrDefault(header.self(), event.node());
-    }
-
-    /** Returns the event that another owner's same step would give. */
-    DecodedEvent by(Value owner, DecodedEvent event) {
-        Map<String, Value> args = new LinkedHashMap<>(event.args());
-        args.replace(header.self(), owner);
-        return new DecodedEvent(event.event(), owner, args, event.plans(), new ArrayList<>());
+    /** Returns the argument that names the acting node of an event, with its value; nothing if the header declares none. */
+    Map<String, Value> owner(DecodedEvent event) {
+        return header.self() == null ? Map.of() : Map.of(header.self(), event.args().getOrDefault(header.self(), event.node()));
     }
 
     /** Returns a key that is equal for events that differ only in their owners. */
-    Object withoutOwner(DecodedEvent event) {
-        Map<String, dev.synod.trace.Value> args = new HashMap<>(event.event().args());
+    Object withoutOwner(TraceEvent event) {
+        Map<String, dev.synod.trace.Value> args = new HashMap<>(event.args() == null ? Map.of() : event.args());
         args.remove(header.self());
-        return Arrays.asList(event.event().action(), args);
+        return Arrays.asList(event.action(), args);
+    }
+
+    /** Returns the event that another owner's same step would give. */
+    DecodedEvent by(DecodedEvent owner, DecodedEvent event) {
+        Map<String, Value> args = new LinkedHashMap<>(event.args());
+        owner(owner).forEach(args::replace);
+        return new DecodedEvent(event.event(), owner.node(), args, event.plans(), new ArrayList<>());
     }
 
     /** Returns the variables that no event has given so far, though they may have changed. */

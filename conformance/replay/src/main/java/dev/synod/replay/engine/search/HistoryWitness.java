@@ -11,11 +11,14 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -32,16 +35,29 @@ final class HistoryWitness implements Sequential<State> {
     private static final int[] NO_PLACES = {};
     private static final long[] NO_CHANGES = {};
 
-    private final WitnessSearch.Steps steps;
+    private final WitnessSteps steps;
+    /** The arguments that all hidden steps have. */
+    private final Map<String, dev.synod.engine.value.Value> part;
+    /** For each kind of invocation, one response of each kind that it got. A call without a response may have had any of them. */
+    private final Map<Object, Map<Object, Integer>> responses = new HashMap<>();
+    private final Map<Integer, Boolean> givenUp = new HashMap<>();
+    private final int[] kinds;
     private final List<State> initial;
     private final History history;
     private final List<List<Value>> values = new ArrayList<>();
 
-    private HistoryWitness(WitnessSearch.Steps steps, List<State> initial, List<TraceEvent> events, List<History.Interval> calls) {
+    private HistoryWitness(WitnessSteps steps, Map<String, dev.synod.engine.value.Value> part, List<State> initial, List<TraceEvent> events,
+            List<History.Interval> calls) {
+        this.part = part;
         this.steps = steps;
         this.initial = initial;
         history = History.of(calls, 0);
+        kinds = kinds(history.size());
         for (int call = 0; call < history.size(); call++) {
+            if (!history.isPending(call)) {
+                responses.computeIfAbsent(steps.kind(history.start(call)), kind -> new LinkedHashMap<>())
+                        .putIfAbsent(steps.kind(history.end(call)), history.end(call));
+            }
             values.add(IntStream.of(history.start(call), history.end(call)).filter(at -> at < events.size()).mapToObj(events::get)
                     .flatMap(event -> Objects.requireNonNullElse(event.args(), Map.<String, Value>of()).values().stream()
                             .filter(value -> !value.equals(Value.of(event.node()))))
@@ -50,7 +66,8 @@ final class HistoryWitness implements Sequential<State> {
     }
 
     /** Returns the end of a behaviour that explains all events; null if the trace is of another kind, or if none was found. */
-    static WitnessSearch.@Nullable Node find(WitnessSearch.Steps steps, List<State> initial, List<TraceEvent> events, int effort) {
+    static WitnessSearch.@Nullable Node find(WitnessSteps steps, Map<String, dev.synod.engine.value.Value> part, List<State> initial,
+            List<TraceEvent> events, int effort, Function<Linearizer<State>, @Nullable Linearized<State>> guess) {
         List<History.Interval> calls = new ArrayList<>();
         Map<String, Integer> open = new HashMap<>();
         Map<String, Boolean> invokes = new HashMap<>();
@@ -67,9 +84,9 @@ final class HistoryWitness implements Sequential<State> {
                 calls.set(call, new History.Interval(event.node(), calls.get(call).start(), at));
             }
         }
-        HistoryWitness witness = new HistoryWitness(steps, initial, events, calls);
+        HistoryWitness witness = new HistoryWitness(steps, part, initial, events, calls);
         try {
-            Linearized<State> order = new Linearizer<>(witness.history, witness, effort).guess();
+            Linearized<State> order = guess.apply(new Linearizer<>(witness.history, witness, effort));
             return order == null ? null : witness.follow(order);
         } catch (SpecException | TraceFormatException | SearchEnd | EvalException e) {
             // The guess takes events out of their order. The usual search reports what is wrong, if it gets there.
@@ -88,14 +105,34 @@ final class HistoryWitness implements Sequential<State> {
     }
 
     @Override
+    public Object kind(int call) {
+        return List.of(steps.kind(history.start(call)), history.isPending(call) ? "" : steps.kind(history.end(call)));
+    }
+
+    /** A client has given up if its second event is allowed without a hidden step. */
+    @Override
+    public boolean mayBeLeftOut(int call) {
+        return givenUp.computeIfAbsent(kinds[call], first -> taken(history.start(first), initial.get(0)).stream()
+                .anyMatch(invoked -> !taken(history.end(first), invoked).isEmpty()));
+    }
+
+    @Override
     public List<State> after(State state, int call) {
-        List<State> found = new ArrayList<>();
+        int start = history.start(call);
+        List<State> effects = new ArrayList<>();
+        taken(start, state).forEach(invoked -> steps.hiddenOf(start, part, invoked, (to, action, places) -> effects.add(to)));
+        return effects.stream().flatMap(effect -> answered(call, effect).stream()).toList();
+    }
+
+    /** Returns the states after the response of a call. */
+    private List<State> answered(int call, State from) {
         if (!history.isPending(call)) {
-            for (State invoked : taken(history.start(call), state)) {
-                List<State> effects = new ArrayList<>();
-                steps.hidden(invoked, (to, action, places) -> effects.add(to));
-                effects.forEach(effect -> found.addAll(taken(history.end(call), effect)));
-            }
+            return taken(history.end(call), from);
+        }
+        List<State> found = new ArrayList<>();
+        Iterator<Integer> others = responses.getOrDefault(steps.kind(history.start(call)), Map.of()).values().iterator();
+        while (found.isEmpty() && others.hasNext()) {
+            steps.eventBy(history.start(call), others.next(), from, (to, action, places) -> found.add(to));
         }
         return found;
     }
@@ -112,31 +149,29 @@ final class HistoryWitness implements Sequential<State> {
         State first = order.prefixes().get(0).state();
         List<WitnessSearch.Node> nodes = List.of(new WitnessSearch.Node(first, null, "", NO_PLACES, 0, NO_CHANGES));
         boolean[] done = new boolean[history.size()];
+        Arrays.fill(done, true);
+        calls.forEach(call -> done[call] = false);
         int next = 0;
         for (int event = 0; event < history.events() && !nodes.isEmpty(); event++) {
             while (history.at(event) < 0 && !done[~history.at(event)]) {
                 int call = calls.get(next++);
                 done[call] = true;
-                nodes = advanced(nodes, -1).stream().filter(node -> isEffectOf(call, node)).toList();
+                nodes = advanced(nodes, ~history.start(call));
+                nodes = nodes.size() == 1 ? nodes : nodes.stream().filter(node -> !answered(call, node.state()).isEmpty()).toList();
             }
             nodes = advanced(nodes, event);
         }
         return nodes.isEmpty() ? null : nodes.get(0);
     }
 
-    /** Returns whether a hidden step has made the response of a call possible. */
-    private boolean isEffectOf(int call, WitnessSearch.Node node) {
-        return !taken(history.end(call), node.state()).isEmpty();
-    }
-
-    /** Returns the steps by an event, or the hidden steps if it is negative. */
+    /** Returns the steps by an event, or for its complement the hidden steps of its node. */
     private List<WitnessSearch.Node> advanced(List<WitnessSearch.Node> nodes, int event) {
         Map<State, WitnessSearch.Node> next = new LinkedHashMap<>();
         for (WitnessSearch.Node from : nodes) {
             WitnessSearch.Found found = (to, action, places) ->
                     next.putIfAbsent(to, new WitnessSearch.Node(to, from, action, places, event < 0 ? from.depth() + 1 : 0, NO_CHANGES));
             if (event < 0) {
-                steps.hidden(from.state(), found);
+                steps.hiddenOf(~event, part, from.state(), found);
             } else {
                 steps.event(event, from.state(), found);
             }

@@ -3,10 +3,12 @@ package dev.synod.replay.engine.search;
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
 import dev.synod.engine.model.Plan;
+import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.analysis.Footprints;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.values.StateSet;
+import dev.synod.replay.history.Linearizer;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceEvent;
@@ -415,15 +417,20 @@ public final class TraceSearch {
                 || known.states.states().size() != 1) {
             return false;
         }
-        List<State> after = callGuess().explain(known.states.states().get(0), events, fork().callGuess());
-        if (!after.isEmpty()) {
-            known.states = ReducedStates.of(after);
+        WitnessSteps moves = new WitnessSteps(specification, reader, steps.successors, steps.hidden, events,
+                events.stream().mapToLong(TraceEvent::n).toArray(), new SearchNotes());
+        WitnessSearch.Node last;
+        try {
+            last = HistoryWitness.find(moves, steps.hiddenArguments, known.states.states(), events, Linearizer.CANDIDATES,
+                    Linearizer::guessByInsertion);
+        } catch (LimitException e) {
+            return false;
         }
-        return !after.isEmpty();
-    }
-
-    private CallGuess callGuess() {
-        return new CallGuess(specification, reader, steps, header.self());
+        if (last != null) {
+            moves.follow(last, null, known::count);
+            known.states = ReducedStates.of(List.of(last.state()));
+        }
+        return last != null;
     }
 
     /**
@@ -440,7 +447,8 @@ public final class TraceSearch {
                 (long) (brief ? 2 : WitnessSearch.EFFORT) * limits.candidates(), !steps.hidden.isEmpty(), notes);
         WitnessSearch.Node guessed = steps.hidden.isEmpty() ? null
                 : HistoryWitness.find(new WitnessSteps(specification, reader, steps.successors, steps.hidden, events, lines,
-                        new SearchNotes()), known.states.states(), events, brief ? limits.candidates() / 5 : 10 * limits.candidates());
+                        new SearchNotes()), steps.hiddenArguments, known.states.states(), events,
+                brief ? limits.candidates() / 5 : 10 * limits.candidates(), Linearizer::guess);
         WitnessSearch.Node last = guessed != null ? guessed : search.find(known.states.states());
         int at = guessed != null ? events.size() : search.furthest();
         if (last == null) {

@@ -3,6 +3,7 @@ package dev.synod.replay.engine.search;
 import dev.synod.engine.State;
 import dev.synod.engine.Variable;
 import dev.synod.engine.model.Plan;
+import dev.synod.engine.value.Value;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.source.SpecException;
 import dev.synod.trace.TraceEvent;
@@ -83,7 +84,20 @@ final class WitnessSteps implements WitnessSearch.Steps {
 
     @Override
     public void event(int position, State from, WitnessSearch.Found found) {
-        DecodedEvent event = decoded(position, from);
+        take(decoded(position, from), position, from, found);
+    }
+
+    /** Takes an event as if the node of another had logged it. */
+    void eventBy(int owner, int position, State from, WitnessSearch.Found found) {
+        take(reader.by(decoded(owner, from), decoded(position, from)), position, from, found);
+    }
+
+    /** Returns a key that is equal for events that differ only in their nodes. */
+    Object kind(int position) {
+        return reader.withoutOwner(events.get(position));
+    }
+
+    private void take(DecodedEvent event, int position, State from, WitnessSearch.Found found) {
         successors.beginCounting();
         if (successors.isOutside(from, notes)) {
             return;
@@ -125,10 +139,23 @@ final class WitnessSteps implements WitnessSearch.Steps {
 
     @Override
     public void hidden(State from, WitnessSearch.Found found) {
+        hidden(Map.of(), from, found);
+    }
+
+    /** Takes the hidden steps of a part. Where hidden actions name their node, it is that of an event. */
+    void hiddenOf(int position, Map<String, Value> part, State from, WitnessSearch.Found found) {
+        specification.progress().incrementAndGet();
+        Map<String, Value> arguments = new HashMap<>(reader.owner(decoded(position, from)));
+        arguments.keySet().removeIf(self -> hidden.stream().allMatch(plan -> plan.target(null, self) == null));
+        arguments.putAll(part);
+        hidden(arguments, from, found);
+    }
+
+    private void hidden(Map<String, Value> arguments, State from, WitnessSearch.Found found) {
         successors.beginCounting();
         State given = reader.unchanged(from);
         for (Plan plan : successors.isOutside(from, notes) ? List.<Plan>of() : hidden) {
-            successors.find(Successors.Question.hidden(plan, Map.of(), from, given, null), notes,
+            successors.find(Successors.Question.hidden(plan, arguments, from, given, null), notes,
                     (next, places, context) -> found.step(next, plan.disjunct().name(), places));
         }
     }

@@ -1,8 +1,8 @@
-package dev.synod.replay.engine.search;
+package dev.synod.replay.history;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Guesses an order of a history's calls in which each, made alone, has the answer that it got. It goes through the history and
@@ -21,7 +23,8 @@ import java.util.stream.IntStream;
  * <p>Many linearizable histories have too many orders to look at all, and nearly all of these are right for long. Whoever asks
  * must check what is found, and that nothing is found says nothing.
  */
-public final class Linearization {
+@NullMarked
+final class InsertionSearch {
     /** The number of orders that are kept for each state to which they lead. */
     private static final int WIDTH = 4;
     private static final int MOST_ORDERS = 16;
@@ -34,14 +37,28 @@ public final class Linearization {
     private static final int BACK = 40;
     private static final int FURTHEST_BACK = 2_000;
     private static final int MAX_TRIES = 20;
-    /** The greatest number of questions over all tries together. */
-    private static final long MOST = 150_000_000;
     private static final int MAX_HARD = 4;
     /** The cost of a call without a place that no later call can make possible. */
     private static final int HOPELESS = 100;
+    private static final BitSet NO_CALLS = new BitSet();
 
     /** A call in an order, and the state behind it. */
-    private record Link(int call, int after, Link before) {}
+    private static final class Link {
+        private final int call;
+        private final int after;
+        private final @Nullable Link before;
+
+        Link(int call, int after, @Nullable Link before) {
+            this.call = call;
+            this.after = after;
+            this.before = before;
+        }
+
+        /** Returns the link before this one; the empty order precedes itself. */
+        Link previous() {
+            return before == null ? this : before;
+        }
+    }
 
     /** An order of some calls. */
     private static final class Order {
@@ -52,43 +69,55 @@ public final class Linearization {
         private long placeless;
         private int cost;
 
+        /** The calls without a response that are in it. */
+        private BitSet unanswered = NO_CALLS;
+
         Order(Link last, long calls) {
             this.last = last;
             this.calls = calls;
         }
     }
 
-    private final Calls calls;
+    private final History history;
+    private final StepTable<?> steps;
     /** The calls that have begun and not ended, by their ends. */
     private final List<Integer> pending = new ArrayList<>();
     /** How often the search went back from this event. */
     private int hard;
 
-    private Linearization(Calls calls) {
-        this.calls = calls;
+    private InsertionSearch(History history, StepTable<?> steps) {
+        this.history = history;
+        this.steps = steps;
     }
 
-    /** Returns the calls of an order that was found, or null. */
-    public static List<Integer> of(Calls calls) {
-        Link last = new Linearization(calls).find();
-        if (last == null) {
+    /** Returns a linearization from the first initial state, or null if none was found within some steps of the specification. */
+    static <S> @Nullable Linearized<S> run(History history, Sequential<S> specification, long effort) {
+        if (history.hasTies() || specification.initial().isEmpty()) {
             return null;
         }
-        List<Integer> order = new ArrayList<>();
-        for (Link link = last; link.before != null; link = link.before) {
-            order.add(link.call);
+        StepTable<S> steps = new StepTable<>(history, specification, effort);
+        Link last = new InsertionSearch(history, steps).find();
+        if (last == null || !specification.mayEnd(steps.state(last.after))) {
+            return null;
         }
-        Collections.reverse(order);
+        Deque<Link> links = new ArrayDeque<>();
+        for (Link link = last; link.before != null; link = link.previous()) {
+            links.addFirst(link);
+        }
+        Linearized<S> order = Linearized.from(steps.state(0));
+        for (Link link : links) {
+            order = order.then(link.call, steps.state(link.after));
+        }
         return order;
     }
 
-    private Link find() {
-        List<Order> orders = List.of(new Order(new Link(Calls.NONE, 0, null), 0));
+    private @Nullable Link find() {
+        List<Order> orders = List.of(new Order(new Link(StepTable.NONE, 0, null), 0));
         List<List<Order>> before = new ArrayList<>();
         int furthest = 0;
         int tries = 0;
-        for (int event = 0; event < calls.events(); event++) {
-            if (calls.asked() > MOST) {
+        for (int event = 0; event < history.events(); event++) {
+            if (steps.isExhausted()) {
                 return null;
             }
             before.subList(event, before.size()).clear();
@@ -96,7 +125,7 @@ public final class Linearization {
             if (event >= FURTHEST_BACK) {
                 before.set(event - FURTHEST_BACK, null);
             }
-            int call = ~calls.at(event);
+            int call = ~history.at(event);
             if (call < 0) {
                 pending(~call);
                 continue;
@@ -118,8 +147,8 @@ public final class Linearization {
                     return null;
                 }
                 pending.clear();
-                for (int i = 0; i < calls.size() && calls.begin(i) < event; i++) {
-                    if (calls.end(i) >= event) {
+                for (int i = 0; i < history.size() && history.start(i) < event; i++) {
+                    if (history.end(i) >= event) {
                         pending(i);
                     }
                 }
@@ -132,8 +161,11 @@ public final class Linearization {
     }
 
     private void pending(int call) {
+        if (history.isPending(call) && steps.changesNothing(call)) {
+            return;
+        }
         int at = 0;
-        while (at < pending.size() && calls.end(pending.get(at)) < calls.end(call)) {
+        while (at < pending.size() && history.end(pending.get(at)) < history.end(call)) {
             at++;
         }
         pending.add(at, call);
@@ -143,34 +175,37 @@ public final class Linearization {
 
     /** Returns whether a call may come before a link: the link's call, or one behind it, has not ended when the call begins. */
     private boolean mayPrecede(int call, Link link) {
-        return link.before != null && calls.end(link.call) > calls.begin(call);
+        return link.before != null && history.end(link.call) > history.start(call);
     }
 
-    private boolean isIn(Link last, int call) {
-        Link link = last;
+    private boolean isIn(Order order, int call) {
+        if (history.isPending(call)) {
+            return order.unanswered.get(call);
+        }
+        Link link = order.last;
         while (mayPrecede(call, link) && link.call != call) {
-            link = link.before;
+            link = link.previous();
         }
         return link.call == call;
     }
 
     /** Returns whether the calls behind have the same effects though the state before them is another; null for none. */
-    private boolean isSame(Link next, int state) {
-        return next == null || calls.after(next.call, state) == next.after;
+    private boolean isSame(@Nullable Link next, int state) {
+        return next == null || steps.after(next.call, state) == next.after;
     }
 
     /** Finds the places in an order at which a call that ends may have had its effect. */
     private void put(int call, Order order, List<Order> found) {
-        if (isIn(order.last, call)) {
+        if (isIn(order, call)) {
             found.add(order);
             return;
         }
         List<Link> behind = new ArrayList<>();
         boolean last = false;
-        for (Link link = order.last; ; link = link.before) {
+        for (Link link = order.last; ; link = link.previous()) {
             Link next = behind.isEmpty() ? null : behind.get(behind.size() - 1);
-            int state = calls.after(call, link.after);
-            if (state != Calls.NONE && isSame(next, state)) {
+            int state = steps.after(call, link.after);
+            if (state != StepTable.NONE && isSame(next, state)) {
                 found.add(order(order, link, List.of(call), behind));
                 if (hard == 0 && (next != null || state == link.after)) {
                     return;
@@ -182,12 +217,12 @@ public final class Linearization {
             }
             behind.add(link);
         }
-        if (calls.isOptional(call)) {
+        if (steps.isOptional(call)) {
             found.add(order);
             return;
         }
-        List<Integer> others = pending.stream().filter(p -> p != call && !isIn(order.last, p)).toList();
-        int until = Calls.NEVER;
+        List<Integer> others = pending.stream().filter(p -> p != call && !isIn(order, p)).toList();
+        int until = Integer.MAX_VALUE;
         Link link = order.last;
         for (int i = 0; i <= behind.size(); i++) {
             List<Integer> group = i == 0 && last && hard == 0 ? null
@@ -198,8 +233,8 @@ public final class Linearization {
                     return;
                 }
             }
-            until = Math.min(until, link.before == null ? until : calls.end(link.call));
-            link = link.before;
+            until = Math.min(until, link.before == null ? until : history.end(link.call));
+            link = link.previous();
         }
     }
 
@@ -208,13 +243,21 @@ public final class Linearization {
         Link last = at;
         long all = order.calls;
         for (int call : group) {
-            last = new Link(call, calls.after(call, last.after), last);
+            last = new Link(call, steps.after(call, last.after), last);
             all ^= hash(call);
         }
         for (int i = behind.size() - 1; i >= 0; i--) {
             last = new Link(behind.get(i).call, behind.get(i).after, last);
         }
-        return new Order(last, all);
+        Order longer = new Order(last, all);
+        longer.unanswered = order.unanswered;
+        for (int call : group) {
+            if (history.isPending(call)) {
+                longer.unanswered = (BitSet) longer.unanswered.clone();
+                longer.unanswered.set(call);
+            }
+        }
+        return longer;
     }
 
     /**
@@ -225,7 +268,7 @@ public final class Linearization {
      * @param until  where the first ends of the calls behind
      * @return null if there are none
      */
-    private List<Integer> group(int call, List<Integer> others, Link at, Link next, int until) {
+    private @Nullable List<Integer> group(int call, List<Integer> others, Link at, @Nullable Link next, int until) {
         Set<List<Object>> seen = new HashSet<>();
         Deque<Link> open = new ArrayDeque<>(List.of(at));
         for (int length = 1; length <= REACH + hard; length++) {
@@ -234,14 +277,14 @@ public final class Linearization {
                 boolean has = isBetween(at, link, call);
                 for (int i = has ? 0 : -1; i < others.size(); i++) {
                     int other = i < 0 ? call : others.get(i);
-                    int state = calls.begin(other) > until ? Calls.NONE : calls.after(other, link.after);
-                    if (state == Calls.NONE || state == link.after && i >= 0 || isBetween(at, link, other)) {
+                    int state = history.start(other) > until ? StepTable.NONE : steps.after(other, link.after);
+                    if (state == StepTable.NONE || state == link.after && i >= 0 || isBetween(at, link, other)) {
                         continue;
                     }
                     Link longer = new Link(other, state, link);
                     if ((has || i < 0) && (hard == 0 || length > 1) && isSame(next, state)) {
                         List<Integer> group = new ArrayList<>();
-                        for (Link l = longer; l != at; l = l.before) {
+                        for (Link l = longer; l != at; l = l.previous()) {
                             group.add(0, l.call);
                         }
                         return group;
@@ -257,7 +300,7 @@ public final class Linearization {
     private static boolean isBetween(Link at, Link last, int call) {
         Link link = last;
         while (link != at && link.call != call) {
-            link = link.before;
+            link = link.previous();
         }
         return link != at;
     }
@@ -269,8 +312,8 @@ public final class Linearization {
             order.cost = 0;
             order.placeless = 0;
             for (int call : pending) {
-                if (!calls.isOptional(call) && !hasPlace(call, order.last)) {
-                    order.cost += isHopeless(call, order.last, event) ? HOPELESS : 1;
+                if (!steps.isOptional(call) && !hasPlace(call, order.last)) {
+                    order.cost += isHopeless(call, order, event) ? HOPELESS : 1;
                     order.placeless ^= hash(call);
                 }
             }
@@ -286,9 +329,9 @@ public final class Linearization {
     /** Returns whether a call is in an order or could be without an effect on the calls behind it. */
     private boolean hasPlace(int call, Link last) {
         Link next = null;
-        for (Link link = last; ; link = link.before) {
-            int state = calls.after(call, link.after);
-            if (link.call == call || state != Calls.NONE && isSame(next, state)) {
+        for (Link link = last; ; link = link.previous()) {
+            int state = steps.after(call, link.after);
+            if (link.call == call || state != StepTable.NONE && isSame(next, state)) {
                 return true;
             } else if (!mayPrecede(call, link)) {
                 return false;
@@ -298,14 +341,14 @@ public final class Linearization {
     }
 
     /** Returns whether no call outside the order is known to lead to a state in which a call is possible. */
-    private boolean isHopeless(int call, Link last, int event) {
+    private boolean isHopeless(int call, Order order, int event) {
         for (int other : pending) {
-            if (makesPossible(other, call) && !isIn(last, other)) {
+            if (makesPossible(other, call) && !isIn(order, other)) {
                 return false;
             }
         }
-        for (int i = event + 1; i < Math.min(calls.end(call), calls.events()); i++) {
-            if (calls.at(i) >= 0 && makesPossible(calls.at(i), call)) {
+        for (int i = event + 1; i < Math.min(history.end(call), history.events()); i++) {
+            if (history.at(i) >= 0 && makesPossible(history.at(i), call)) {
                 return false;
             }
         }
@@ -314,12 +357,12 @@ public final class Linearization {
 
     /** Returns whether a call is possible in the first state or in one to which a call is known to lead. */
     private boolean isPossible(int call) {
-        return calls.after(call, 0) != Calls.NONE
-                || IntStream.range(0, calls.size()).anyMatch(other -> makesPossible(other, call));
+        return steps.after(call, 0) != StepTable.NONE
+                || IntStream.range(0, history.size()).anyMatch(other -> makesPossible(other, call));
     }
 
     private boolean makesPossible(int other, int call) {
-        return calls.result(other) != Calls.NONE && calls.after(call, calls.result(other)) != Calls.NONE;
+        return steps.result(other) != StepTable.NONE && steps.after(call, steps.result(other)) != StepTable.NONE;
     }
 
     private static long hash(int call) {

@@ -1,0 +1,166 @@
+package dev.synod.replay;
+
+import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.history.Access;
+import dev.synod.replay.history.Cell;
+import dev.synod.replay.history.FailureView;
+import dev.synod.replay.history.History;
+import dev.synod.replay.history.Linearizability;
+import dev.synod.replay.history.Linearizer;
+import dev.synod.replay.history.Parts;
+import dev.synod.replay.history.Timeline;
+import dev.synod.replay.result.Attempt;
+import dev.synod.replay.result.Divergence;
+import dev.synod.replay.result.HistoryFailures;
+import dev.synod.replay.result.KnownDivergences;
+import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.result.Unlogged;
+import dev.synod.replay.result.Verdict;
+import dev.synod.replay.source.SpecConfiguration;
+import dev.synod.replay.source.SpecFolders;
+import dev.synod.spec.finding.Remarks;
+import dev.synod.trace.Fields;
+import dev.synod.trace.TraceEvent;
+import dev.synod.trace.Value;
+import dev.synod.trace.reader.LogFiles;
+import dev.synod.trace.reader.TraceSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Decides a history of registers or of a map with append, whose events are those of a bundled specification, by the {@link Linearizer}. */
+@NullMarked
+final class HistoryReplay {
+    private static final int SHOWN = 60;
+
+    private final MappedTrace trace;
+    private final TraceSource reader;
+    private final ReplayLimits limits;
+    private final String initial;
+    private final List<TraceEvent> events = new ArrayList<>();
+    /** The last event of each call, with its line. */
+    private final List<Call> calls = new ArrayList<>();
+    private final List<History.Interval> intervals = new ArrayList<>();
+
+    private record Call(TraceEvent event, long line) {
+        String key() {
+            return ((Value.Str) Objects.requireNonNull(event.args().get("k"))).value();
+        }
+
+        String field(String name) {
+            return event.args().get("op") instanceof Value.Rec op && op.fields().get(name) instanceof Value.Str text ? text.value() : "";
+        }
+
+        Access access() {
+            String value = field("value");
+            return switch (field("f")) {
+                case "read", "get" -> Access.only(value, value);
+                case "cas" -> Access.only(field("expected"), value);
+                case "append" -> Access.always(Access.Change.APPEND, value);
+                default -> Access.always(Access.Change.SET, value);
+            };
+        }
+    }
+
+    private HistoryReplay(MappedTrace trace, TraceSource reader, ReplayLimits limits) {
+        this.trace = trace;
+        this.reader = reader;
+        this.limits = limits;
+        initial = ((Value.Str) Objects.requireNonNull(reader.header().constants().get("Initial"))).value();
+    }
+
+    /**
+     * Returns the result for such a history. It is empty for any other trace, and if the settings change the specification or ask about its
+     * steps and states, so that the events have to be validated against it.
+     */
+    static Optional<ReplayResult> of(MappedTrace trace, ReplaySettings settings) {
+        SpecConfiguration configuration = settings.configuration;
+        if (!trace.header().source().containsKey("partition") || !settings.known.equals(KnownDivergences.NONE) || !configuration.isPlain()
+                || !Set.of("Initial").containsAll(configuration.constants().keySet()) || !new SpecFolders(List.of())
+                        .find(trace.header().spec()).equals(Optional.of(trace.spec().engine().specification().module()))) {
+            return Optional.empty();
+        }
+        boolean needsSteps = settings.needsAllBehaviours() || settings.examination.opinion() || settings.examination.second() != null;
+        return LogFiles.history(trace.events()).filter(reader -> !needsSteps)
+                .map(reader -> new HistoryReplay(trace, reader, settings.limits).result());
+    }
+
+    private void read() {
+        Map<String, Integer> open = new HashMap<>();
+        for (TraceEvent event = reader.next(); event != null; event = reader.next()) {
+            events.add(event);
+            if ("Return".equals(event.action())) {
+                int call = Objects.requireNonNull(open.remove(event.node()));
+                calls.set(call, new Call(event, reader.line()));
+                intervals.set(call, new History.Interval(event.node(), intervals.get(call).start(), event.n()));
+            } else if (!"Fail".equals(event.action())) {
+                open.put(event.node(), calls.size());
+                calls.add(new Call(event, reader.line()));
+                intervals.add(new History.Interval(event.node(), event.n(), History.PENDING));
+            }
+        }
+    }
+
+    private ReplayResult result() {
+        long start = System.nanoTime();
+        read();
+        Parts.Part<Object> failure = new Parts<>(History.of(intervals, 0), call -> calls.get(call).key(), this::decide).failure()
+                .orElse(null);
+        long explained = failure == null ? events.size() : calls.get(failure.lastCall()).event().n() - 1;
+        Map<String, Long> actions = new LinkedHashMap<>();
+        trace.spec().engine().specification().actions().forEach(action -> actions.put(action, 0L));
+        events.stream().limit(explained).forEach(event -> actions.merge(event.action(), 1L, Long::sum));
+        Remarks warnings = Remarks.copyOf(trace.spec().engine().notes()).plus(reader.notes())
+                .plus(reader.cutShort() ? List.of("the last line is cut short and was left out") : List.of());
+        return new ReplayResult(reader.name(), trace.header(), failure == null ? new Verdict.Ok() : verdict(failure),
+                failure == null && reader.complete(), explained, actions, warnings, Duration.ofNanos(System.nanoTime() - start), null,
+                trace.spec().engine().steps()).leaving(Unlogged.NOTHING, reader.skipped());
+    }
+
+    private Linearizability<Object> decide(List<Integer> part, History history) {
+        List<Access> accesses = part.stream().map(call -> calls.get(call).access()).toList();
+        // The default of this limit is lower than that of the linearizer, whose states are smaller than those of a trace.
+        int candidates = (int) Math.min(Integer.MAX_VALUE, (long) limits.candidates() * Linearizer.CANDIDATES
+                / ReplayLimits.DEFAULT.candidates());
+        return Objects.requireNonNull(new Linearizer<>(history, Cell.of(initial, accesses).orElseThrow(), candidates).decide()
+                .on(Cell.exact(initial, accesses)));
+    }
+
+    private Verdict verdict(Parts.Part<Object> part) {
+        Call call = calls.get(part.lastCall());
+        if (part.verdict() instanceof Linearizability.Unknown) {
+            return new Verdict.Unknown("no linearization was found, and too many remain possible at line " + call.line() + " "
+                    + ReplayLimits.limit("candidates", limits.candidates()), List.of());
+        }
+        FailureView<Object> view = new FailureView<>(part, each -> calls.get(each).event().node(), each -> text(calls.get(each)));
+        String object = call.key().equals("register") ? "the register" : "key " + call.key();
+        Optional<String> value = view.attempt().map(order -> shown(order.state().toString()));
+        String reason = "not linearizable: " + text(call) + " by " + FailureView.threadName(call.event().node());
+        Timeline timeline = view.timeline(reader.name() + ":" + call.line() + ": " + reason,
+                List.of("state     " + object + value.map(known -> " = " + known).orElse(" cannot have the value that the call needs")));
+        LoadedSpecification specification = trace.spec().engine().specification();
+        Attempt attempt = new Attempt("Return", Fields.of(call.event().args(), Value::toString), "p \\notin DOMAIN waiting[k]",
+                specification.location(Objects.requireNonNull(specification.definition("Return")).body()), reason, List.of(), List.of(), 0);
+        return new Verdict.Diverged(HistoryFailures.noted(new Divergence(call.event(), call.line(), List.of(attempt), 1, 1,
+                value.map(known -> Map.of(object, known)).orElse(Map.of()), List.of(),
+                new Divergence.Enabled(List.of(), 0, List.of(), false)), timeline));
+    }
+
+    private String text(Call call) {
+        String function = call.field("f");
+        return function + "(" + (function.equals("cas") ? shown(call.field("expected")) + ", " : "") + shown(call.field("value")) + ")";
+    }
+
+    /** A long string is shown by its end, where appended parts differ. */
+    private String shown(String value) {
+        String end = value.length() > SHOWN ? "..." + value.substring(value.length() - SHOWN) : value;
+        return trace.header().constants().containsKey("Results") ? '"' + end + '"' : end;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.synod.replay.linearize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.synod.replay.Replayer;
+import dev.synod.replay.linearize.HistoryCheck.Verdict;
+import dev.synod.replay.result.ReplayJson;
+import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.result.ReplayStory;
+import dev.synod.replay.source.SpecFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The values and times of a history, as testers write them. */
+class HistoryInputTest {
+    private static final String MODULE = """
+            ---- MODULE M ----
+            EXTENDS Integers
+            CONSTANT Key, None
+            VARIABLE m
+            Init == m = [k \\in Key |-> 0]
+            Put(k, v) == m' = [m EXCEPT ![k] = v]
+            Get(k, v) == v = m[k] /\\ UNCHANGED m
+            Draw(k, r) == m' = [m EXCEPT ![k] = @ + 1] /\\ r = m'[k]
+            Swap(k, a, b, done) == done = (m[k] = a) /\\ m' = [m EXCEPT ![k] = IF done THEN b ELSE @]
+            Take(k, v) == v <= m[k] /\\ m' = [m EXCEPT ![k] = @ - v]
+            Sum(k, v) == v = m[0] + m[1] /\\ UNCHANGED m
+            All(f) == f = m /\\ UNCHANGED m
+            Used(s) == s = {k \\in Key : m[k] # 0} /\\ UNCHANGED m
+            Tick == m' = [m EXCEPT ![0] = @ + 1]
+            Next == \\/ Tick \\/ (\\E f \\in [Key -> Nat] : All(f)) \\/ (\\E s \\in SUBSET Key : Used(s))
+                    \\/ \\E k \\in Key, v \\in Nat : \\/ Put(k, v) \\/ Get(k, v) \\/ Draw(k, v) \\/ Sum(k, v) \\/ Take(k, v)
+                                                 \\/ \\E b \\in Nat, done \\in BOOLEAN : Swap(k, v, b, done)
+            OneIsZero == \\E k \\in Key : m[k] = 0
+            ====
+            """;
+
+    @TempDir
+    private Path folder;
+
+    /** Calls are separated by semicolons, and are {@code function input > output}, or without an output if they time out. */
+    private Verdict check(String keys, String calls, String... hidden) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String call : calls.split("; ", -1)) {
+            String[] halves = call.replaceFirst(" ", " > ").split(" > ", -1);
+            String line = "{:process " + lines.size() + " :type :%s :f :" + halves[0] + " :value %s}";
+            lines.add(line.formatted("invoke", halves[1]));
+            lines.add(halves.length > 2 ? line.formatted("ok", halves[2]) : line.formatted("info", "0.5"));
+        }
+        Files.writeString(folder.resolve("M.cfg"), "INIT Init NEXT Next CONSTANT None = None Key = " + keys);
+        return HistoryCheck.of(Files.write(folder.resolve("h.edn"), lines), new HistoryCheck.Request(
+                Files.writeString(folder.resolve("M.tla"), MODULE), new SpecFolders(List.of()), null, List.of(), Set.of(), "None",
+                List.of(hidden), 1_000)).verdict();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "{0, 1} | put [0 2] > nil; get [1 nil]; get [0 nil] > [0 X]       | 2    | 0",
+        "{0, 1} | put {:v 2 :k 1} > {:v 2 :k 1}; get {:k 1} > X           | 2    | nil",
+        "{l, r} | put [:l 2] > nil; all nil > {:l X :r 0}                 | 2    | 3",
+        "{0, 1} | put [1 2] > nil; all nil > {0 0, 1 X}                   | 2    | -1",
+        "{0, 1} | put [1 2] > nil; all nil > {\"0\" 0, \"1\" X}           | 2    | 0",
+        "{l, r} | put [:l 2] > nil; used nil > [X]                        | :l   | :r",
+        "{0, 1} | draw 0; draw 0 > X                                      | 2    | 3",
+        "{0, 1} | swap [0 0 4]; swap [0 0 5] > false; swap [0 4 6] > X    | true | false",
+        "{0, 1} | put [0 2] > nil; take [0 X] > nil                       | 2    | 3",
+        "{0, 1} | put [0 2] > nil; put [1 3] > nil; sum 0 > X             | 5    | 2",
+        "{0, 1} INVARIANT OneIsZero | put [0 2] > nil; put [1 X] > nil    | 0    | 3"})
+    void oneValueDecides(String keys, String calls, String right, String wrong) throws IOException {
+        assertThat(check(keys, calls.replace("X", right))).isEqualTo(Verdict.LINEARIZABLE);
+        assertThat(check(keys, calls.replace("X", wrong))).isEqualTo(Verdict.NOT_LINEARIZABLE);
+    }
+
+    @Test
+    void aMismatchOfTypesIsAnInputError() {
+        assertThatThrownBy(() -> check("{0, 1}", "put [:a 2] > nil")).hasMessageContainingAll("h.edn:2", "for k of Put", "type Int");
+        assertThatThrownBy(() -> check("{l, r}", "put [:m 2] > nil")).hasMessageContaining("for k of Put");
+        assertThatThrownBy(() -> check("{0, 1}", "get 0 > true")).hasMessageContaining("for v of Get");
+    }
+
+    @Test
+    void hiddenStepsNeedNotEnd() throws IOException {
+        assertThat(check("{0, 1}", "get 0 > 2; get 0 > 40", "Tick")).isEqualTo(Verdict.LINEARIZABLE);
+    }
+
+    @Test
+    void replayUsesTheTimesAndShowsTheCalls() throws IOException {
+        String overlapping = """
+                {:process 0 :type :invoke :f :write :value 7 :time "10:00:01"}
+                {:process 1 :type :invoke :f :read :time "10:00:03"}
+                {:process 0 :type :ok :f :write :value 7 :time "10:00:0%d"}
+                {:process 1 :type :ok :f :read :time "10:00:05"}
+                """;
+        Path file = folder.resolve("h.edn");
+        try (Replayer replayer = Replayer.of(new SpecFolders(List.of()))) {
+            assertThat(replayer.replay(Files.writeString(file, overlapping.formatted(4))).exitCode()).isZero();
+            assertThat(replayer.replay(Files.writeString(file, overlapping.formatted(0))).exitCode()).isEqualTo(2);
+            ReplayResult stale = replayer.replay(Files.writeString(file, overlapping.formatted(2)));
+            assertThat(String.join("\n", ReplayStory.of(stale, ""))).contains("h.edn:4: not linearizable", "write(7)", "read(nil)  <==",
+                    "the register = 7", "ordered by their times");
+            assertThat(ReplayJson.of(stale).at("/divergence/timeline/calls")).hasSize(2);
+        }
+    }
+}

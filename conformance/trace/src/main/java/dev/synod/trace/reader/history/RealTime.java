@@ -1,0 +1,126 @@
+package dev.synod.trace.reader.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.Printable;
+import dev.synod.trace.TraceFormatException;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Orders the calls of a history by their times, where these differ from the order of the lines. A line is often written a little late, or
+ * only when its call returns. But if the lines and the times put two calls in opposite orders, one of them is wrong, and nothing says
+ * which.
+ */
+@NullMarked
+final class RealTime {
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,30}(\\.\\d{1,30})?");
+    private static final String REMEDY = "Sort the lines by their time, or remove the times if they are wrong";
+
+    private record Stamp(Entry entry, long position, BigDecimal time) {}
+
+    private RealTime() {}
+
+    /** Takes calls whose positions are those of their lines. */
+    static List<Call> ordered(List<Call> calls, String name, Consumer<String> notes) {
+        List<Stamp> stamps = new ArrayList<>();
+        List<Entry> untimed = new ArrayList<>();
+        ObjLongConsumer<Entry> read = (entry, position) -> time(entry.json().path("time"))
+                .ifPresentOrElse(time -> stamps.add(new Stamp(entry, position, time)), () -> untimed.add(entry));
+        calls.stream().filter(call -> !call.failed()).forEach(call -> read.accept(call.invocation(), call.start()));
+        calls.stream().filter(Call::succeeded).forEach(call -> read.accept(call.last(), call.end()));
+        stamps.sort(Comparator.comparingLong(Stamp::position));
+        for (Entry entry : untimed) {
+            if (entry.json().hasNonNull("time")) {
+                throw new TraceFormatException(name, entry.line(), 0, "the time " + Printable.line(entry.json().get("time").toString(), 60),
+                        "a number, or a time in ISO 8601", "Convert the times, or remove them if the lines are in real-time order");
+            }
+        }
+        if (IntStream.range(1, stamps.size()).allMatch(i -> stamps.get(i - 1).time().compareTo(stamps.get(i).time()) <= 0)) {
+            return calls;
+        }
+        requireConsistent(stamps, name);
+        if (!untimed.isEmpty()) {
+            throw new TraceFormatException(name, untimed.get(0).line(), 0, "a line without a time, among lines whose times go back",
+                    "lines in real-time order, or a time in each", REMEDY);
+        }
+        notes.accept("the calls are ordered by their times, which differ from the order of the lines");
+        Map<Long, Long> moved = positions(stamps);
+        return calls.stream().map(call -> new Call(call.invocation(), call.completion(), moved.getOrDefault(call.start(), call.start()),
+                moved.getOrDefault(call.end(), call.end()))).sorted(Comparator.comparingLong(Call::start)).toList();
+    }
+
+    /** Returns the new position for each old one. Calls of two processes overlap if one starts at the time at which the other ends. */
+    private static Map<Long, Long> positions(List<Stamp> stamps) {
+        Map<String, BigDecimal> last = new HashMap<>();
+        Set<Long> early = new HashSet<>();
+        for (Stamp stamp : stamps) {
+            BigDecimal before = last.put(stamp.entry().process(), stamp.time());
+            if (stamp.entry().is("invoke") && (before == null || before.compareTo(stamp.time()) < 0)) {
+                early.add(stamp.position());
+            }
+        }
+        Map<Long, Long> moved = new HashMap<>();
+        stamps.stream().sorted(Comparator.comparing(Stamp::time).thenComparing(stamp -> !early.contains(stamp.position())))
+                .forEachOrdered(stamp -> moved.put(stamp.position(), (long) moved.size()));
+        return moved;
+    }
+
+    private static void requireConsistent(List<Stamp> stamps, String name) {
+        Map<String, BigDecimal> last = new HashMap<>();
+        // For the open call of each process, the latest start of a call that the lines put before it.
+        Map<String, BigDecimal> bounds = new HashMap<>();
+        BigDecimal least = stamps.stream().map(Stamp::time).min(Comparator.naturalOrder()).orElseThrow();
+        BigDecimal latest = least;
+        for (Stamp stamp : stamps) {
+            String process = stamp.entry().process();
+            BigDecimal before = Objects.requireNonNullElse(last.put(process, stamp.time()), least);
+            if (stamp.time().compareTo(before) < 0) {
+                throw new TraceFormatException(name, stamp.entry().line(), 0, "a time of process " + process + " that goes back",
+                        "lines in real-time order", REMEDY);
+            } else if (stamp.entry().is("invoke")) {
+                bounds.put(process, latest);
+            } else if (stamp.time().compareTo(bounds.getOrDefault(process, least)) < 0) {
+                throw new TraceFormatException(name, stamp.entry().line(), 0, "a call whose time ends before an earlier call starts",
+                        "lines in real-time order", REMEDY);
+            } else {
+                latest = latest.max(before);
+            }
+        }
+    }
+
+    private static Optional<BigDecimal> time(JsonNode json) {
+        if (!json.isTextual()) {
+            return json.isNumber() && Double.isFinite(json.doubleValue()) ? Optional.of(json.decimalValue()) : Optional.empty();
+        } else if (NUMBER.matcher(json.textValue()).matches()) {
+            return Optional.of(new BigDecimal(json.textValue()));
+        }
+        String text = json.textValue().replace(' ', 'T').replace(',', '.');
+        try {
+            TemporalAccessor parsed = DateTimeFormatter.ISO_DATE_TIME.parseBest(text.contains("T") ? text : "1970-01-01T" + text,
+                    Instant::from, LocalDateTime::from);
+            Instant instant = parsed instanceof LocalDateTime local ? local.toInstant(ZoneOffset.UTC) : (Instant) parsed;
+            return Optional.of(BigDecimal.valueOf(instant.getEpochSecond()).add(BigDecimal.valueOf(instant.getNano(), 9)));
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+}
