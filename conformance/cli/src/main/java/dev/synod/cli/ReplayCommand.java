@@ -23,6 +23,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.run.ReplayRequest;
 import dev.synod.replay.run.ReplayRunner;
+import dev.synod.replay.run.RunReport;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.replay.tamper.TamperReport;
 import dev.synod.tlc.UnusableInputException;
@@ -119,6 +120,8 @@ final class ReplayCommand implements Callable<Integer> {
     private TamperOptions tampering;
 
     private List<TamperReport> tampered = List.of();
+    private RunReport runs;
+    private boolean hasPrinted;
     private TraceFormats formats;
     private ReplayExamination examination;
 
@@ -126,6 +129,7 @@ final class ReplayCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         boolean live = port != null || follow || traces.contains(STANDARD_INPUT);
         check(live);
+        hasPrinted = false;
         formats = reading.formats();
         PrintWriter err = spec.commandLine().getErr();
         List<Path> named = live ? traces : ReplayRunner.traces(traces, formats, err::println);
@@ -144,8 +148,14 @@ final class ReplayCommand implements Callable<Integer> {
                 library.library(), library.java(), reading.configuration(), formats, limits.limits(), timeLimit, by, merge,
                 examined.wanted(), OptionStyle.COMMAND_LINE))) {
             examination = runner.examination();
+            runs = new RunReport(examination, formats);
             ReplayRunner.Listener listener = (file, result) -> {
-                if (!json) {
+                if (json) {
+                    printJson(out, result);
+                } else if (formats.hasRuns()) {
+                    runs.add(result, () -> again(file)).forEach(out::println);
+                    out.flush();
+                } else {
                     tell(out, file, result);
                 }
                 Optional<Written> written = !minimisation.wanted() ? Optional.empty()
@@ -162,10 +172,12 @@ final class ReplayCommand implements Callable<Integer> {
             }
         }
         if (json) {
-            out.println(examination.more() || minimisation.wanted() || tampering.wanted() ? together(results, minimised)
-                    : ReplayJson.of(results, examination::isUnfinished));
+            // The summary continues the object that the results have opened.
+            out.println(hasSummary() ? " ]," + together(results, minimised).substring(1) : " ]");
         } else {
-            if (results.size() > 1) {
+            if (formats.hasRuns()) {
+                runs.lines().forEach(out::println);
+            } else if (results.size() > 1) {
                 summary(out, results);
             }
             if (minimisation.wanted() && minimised.isEmpty()) {
@@ -178,11 +190,21 @@ final class ReplayCommand implements Callable<Integer> {
         return examination.exitCode(results);
     }
 
-    /** Returns all results and their summary as JSON. */
+    private boolean hasSummary() {
+        return examination.more() || minimisation.wanted() || tampering.wanted();
+    }
+
+    /** Prints a result as the next element of an array. A log may have more runs than fit in memory. */
+    private void printJson(PrintWriter out, ReplayResult result) {
+        String opening = hasSummary() ? "{" + System.lineSeparator() + "  \"results\" : [ " : "[ ";
+        String text = ReplayJson.of(result, examination.isUnfinished(result)).toPrettyString();
+        out.print((hasPrinted ? ", " : opening) + (hasSummary() ? text.replace("\n", "\n  ") : text));
+        hasPrinted = true;
+    }
+
+    /** Returns the summary of all results as JSON. */
     private String together(List<ReplayResult> results, List<ObjectNode> minimised) {
         ObjectNode all = JsonNodeFactory.instance.objectNode();
-        ArrayNode each = all.putArray("results");
-        results.forEach(r -> each.add(ReplayJson.of(r, examination.isUnfinished(r))));
         ArrayNode coverage = all.putArray("coverage");
         examination.coverage(results).forEach(c -> coverage.add(ReplayJson.of(c)));
         ArrayNode unused = all.putArray("unusedKnown");

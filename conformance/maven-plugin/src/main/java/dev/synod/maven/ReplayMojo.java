@@ -9,6 +9,7 @@ import dev.synod.replay.minimise.SmallerTraces;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.run.ReplayRequest;
 import dev.synod.replay.run.ReplayRunner;
+import dev.synod.replay.run.RunReport;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
@@ -33,6 +34,8 @@ import org.apache.maven.plugins.annotations.Parameter;
  */
 @Mojo(name = "replay", defaultPhase = LifecyclePhase.VERIFY, requiresProject = false, threadSafe = true)
 public final class ReplayMojo extends AbstractWorkMojo {
+
+    private static final int MOST_NAMED = 20;
 
     /** A trace, or a folder of traces ({@code *.ndjson}). If not set in any module of the build, the goal fails. */
     @Parameter(property = "synod.trace")
@@ -182,12 +185,14 @@ public final class ReplayMojo extends AbstractWorkMojo {
         List<String> bad = new ArrayList<>();
         ReplayRunner runner = new ReplayRunner(request(configuration, formats));
         ReplayExamination examination = runner.examination();
+        RunReport runs = new RunReport(examination, formats);
         List<ReplayResult> results;
         try (runner) {
             results = runner.replay(files, (first, result) -> {
                 Path file = merge ? traces : first;
                 boolean good = runner.passes(result);
-                examination.story(result, again(file), formats).forEach(good ? getLog()::info : getLog()::error);
+                (formats.hasRuns() ? runs.add(result, () -> again(file)) : examination.story(result, again(file), formats))
+                        .forEach(good ? getLog()::info : getLog()::error);
                 if (!good) {
                     int run = result.trace().endsWith("]") ? result.trace().lastIndexOf('[') : -1;
                     bad.add(file.getFileName() + (run < 0 ? "" : result.trace().substring(run)));
@@ -198,12 +203,18 @@ public final class ReplayMojo extends AbstractWorkMojo {
                 }
             });
         }
-        getLog().info(Words.of(results.size(), merge ? "run" : "trace") + ": " + (results.size() - bad.size()) + " ok");
+        if (formats.hasRuns()) {
+            runs.lines().forEach(getLog()::info);
+        } else {
+            getLog().info(Words.of(results.size(), merge ? "run" : "trace") + ": " + (results.size() - bad.size()) + " ok");
+        }
+        String named = bad.size() <= MOST_NAMED ? String.join(", ", bad)
+                : String.join(", ", bad.subList(0, MOST_NAMED)) + " and " + (bad.size() - MOST_NAMED) + " more";
         boolean fails = examination.fails(results);
         examination.lines(results).forEach(fails ? getLog()::error : getLog()::info);
         if (!bad.isEmpty() || fails) {
             throw new MojoFailureException(goal() + ": " + (bad.isEmpty() ? "the traces together fail a check"
-                    : String.join(", ", bad)) + "; see the diagnostics above.");
+                    : named) + "; see the diagnostics above.");
         }
     }
 

@@ -37,6 +37,7 @@ record MappedTrace(TraceSource events, TraceHeader header, SpecCache.Spec spec) 
         SpecEngine engine = spec.engine();
         engine.checkNames(given.names());
         engine.expect(given.expressions());
+        engine.specification().readBy(LogFiles.mapping(given));
         LogFiles.expectActions(given, engine.outline().actions().keySet());
         TraceSource typed = UntypedStates.restored(plain, engine, header);
         return new MappedTrace(typed, typed.equals(plain) ? header : typed.header(), spec);

@@ -216,6 +216,9 @@ final class MergedReplay {
             opinion = loaded.opinion();
             SpecChecker checker = loaded.checker();
             checker.checkNames(merge.names());
+            if (checker instanceof SpecEngine engine) {
+                engine.specification().readBy(LogFiles.mapping(merge));
+            }
             actions = checker.outline().actions().keySet();
             LogFiles.expectActions(merge, actions);
             notes = checker.notes();

@@ -205,29 +205,43 @@ public final class Replayer implements Closeable {
      * @return at least one result; where there are several runs, each has its name in brackets after that of the file
      */
     public List<ReplayResult> replayRuns(List<Path> logs, boolean merge, TraceFormats formats) {
+        List<ReplayResult> results = new ArrayList<>();
+        replayRuns(logs, merge, formats, results::add);
+        return results;
+    }
+
+    /**
+     * Replays each run as the other method does, and passes the results on while the logs are read, in the caller's thread. The receiver
+     * must not use this replayer.
+     */
+    public void replayRuns(List<Path> logs, boolean merge, TraceFormats formats, Consumer<ReplayResult> results) {
         if (logs.isEmpty() || !merge && logs.size() > 1) {
             throw new IllegalArgumentException(logs.size() + " logs");
         }
-        List<ReplayResult> results = new ArrayList<>();
+        RunBatches batches = new RunBatches(run -> named(replayRun(logs, merge, run), run.runName()), this::close, results);
+        String error = null;
         try {
             Optional<Supplier<TraceSource>> readers = merge ? Optional.empty() : formats.readersInOrder(logs.get(0));
             if (readers.isPresent()) {
-                results.add(replayInOrder(logs.get(0), readers.get(), formats));
-                return results;
+                results.accept(replayInOrder(logs.get(0), readers.get(), formats));
+                return;
             }
-            formats.eachRun(logs, run -> {
-                ReplayResult of = replayRun(logs, merge, run);
-                results.add(run.runName().isEmpty() ? of : new ReplayResult(of.trace() + "[" + run.runName() + "]", of.header(),
-                        of.verdict(), of.complete(), of.events(), of.actions(), of.warnings(), of.duration(), of.coverage(), of.second(),
-                        of.steps(), of.open(), of.skipped()));
-            });
+            formats.eachRun(logs, formats.hasRuns() ? batches::add
+                    : run -> results.accept(named(replayRun(logs, merge, run), run.runName())));
         } catch (TraceFormatException e) {
-            results.add(ReplayResult.unusable(MergedReplay.name(logs), null, e.getMessage()));
+            error = e.getMessage();
         } catch (UncheckedIOException e) {
-            results.add(ReplayResult.unusable(MergedReplay.name(logs), null, MergedReplay.name(logs) + ": the file cannot be read ("
-                    + Words.why(e.getCause()) + "). Check its name and permissions"));
+            error = MergedReplay.name(logs) + ": the file cannot be read (" + Words.why(e.getCause()) + "). Check its name and permissions";
         }
-        return results;
+        batches.finish();
+        if (error != null) {
+            results.accept(ReplayResult.unusable(MergedReplay.name(logs), null, error));
+        }
+    }
+
+    private static ReplayResult named(ReplayResult of, String run) {
+        return run.isEmpty() ? of : new ReplayResult(of.trace() + "[" + run + "]", of.header(), of.verdict(), of.complete(), of.events(),
+                of.actions(), of.warnings(), of.duration(), of.coverage(), of.second(), of.steps(), of.open(), of.skipped());
     }
 
     ReplayResult replayRun(List<Path> logs, boolean merge, TraceFormats formats) {
@@ -240,8 +254,9 @@ public final class Replayer implements Closeable {
     }
 
     private ReplayResult replayInOrder(Path file, Supplier<TraceSource> readers, TraceFormats formats) {
-        ReplayResult result = inEitherRelease(release -> orWithLowerLimits(new Validation(release).ofFile(file, readers, true),
-                release, lower -> lower.ofFile(file, readers, false)));
+        ReplayResult result = inEitherRelease(release -> orWithLowerLimits(
+                new Validation(release).ofFile(file, readers, true, formats.hasRuns()), release,
+                lower -> lower.ofFile(file, readers, false, formats.hasRuns())));
         // In the wrong order a step may also be undefined, such as the head of an empty queue.
         if (result.exitCode() == 0 || result.verdict() instanceof Verdict.Violated || result.header() == null
                 || !LogFiles.hasIntervals(result.header())) {

@@ -45,6 +45,8 @@ final class SpecEngine implements SpecChecker {
     /** Who else judges each step; null for nobody. */
     private StepJudge second;
     private VariantShapes variants;
+    /** The names that were checked last. All runs of a log have the same. */
+    private List<MappedName> checkedNames = List.of();
 
     /**
      * Loads a specification.
@@ -147,7 +149,10 @@ final class SpecEngine implements SpecChecker {
 
     @Override
     public void checkNames(List<MappedName> names) {
-        new MappedNames(specification).check(names);
+        if (!names.equals(checkedNames)) {
+            new MappedNames(specification).check(names);
+            checkedNames = List.copyOf(names);
+        }
     }
 
     @Override

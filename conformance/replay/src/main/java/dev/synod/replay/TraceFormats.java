@@ -110,6 +110,11 @@ public final class TraceFormats {
         return mapping != null;
     }
 
+    /** Returns whether a mapping splits the files into runs. */
+    public boolean hasRuns() {
+        return mapping != null && mapping.hasRuns();
+    }
+
     /** Returns whether a file gives states, of which none can be left out, rather than events. */
     public boolean hasStates(Path file) {
         return mapping == null ? file.toString().endsWith(ITF) || LogFiles.format(file) == LogFiles.Format.STATES : mapping.hasStates();

@@ -6,11 +6,16 @@ import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.ForwardingTrace;
 import dev.synod.trace.reader.LogFiles;
+import dev.synod.trace.reader.LogRun;
 import dev.synod.trace.reader.Mapping;
 import dev.synod.trace.reader.MappingDraft;
 import dev.synod.trace.reader.SpecShape;
 import dev.synod.trace.reader.TraceSource;
+import dev.synod.trace.reader.syntax.Utf8Input;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,8 +23,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +79,12 @@ public final class ValidatedDraft {
     /** Replays the finished draft. Lines are counted, because the number of a line says nothing of its place in a sorted log. */
     private String outcome(String mapping) {
         String unusable = "it could not be replayed; synod replay says why";
+        OptionalLong ofRuns = firstUnexplainedOfRuns(mapping, LONG);
+        if (ofRuns.isPresent() && ofRuns.getAsLong() == Long.MAX_VALUE) {
+            return head(LONG).length < head(LONG + 1).length ? "it explains the first " + LONG + " lines" : "it explains the log";
+        } else if (ofRuns.isPresent()) {
+            return ofRuns.getAsLong() == 0 ? unusable : "no guess explains the log up to line " + ofRuns.getAsLong();
+        }
         try (TraceSource whole = open(mapping)) {
             Set<Long> lines = new HashSet<>();
             ReplayResult result = replayer.replay(new ForwardingTrace(whole) {
@@ -100,12 +115,38 @@ public final class ValidatedDraft {
     }
 
     private long score(String mapping, int lines) {
-        return scores.computeIfAbsent(lines + mapping, key -> firstUnexplained(mapping, lines));
+        return scores.computeIfAbsent(lines + mapping, key -> firstUnexplainedOfRuns(mapping, lines)
+                .orElseGet(() -> firstUnexplained(() -> open(mapping), lines)));
+    }
+
+    /** Returns the first line that a mapping does not explain in any of its runs; empty if it has no runs. */
+    private OptionalLong firstUnexplainedOfRuns(String text, int lines) {
+        try {
+            Mapping mapping = Mapping.of(text.getBytes(StandardCharsets.UTF_8), "the draft");
+            LongStream.Builder stops = LongStream.builder();
+            if (mapping.hasRuns()) {
+                LogRun.each(mapping, Map.of("log", () -> new ByteArrayInputStream(head(lines))),
+                        run -> stops.add(firstUnexplained(() -> run.open("log", configuration.constants(), false), lines)));
+            }
+            return stops.build().min();
+        } catch (TraceFormatException | UncheckedIOException e) {
+            return OptionalLong.of(0);
+        }
+    }
+
+    /** Returns the first lines of the log. The last has no line end, so that a record which it cuts is left out. */
+    private byte[] head(int lines) {
+        try (BufferedReader text = new BufferedReader(new InputStreamReader(Utf8Input.of(LogFiles.bytes(log), null),
+                StandardCharsets.UTF_8))) {
+            return text.lines().limit(lines).collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the first line that a mapping does not explain; 0 if it cannot be used, and the greatest long if there is none. */
-    private long firstUnexplained(String mapping, int lines) {
-        try (TraceSource whole = open(mapping)) {
+    private long firstUnexplained(Supplier<TraceSource> trace, int lines) {
+        try (TraceSource whole = trace.get()) {
             AtomicLong reached = new AtomicLong();
             ReplayResult result = replayer.replay(new ForwardingTrace(whole) {
                 @Override

@@ -56,10 +56,11 @@ final class Validation {
      *
      * @param readers   opens the file, anew for each call
      * @param oneWillDo whether to search for one behaviour where there are too many to follow
+     * @param inMemory  whether the readers take the lines of one run from memory
      */
-    Outcome ofFile(Path file, Supplier<TraceSource> readers, boolean oneWillDo) {
+    Outcome ofFile(Path file, Supplier<TraceSource> readers, boolean oneWillDo, boolean inMemory) {
         Supplier<TraceSource> open = () -> ReadAhead.ifPartitioned(BackgroundReader.of(readers.get(), file), settings);
-        boolean searchable = oneWillDo && settings.known.equals(KnownDivergences.NONE) && Files.isRegularFile(file);
+        boolean searchable = oneWillDo && settings.known.equals(KnownDivergences.NONE) && (inMemory || Files.isRegularFile(file));
         try (TraceSource reader = open.get()) {
             return inOrder(reader, ReplayListener.NONE, searchable ? open : null);
         } catch (TraceFormatException e) {

@@ -6,6 +6,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -67,12 +68,46 @@ final class Watchdog {
         progress = counter;
     }
 
+    /** A thread for replays, with the watchdog of the one that it is running. */
+    private static final class Worker extends Thread {
+        private final boolean shared;
+        private volatile Watchdog watchdog;
+
+        Worker(Runnable task, Watchdog watchdog, boolean shared) {
+            super(null, task, "synod-replay", STACK_BYTES);
+            this.watchdog = watchdog;
+            this.shared = shared;
+            setDaemon(true);
+        }
+    }
+
+    /**
+     * Starts some replays on one thread, which costs less than a thread for each. The result waits for them, and says whether none was
+     * given up.
+     */
+    static BooleanSupplier startTogether(Runnable replays) {
+        FutureTask<Boolean> task = new FutureTask<>(replays, true);
+        Worker thread = new Worker(task, new Watchdog(Duration.ZERO), true);
+        thread.start();
+        return () -> await(task, thread, () -> false);
+    }
+
     /** Returns the result of a replay, or that of {@code timedOut} if the replay was given up. */
     <T> T run(Supplier<T> replay, Supplier<T> timedOut) {
+        if (Thread.currentThread() instanceof Worker worker && worker.shared) {
+            worker.watchdog = this;
+            T result = replay.get();
+            stop();
+            return result;
+        }
         FutureTask<T> task = new FutureTask<>(replay::get);
-        Thread thread = new Thread(null, task, "synod-replay", STACK_BYTES);
-        thread.setDaemon(true);
+        Worker thread = new Worker(task, this, false);
         thread.start();
+        return await(task, thread, timedOut);
+    }
+
+    private static <T> T await(FutureTask<T> task, Worker thread, Supplier<T> timedOut) {
+        Watchdog watched = thread.watchdog;
         boolean interrupted = false;
         long seen = IDLE;
         long counted = 0;
@@ -90,13 +125,15 @@ final class Watchdog {
                     }
                     throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
                 } catch (TimeoutException e) {
-                    long now = evaluation.get();
-                    long count = progress.getAsLong();
-                    if (limit.isZero() || now == IDLE || now != seen || count != counted) {
+                    Watchdog current = thread.watchdog;
+                    long now = current.evaluation.get();
+                    long count = current.progress.getAsLong();
+                    if (current != watched || current.limit.isZero() || now == IDLE || now != seen || count != counted) {
+                        watched = current;
                         seen = now;
                         counted = count;
                         since = System.nanoTime();
-                    } else if (System.nanoTime() - since >= limit.toNanos() && evaluation.compareAndSet(now, ABANDONED)) {
+                    } else if (System.nanoTime() - since >= current.limit.toNanos() && current.evaluation.compareAndSet(now, ABANDONED)) {
                         thread.interrupt();
                         return timedOut.get();
                     }

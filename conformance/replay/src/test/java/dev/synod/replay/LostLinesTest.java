@@ -112,7 +112,7 @@ class LostLinesTest {
         assertThat(runs(mapping, "{'e':'boot','most':5}|{'e':'Add','have':3,'most':1}")).containsExactly("0");
         assertThat(results.get(0).warnings()).anyMatch(warning -> warning.contains("log0:2 gives Most another value"));
         assertThat(runs(mapping, "{'e':'boot','most':5}|{'e':'Add','have':3,'most':5}")).containsExactly("0");
-        assertThat(results.get(0).warnings()).noneMatch(warning -> warning.contains("Most"));
+        assertThat(results.get(0).warnings()).noneMatch(warning -> warning.contains("gives Most"));
     }
 
     @Test

@@ -57,7 +57,9 @@ public final class Linearizer<S> {
         if (stale >= 0) {
             return refutedAt(stale);
         }
-        Linearizability<S> verdict = follow(Math.min(FEW * factor, candidates), steps(30 * factor));
+        // A guess by insertion is quicker than a wide frontier, but only where states recur.
+        int width = specification instanceof Cell cell && !cell.adds() ? 4 * FEW : factor * FEW;
+        Linearizability<S> verdict = follow(Math.min(width, candidates), steps(30 * factor));
         if (!(verdict instanceof Linearizability.Unknown)) {
             return verdict;
         }

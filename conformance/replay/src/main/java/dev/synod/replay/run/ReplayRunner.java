@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -87,8 +88,41 @@ public final class ReplayRunner implements Closeable {
         return using(logs.get(0), replayer -> replayer.replayRuns(logs, merge, request.formats()));
     }
 
-    /** Validates each of some traces, or all of them as one run if the request says so. */
+    /** Passes on the results of runs as they come. */
+    private List<ReplayResult> stream(List<Path> traces, Listener listener) throws IOException {
+        List<ReplayResult> kept = new ArrayList<>();
+        Set<List<Object>> kinds = new HashSet<>();
+        List<IOException> errors = new ArrayList<>();
+        for (List<Path> logs : request.merge() ? List.of(traces) : traces.stream().map(List::of).toList()) {
+            Consumer<ReplayResult> each = result -> {
+                if (kinds.add(List.of(result.verdict().getClass(), result.exitCode(), passes(result))) || examination.more()) {
+                    kept.add(result);
+                }
+                try {
+                    listener.replayed(logs.get(0), result);
+                } catch (IOException e) {
+                    errors.add(e);
+                }
+            };
+            using(logs.get(0), replayer -> {
+                replayer.replayRuns(logs, request.merge(), request.formats(), each);
+                return logs;
+            });
+            if (!errors.isEmpty()) {
+                throw errors.get(0);
+            }
+        }
+        return kept;
+    }
+
+    /**
+     * Validates each of some traces, or all of them as one run if the request says so. The listener gets every result. Logs may have
+     * millions of runs, so of these only the results that the {@link #examination} needs are returned.
+     */
     public List<ReplayResult> replay(List<Path> traces, Listener listener) throws IOException, InterruptedException {
+        if (request.formats().hasRuns()) {
+            return stream(traces, listener);
+        }
         List<ReplayResult> results = new ArrayList<>();
         Runtime runtime = Runtime.getRuntime();
         long threads = Math.min(runtime.availableProcessors(), Math.max(1, runtime.maxMemory() / BYTES_PER_THREAD));

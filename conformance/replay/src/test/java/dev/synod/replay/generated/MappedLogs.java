@@ -59,6 +59,8 @@ final class MappedLogs {
     private final boolean selects;
     /** Whether a JSON record spans lines. */
     private final boolean multiline;
+    /** Whether the mapping says where such a record begins. */
+    private final boolean hasRecordPattern;
     /** Whether the constants and the first state are read from lines of the log. */
     private final boolean setup;
     private final List<String> setupLines = new ArrayList<>();
@@ -90,7 +92,8 @@ final class MappedLogs {
         if (run.midRun || random.nextInt(4) == 0) {
             describeInitial();
         }
-        if (multiline) {
+        hasRecordPattern = multiline && run.lines.size() % 2 == 0;
+        if (hasRecordPattern) {
             mapping.put("multiline", "^\\S");
         }
         if (setup) {
@@ -403,7 +406,8 @@ final class MappedLogs {
             clock.properties().forEach(e -> pairs.addArray().add(e.getKey()).add(e.getValue()));
         }
         String text = syntax.line(record, FIELDS);
-        return multiline ? text.replace(",\"", ",\n  \"") : text;
+        String stackTrace = order != Order.CLOCK && text.length() % 3 == 0 ? "\n\tat Service.call(Service.java:1)" : "";
+        return multiline ? text.replace(",\"", ",\n  \"").replace("{\"", "{\n  \"") + stackTrace : text;
     }
 
     private ObjectNode record(String name, Value node, Stamps.Stamp stamp) {

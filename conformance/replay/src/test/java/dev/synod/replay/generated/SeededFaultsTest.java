@@ -73,11 +73,12 @@ class SeededFaultsTest {
                     " && !mayBeAnywhere"),
             new Bug("a clock of pairs loses an entry", READER + "mapping/EventMapper", "for (JsonNode pair : found) {",
                     "for (JsonNode pair : List.of(found.get(0))) {"),
-            new Bug("mapping: runs.by gives a line to the latest object", READER + "RunSplitter", "object.own.add(line);",
-                    "objects.get(objects.size() - 1).own.add(line);"),
-            new Bug("mapping: runs.by forgets the clocks of skipped lines", READER + "RunSplitter", "if (mapping.keys().clock != null) {",
-                    "if (mapping.keys().clock != null && isStep(line.json())) {"),
-            new Bug("mapping: runs.by drops the lines without the field", READER + "RunSplitter", "shared.add(line);", ""),
+            new Bug("mapping: runs.by gives a line to the latest object", READER + "ObjectSplitter", "run.lines.pack(line, dictionary);",
+                    "(latest == null ? run : latest).lines.pack(line, dictionary);"),
+            new Bug("mapping: runs.by forgets the clocks of skipped lines", READER + "ObjectSplitter",
+                    "if (mapping.keys().clock != null) {", "if (mapping.keys().clock != null && mapping.isStep(line.json())) {"),
+            new Bug("mapping: runs.by drops the lines without the field", READER + "ObjectSplitter", "shared.add(line);", ""),
+            new Bug("mapping: an indented multi-line record is skipped", READER + "syntax/LineRecords", "line.indexOf('{') < 0", "true"),
             new Bug("mapping: start and first begin no run", READER + "RunSplitter", " || beginsSection(json)", ""),
             new Bug("mapping: #all takes one element of an array", READER + "mapping/LoggedValues", "Pointers.expanded(line, place.at())",
                     "Pointers.expanded(line, place.at()).stream().limit(1).toList()"),
@@ -87,8 +88,7 @@ class SeededFaultsTest {
             new Bug("mapping: *:init overrides a given entry", SEARCH + "InitialStates", "function.with(each.key(), each.value())",
                     "function"),
             new Bug("mapping: a selector ignores the value", READER + "syntax/Pointers", " && found.asText().equals(text)", ""),
-            new Bug("mapping: a multi-line record takes in other lines", READER + "syntax/LineRecords",
-                    " || Delimiter.of(syntax.delimiter(), line) != null", "", "first.find(line, 0) != null", "line.startsWith(\"[\")"),
+            new Bug("mapping: a multi-line record takes in its stack trace", READER + "syntax/LineRecords", "end < 0 ? all", "true ? all"),
             new Bug("a completion names another key", READER + "HistoryReader", "calls.forEach(this::requireSameOperation);", ""));
 
     /**

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +104,7 @@ public final class EditableRun {
             return List.of(JsonPointer.compile("/n"));
         }
         RunKeys runs = mapped.records().mapping().keys().runs;
-        return runs == null ? List.of() : Stream.ofNullable(runs.by()).toList();
+        return runs == null ? List.of() : runs.by();
     }
 
     /** Opens one log of the edited run; the last parameters are those of {@link MappedReader#open}. */

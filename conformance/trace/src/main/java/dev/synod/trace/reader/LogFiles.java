@@ -6,6 +6,7 @@ import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.history.Operations;
+import dev.synod.trace.reader.mapping.LoadedMapping;
 import dev.synod.trace.reader.mapping.MappingGap;
 import dev.synod.trace.reader.mapping.MappingUse;
 import dev.synod.trace.reader.syntax.DamagedInput;
@@ -250,6 +251,16 @@ public final class LogFiles {
     /** Returns the same for several logs together. */
     public static List<MappingGap> gaps(CausalMerge logs) {
         return logs.mapped().isEmpty() ? List.of() : MappingUse.of(logs.mapped().stream().map(MappedLog::use).toList()).gaps();
+    }
+
+    /** Returns the mapping of a log of events; null if it has none. */
+    public static @Nullable LoadedMapping mapping(TraceSource log) {
+        return ForwardingTrace.origin(log) instanceof MappedLog reader ? reader.mapping() : null;
+    }
+
+    /** Returns the mapping of several logs; null if they have none. */
+    public static @Nullable LoadedMapping mapping(CausalMerge logs) {
+        return logs.mapped().isEmpty() ? null : logs.mapped().get(0).mapping();
     }
 
     /** Returns whether a trace is read from a file in the Informal Trace Format. */

@@ -1,5 +1,6 @@
 package dev.synod.trace.reader;
 
+import dev.synod.trace.reader.mapping.LoadedMapping;
 import dev.synod.trace.reader.mapping.MappingUse;
 import dev.synod.trace.reader.merging.SkippedClocks;
 import dev.synod.trace.reader.merging.TimeSpan;
@@ -9,6 +10,8 @@ import org.jspecify.annotations.NullMarked;
 /** What the reader of a log with a mapping has found out besides its events. Ordering and merging need it. */
 @NullMarked
 abstract class MappedLog {
+    abstract LoadedMapping mapping();
+
     abstract MappingUse use();
 
     abstract SkippedClocks clocks();

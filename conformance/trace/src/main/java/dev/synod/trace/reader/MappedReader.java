@@ -48,6 +48,9 @@ public final class MappedReader extends MappedLog implements TraceSource {
     private boolean sharesClocks;
     private List<String> valueNotes = List.of();
     private List<RunLines.Line> otherEnds = List.of();
+    private List<MappedName> names;
+    /** Whether the last step of the run was read. */
+    private boolean finished;
     private long events;
     private boolean complete;
     private boolean endSeen;
@@ -120,6 +123,8 @@ public final class MappedReader extends MappedLog implements TraceSource {
         reader.otherEnds = run.part(trace).otherEnds();
         reader.valueNotes = run.notes();
         run.describe(trace, reader.use);
+        run.countUnowned(trace, reader.skips);
+        reader.names = run.names;
         reader.sharesClocks = !others.isEmpty();
         return ordered(reader, mapping, part);
     }
@@ -157,7 +162,8 @@ public final class MappedReader extends MappedLog implements TraceSource {
             JsonNode json = records.next();
             if (json == null) {
                 exhausted = true;
-                complete = endSeen || records.isWhole() && mapping.keys().end == null;
+                boolean needsEnd = mapping.keys().end != null || mapping.keys().runs != null && mapping.keys().runs.last() != null;
+                complete = endSeen || finished && !records.cutShort() || records.isWhole() && !needsEnd;
             } else {
                 LineErrors.reading(name, line(), json.isTextual() ? () -> text(json.textValue()) : () -> take(json));
             }
@@ -198,6 +204,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
             clocks.skipped(json, line);
             return;
         }
+        finished |= mapping.keys().runs != null && mapping.keys().runs.finishes(json);
         Rule rule = mapping.rule(json);
         LoadedMapping.Skipped skipped = mapping.skipped(json, rule);
         if (skipped != null) {
@@ -218,6 +225,11 @@ public final class MappedReader extends MappedLog implements TraceSource {
         }
         events += steps.size();
         coming.addAll(steps);
+    }
+
+    @Override
+    LoadedMapping mapping() {
+        return mapping;
     }
 
     @Override
@@ -264,7 +276,7 @@ public final class MappedReader extends MappedLog implements TraceSource {
 
     @Override
     public List<MappedName> names() {
-        return new MappingNames(mapping.keys()).names();
+        return names != null ? names : new MappingNames(mapping.keys()).names();
     }
 
     @Override

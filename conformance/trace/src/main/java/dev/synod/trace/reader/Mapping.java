@@ -101,6 +101,11 @@ public final class Mapping implements dev.synod.trace.Mapping {
         return keys.hasRuns() || keys.hasLoggedValues();
     }
 
+    /** Returns whether the mapping splits a file into runs. */
+    public boolean hasRuns() {
+        return keys.runs != null;
+    }
+
     /** Returns whether the file gives states, of which none can be left out. */
     public boolean hasStates() {
         return keys.states;

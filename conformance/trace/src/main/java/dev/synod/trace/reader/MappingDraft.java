@@ -10,6 +10,7 @@ import dev.synod.trace.reader.SpecShape.Kind;
 import dev.synod.trace.reader.SpecShape.Parameter;
 import dev.synod.trace.reader.SpecShape.Shape;
 import dev.synod.trace.reader.mapping.DraftChoices;
+import dev.synod.trace.reader.mapping.DraftRuns;
 import dev.synod.trace.reader.mapping.DraftText;
 import dev.synod.trace.reader.mapping.NameMatch;
 import dev.synod.trace.reader.mapping.UncheckedFields;
@@ -56,6 +57,8 @@ public final class MappingDraft {
     private final LogSample log;
     private final SpecShape spec;
     private final @Nullable JsonPointer actionField;
+    /** The fields by which the log may be split into runs, the most likely first. */
+    private final List<List<JsonPointer>> ids;
     private final DraftChoices choices = new DraftChoices();
     private DraftText text = new DraftText();
     /** Whether guesses are being tried, for which the comments do not matter. */
@@ -87,6 +90,7 @@ public final class MappingDraft {
         this.spec = spec;
         this.events = log.records;
         this.actionField = NameMatch.best(log.fields.keySet(), this::actionScore).orElse(null);
+        this.ids = actionField == null ? List.of() : ids(actionField);
         write();
     }
 
@@ -155,6 +159,7 @@ public final class MappingDraft {
         if (!spec.constants().isEmpty()) {
             text.todo("give the constants " + String.join(", ", spec.constants()) + " by --cfg or under \"constants\"");
         }
+        runs();
         action();
         node();
         order();
@@ -206,6 +211,33 @@ public final class MappingDraft {
                 .filter(rating -> rating >= least).sum()
                 + (ACTION_KEY.matcher(key(field)).matches() && names.size() > 1
                         ? NameMatch.PLAUSIBLE + 0.1 * log.values(field).size() / log.records.size() : 0);
+    }
+
+    private List<List<JsonPointer>> ids(JsonPointer action) {
+        Set<String> named = log.words(action).stream().filter(name -> actionFor(name).isPresent()).collect(Collectors.toSet());
+        List<JsonNode> steps = log.records.stream().filter(record -> named.contains(record.at(action).asText())).toList();
+        // The values that the specification knows are parts of one run, such as its nodes.
+        return DraftRuns.ids(steps, action, log.fields.keySet().stream()
+                .filter(field -> !field.equals(action) && inAll(field, steps) && !isInVariable(field) && !log.words(field).isEmpty())
+                .filter(field -> !NODE_KEY.matcher(key(field)).matches() && !TIME_KEY.matcher(key(field)).matches())
+                .filter(field -> log.words(field).stream().noneMatch(id -> spec.strings().contains(id) || spec.modelValues().contains(id)))
+                .toList());
+    }
+
+    /** A split checks less than one run does, so it is kept only if it explains more. */
+    private void runs() {
+        if (ids.isEmpty()) {
+            return;
+        }
+        List<List<JsonPointer>> options = new ArrayList<>(ids);
+        options.add(0, List.of());
+        int usual = spec.variables().values().stream().anyMatch(Shape::function) ? 0 : 1;
+        List<JsonPointer> id = choices.pick("runs", options, usual, usual, 1);
+        if (!id.isEmpty()) {
+            read.addAll(id);
+            String fields = id.stream().map(DraftText::quoted).collect(Collectors.joining(", "));
+            text.entry("runs", "{\"by\": " + (id.size() == 1 ? fields : "[" + fields + "]") + "}", "each value has a run of its own");
+        }
     }
 
     private void action() {

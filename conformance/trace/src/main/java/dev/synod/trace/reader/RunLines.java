@@ -2,13 +2,13 @@ package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.synod.trace.TraceFormatException;
+import dev.synod.trace.reader.syntax.PackedRecords;
 import dev.synod.trace.reader.syntax.Records;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +19,12 @@ final class RunLines {
     record Line(JsonNode json, long number, long position, @Nullable TraceFormatException error) {}
 
     final List<Line> own = new ArrayList<>();
+    /** More lines of its own. Many objects may be open at once, so theirs are packed. */
+    private @Nullable PackedRecords packed;
+    /** Whether it has only lines that are skipped, or that end a run which has ended. It is then no run. */
+    boolean idle;
+    /** The run of the same id that such lines follow, if they are to be compared with it. */
+    @Nullable RunLines before;
     /** The lines that belong to several runs. */
     List<Line> shared = List.of();
     /** The line with the greatest clock of each node, among those of all objects. */
@@ -46,9 +52,32 @@ final class RunLines {
         return sectionName + (sectionName.isEmpty() || object.isEmpty() ? "" : ", ") + object + (use > 1 ? " #" + use : "");
     }
 
+    void pack(Line line, PackedRecords.Dictionary dictionary) {
+        packed = packed != null ? packed : new PackedRecords(dictionary);
+        packed.write(line.json());
+        packed.write(line.number());
+        packed.write(line.position());
+    }
+
+    /** Returns its own lines, without the one that ends it. */
+    List<Line> unpacked() {
+        List<Line> all = new ArrayList<>(own);
+        if (packed != null) {
+            for (PackedRecords.Cursor cursor = packed.new Cursor(); cursor.hasMore();) {
+                all.add(new Line(cursor.record(), cursor.number(), cursor.number(), null));
+            }
+        }
+        return all;
+    }
+
     Records records() {
-        Iterator<Line> lines = Stream.concat(Stream.concat(shared.stream(), own.stream()).sorted(Comparator.comparingLong(Line::position)),
-                Stream.ofNullable(end)).iterator();
+        List<Line> all = unpacked();
+        all.addAll(0, shared);
+        all.sort(Comparator.comparingLong(Line::position));
+        if (end != null) {
+            all.add(end);
+        }
+        Iterator<Line> lines = all.iterator();
         return new Records() {
             private long line = 1;
 

@@ -2,15 +2,19 @@ package dev.synod.trace.reader;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.mapping.Condition;
 import dev.synod.trace.reader.mapping.EventMapper;
 import dev.synod.trace.reader.mapping.LoadedMapping;
 import dev.synod.trace.reader.mapping.LoggedValues;
 import dev.synod.trace.reader.mapping.MappingUse;
 import dev.synod.trace.reader.mapping.SetupLines;
+import dev.synod.trace.reader.mapping.SkipWatch;
 import dev.synod.trace.reader.syntax.LogRecords;
+import dev.synod.trace.reader.syntax.Pointers;
 import dev.synod.trace.reader.syntax.Records;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -34,6 +38,11 @@ final class RunRecords {
         }
     }
 
+    /** The skipped lines that belong to no run; null unless this one reports them. */
+    @Nullable SkipWatch unowned;
+    /** The names in the mapping, if they are known from other runs. */
+    @Nullable List<MappedName> names;
+
     private final LoadedMapping mapping;
     private final Map<String, Part> parts;
     private final Predicate<JsonPointer> inOtherRuns;
@@ -49,13 +58,59 @@ final class RunRecords {
     static RunRecords only(LoadedMapping mapping, InputStream in, String file) {
         List<RunLines> runs = new ArrayList<>();
         try (Records records = LogRecords.of(in, file, mapping.keys().syntax)) {
-            new RunSplitter(mapping, file, runs::add).split(records);
+            new RunSplitter(mapping, file, false, runs::add).split(records);
         }
+        SkipWatch unowned = newWatch(mapping, file);
+        runs.removeIf(lines -> isNoRun(mapping, Map.of(file, lines), unowned));
         if (runs.size() > 1) {
             throw new TraceFormatException(file, 1, 0, runs.size() + " runs", "one run",
                     "Validate the file with synod replay, or write one file a run");
         }
-        return new RunRecords(mapping, Map.of(file, Part.of(runs.get(0))), pointer -> false);
+        RunRecords only = new RunRecords(mapping, Map.of(file, Part.of(runs.get(0))), pointer -> false);
+        only.unowned = unowned;
+        return only;
+    }
+
+    static SkipWatch newWatch(LoadedMapping mapping, String file) {
+        return new SkipWatch(mapping, new EventMapper(mapping, file), mapping.keys().initial);
+    }
+
+    /** Returns whether an id has only skipped lines in some logs, of which none may be a step, and counts them if so. */
+    static boolean isNoRun(LoadedMapping mapping, Map<String, RunLines> logs, SkipWatch counted) {
+        if (!logs.values().stream().allMatch(lines -> lines.idle)) {
+            return false;
+        }
+        SkipWatch watch = newWatch(mapping, "");
+        logs.values().stream().map(lines -> lines.before).filter(Objects::nonNull).forEach(before -> recall(mapping, before, watch));
+        logs.forEach((file, lines) -> lines.unpacked().forEach(line -> LineErrors.reading(file, line.number(), () ->
+                watch.skipped(mapping.skipped(line.json(), mapping.rule(line.json())), line.json(), line.number()))));
+        if (watch.hasStep()) {
+            return false;
+        }
+        counted.include(watch);
+        return true;
+    }
+
+    /** Tells a watch the values that the steps of a run have left. */
+    private static void recall(LoadedMapping mapping, RunLines run, SkipWatch watch) {
+        EventMapper mapper = new EventMapper(mapping, "");
+        try {
+            for (RunLines.Line line : run.unpacked()) {
+                if (mapping.isStep(line.json()) && !mapping.mayBeSetup(line.json())) {
+                    List<TraceEvent> steps = mapper.events(1, line.json(), line.number(), mapping.rule(line.json()));
+                    watch.met(steps.get(steps.size() - 1), line.json());
+                }
+            }
+        } catch (TraceFormatException | Pointers.Ambiguous | Condition.Undecided e) {
+            // That run has reported the error.
+        }
+    }
+
+    /** Adds the skipped lines that belong to no run to those of the first log, if this run is to report them. */
+    void countUnowned(String file, SkipWatch skips) {
+        if (unowned != null && file.equals(parts.keySet().iterator().next())) {
+            skips.include(unowned);
+        }
     }
 
     LoadedMapping mapping() {
@@ -68,6 +123,9 @@ final class RunRecords {
 
     /** Returns the header of a log, given the values of constants besides those in the mapping and the lines. */
     TraceHeader header(String file, Map<String, Value> constants) {
+        if (!mapping.keys().hasLoggedValues()) {
+            return mapping.fixedHeader(constants);
+        }
         Map<String, Value> all = new LinkedHashMap<>(values().constants(file));
         all.putAll(mapping.constants(constants));
         return mapping.header(all, values().initial(file));
@@ -75,7 +133,7 @@ final class RunRecords {
 
     /** Returns warnings on the values that the lines give. */
     List<String> notes() {
-        return values().notes();
+        return mapping.keys().hasLoggedValues() ? values().notes() : List.of();
     }
 
     /** Tells the record of a log what is known of its whole run. */

@@ -69,6 +69,9 @@ public record SkippedLines(Map<String, Long> kinds, Set<String> unmet, String st
      * @param actions the actions that the program logs, with how often each explained an event
      */
     public String hiddenStep(Map<String, Long> actions) {
+        if (ending == null && kinds.keySet().stream().noneMatch(kind -> kind.startsWith("\""))) {
+            return step;
+        }
         return actions.keySet().stream().filter(action -> kinds.containsKey(Skips.named(action))).findFirst()
                 .map(action -> "the mapping skips the lines of " + action + ", which is an action of the specification. Name it "
                         + "(\"names\"); or, if it is not a step, list its lines under \"skip\"")

@@ -104,7 +104,8 @@ public final class Checks {
         }
         for (String name : names) {
             if (specification.engine().spec().names().containsKey(name)) {
-                throw new SpecException("the name " + name + " under \"let\", which the specification defines too. Choose another");
+                throw specification.unusable(event.details().checks().get(0).expression(),
+                        "the name " + name + " under \"let\", which the specification defines too. Choose another");
             }
         }
         if (parsed.isEmpty()) {
@@ -118,13 +119,13 @@ public final class Checks {
             try {
                 parse(parsed.containsKey(text) ? List.of() : List.of(text));
             } catch (ResolutionException e) {
-                throw new SpecException("the expression " + check.expression() + ", which does not parse: "
+                throw specification.unusable(check.expression(), "the expression " + check.expression() + ", which does not parse: "
                         + Evaluation.message(e).replaceAll("line \\d+, col \\d+ to line \\d+, col \\d+ of module \\w+ ", ""));
             }
             Parsed own = Objects.requireNonNull(parsed.get(text));
             if (!own.definition().level().atMost(check.before() ? Level.ACTION : Level.STATE)) {
-                throw new SpecException("the expression " + check.expression() + ", which is not about one state. Mark one with "
-                        + "primes as \"before\"");
+                throw specification.unusable(check.expression(), "the expression " + check.expression()
+                        + ", which is not about one state. Mark one with primes as \"before\"");
             }
             mentioned.addAll(own.variables());
             prepared.add(new Use(check.expression() + check.before(), event.action(), plan, names));

@@ -39,6 +39,7 @@ import dev.synod.spec.resolved.NextRelation;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.trace.TraceHeader;
+import dev.synod.trace.reader.mapping.LoadedMapping;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -68,7 +69,7 @@ public final class LoadedSpecification {
     /** Operators of the modules TLC and Randomization whose value may differ each time. */
     private static final Set<String> UNSTEADY = Set.of("RandomElement", "JavaTime", "TLCGet", "TLCSet", "RandomSubset",
             "RandomSetOfSubsets", "RandomSubsetSet", "Any");
-    private static final int MOST_EXTENSIONS = 16;
+    private static final int MOST_EXTENSIONS = 64;
     private static final int MOST_INITIAL = 2_000_000;
 
     private final SpecSource source;
@@ -89,6 +90,7 @@ public final class LoadedSpecification {
     private final Map<String, Boolean> producible = new HashMap<>();
     /** The traces of one mapping have the same checks, and parsing them takes longer than validating a short trace. */
     private final Map<String, Engine> extensions = new HashMap<>();
+    private final Map<String, ResolutionException> refusedExtensions = new HashMap<>();
     private final AtomicLong progress = new AtomicLong();
     private final List<Expr> constraints;
     private final List<Expr> actionConstraints;
@@ -96,6 +98,7 @@ public final class LoadedSpecification {
     private @Nullable List<State> initial;
     private @Nullable Symmetry symmetry;
     private long questions;
+    private @Nullable LoadedMapping mapping;
     private List<String> expected = List.of();
 
     /**
@@ -358,7 +361,16 @@ public final class LoadedSpecification {
         if (extensions.size() == MOST_EXTENSIONS && !extensions.containsKey(definitions)) {
             extensions.clear();
         }
-        return extensions.computeIfAbsent(definitions, loader::extended);
+        ResolutionException refused = refusedExtensions.get(definitions);
+        if (refused != null) {
+            throw refused;
+        }
+        try {
+            return extensions.computeIfAbsent(definitions, loader::extended);
+        } catch (ResolutionException e) {
+            refusedExtensions.put(definitions, e);
+            throw e;
+        }
     }
 
     public Context top() {
@@ -463,6 +475,16 @@ public final class LoadedSpecification {
     /** Returns those expressions. */
     public List<String> expected() {
         return expected;
+    }
+
+    /** Notes the mapping that the expressions of the next trace come from; null if the trace itself has them. */
+    public void readBy(@Nullable LoadedMapping next) {
+        mapping = next;
+    }
+
+    /** Returns the error for an expression that cannot be used, at its place in the mapping if it has one. */
+    public RuntimeException unusable(String expression, String found) {
+        return mapping == null ? new SpecException(found) : mapping.checkError(expression, found);
     }
 
     /** Counts that a disjunct was evaluated from a state. */

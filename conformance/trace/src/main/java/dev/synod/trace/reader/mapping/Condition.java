@@ -84,6 +84,9 @@ public record Condition(Predicate<JsonNode> test, List<JsonPointer> places, Stri
     }
 
     static Condition all(List<Condition> parts) {
+        if (parts.size() == 1) {
+            return parts.get(0);
+        }
         return new Condition(record -> {
             for (Condition part : parts) {
                 if (!part.holds(record)) {

@@ -52,6 +52,9 @@ final class ConditionWatch {
 
     /** Returns a warning that lists them, or none. Rules that skip lines do not count. */
     List<String> notes() {
+        if (failed.isEmpty()) {
+            return List.of();
+        }
         String never = failed.stream().filter(condition -> !held.contains(condition)
                 && keys.rules.stream().noneMatch(rule -> rule.steps().isEmpty() && rule.when().equals(condition)))
                 .map(Condition::toString).distinct().collect(Collectors.joining("; "));

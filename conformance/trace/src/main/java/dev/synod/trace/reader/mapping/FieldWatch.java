@@ -38,8 +38,17 @@ final class FieldWatch {
         String kind = mapping.kindOf(line, rule);
         kind = unchecked.size() < MOST_FIELDS || unchecked.containsKey(kind) ? kind : "other kinds";
         Set<String> fields = unchecked.computeIfAbsent(kind, none -> new LinkedHashSet<>());
-        mapping.tree(used(rule, events, line)).eachUnused(line, "",
+        read(rule, events, line).eachUnused(line, "",
                 field -> fields.add(fields.size() < MOST_FIELDS || fields.contains(field) ? field : MORE));
+    }
+
+    private ReadPlaces read(@Nullable Rule rule, List<TraceEvent> events, JsonNode line) {
+        String action = events.get(0).action();
+        if (rule == null && action != null && keys.expressions.checks().isEmpty()) {
+            return mapping.tree(action, () -> used(null, events, line));
+        }
+        List<JsonPointer> used = used(rule, events, line);
+        return mapping.tree(used, () -> used);
     }
 
     /** Adds what was noted of another log. */

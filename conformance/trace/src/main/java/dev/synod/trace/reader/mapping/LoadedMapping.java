@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +47,19 @@ public final class LoadedMapping {
     private final Map<String, ReadPlaces> accounted = new ConcurrentHashMap<>();
     private final Map<Rule, ReadPlaces> accountedByRule = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    private final Map<List<JsonPointer>, ReadPlaces> trees = new ConcurrentHashMap<>();
+    private final Map<List<Object>, TraceHeader> headers = new ConcurrentHashMap<>();
+    private final Map<Object, ReadPlaces> trees = new ConcurrentHashMap<>();
     private final List<JsonPointer> runFields;
+    private final List<StepField> stepFields;
+    private final List<String> expressions;
+    private final boolean listsSkipped;
 
     private LoadedMapping(MappingKeys keys) {
         this.keys = keys;
         runFields = keys.runs == null ? List.of() : keys.runs.places().toList();
+        stepFields = findStepFields();
+        expressions = findExpressions();
+        listsSkipped = !keys.skip.isEmpty() || keys.allRules().anyMatch(rule -> rule.steps().isEmpty());
     }
 
     /** Parses a mapping, given its name for errors. */
@@ -88,6 +96,10 @@ public final class LoadedMapping {
 
     /** Returns the TLA+ expressions of all checks. */
     public List<String> expressions() {
+        return expressions;
+    }
+
+    private List<String> findExpressions() {
         return Stream.concat(Stream.of(keys.expressions),
                 keys.allRules().flatMap(rule -> rule.steps().stream()).map(Rule.Step::expressions))
                 .flatMap(all -> all.checks().stream()).map(Rule.Check::expression).distinct().toList();
@@ -120,6 +132,12 @@ public final class LoadedMapping {
     /** Returns whether the lines of some events give the variables as they were before them. */
     public boolean logsEarlierValues() {
         return !keys.before.isEmpty();
+    }
+
+    /** Returns the header of a mapping that takes no values from the log. All runs have the same. */
+    public TraceHeader fixedHeader(Map<String, Value> given) {
+        return headers.computeIfAbsent(List.of(List.copyOf(given.keySet()), List.copyOf(given.values())),
+                key -> header(constants(given), Map.of()));
     }
 
     public TraceHeader header(Map<String, Value> all, Map<String, Value> initial) {
@@ -250,21 +268,52 @@ public final class LoadedMapping {
         return runFields;
     }
 
-    /** Returns some places as a tree. */
-    ReadPlaces tree(List<JsonPointer> places) {
-        if (trees.size() > MOST_TREES) {
+    /** Returns some places as a tree, given a key that determines them. */
+    ReadPlaces tree(Object key, Supplier<List<JsonPointer>> places) {
+        ReadPlaces known = trees.get(key);
+        if (known != null) {
+            return known;
+        } else if (trees.size() > MOST_TREES) {
             trees.clear();
         }
-        return trees.computeIfAbsent(places, all -> {
+        return trees.computeIfAbsent(key, absent -> {
             ReadPlaces tree = new ReadPlaces();
-            all.forEach(tree::add);
+            places.get().forEach(tree::add);
             return tree;
         });
     }
 
     /** Returns whether the mapping lists lines that are no events. */
     boolean listsSkipped() {
-        return !keys.skip.isEmpty() || keys.allRules().anyMatch(rule -> rule.steps().isEmpty());
+        return listsSkipped;
+    }
+
+    /** Returns whether a line that the mapping lists as no step may give a variable, which is then compared with the lines before it. */
+    public boolean comparesSkippedLines() {
+        return listsSkipped && !keys.variables.isEmpty();
+    }
+
+    /** Returns whether a line is an object that the mapping does not skip. */
+    public boolean isStep(JsonNode line) {
+        return line.isObject() && skipped(line, rule(line)) == null;
+    }
+
+    /** Returns whether a line that is no step gives a variable, a constant or an initial value. */
+    public boolean givesValues(JsonNode line) {
+        for (Variable variable : keys.variables) {
+            Place place = variable.places().of(loggedAction(line));
+            if (place != null && place.at() != null && !place.in(line).isMissingNode()) {
+                return true;
+            }
+        }
+        return keys.hasLoggedValues() && keys.loggedValues().filter(value -> value.when().holds(line))
+                .flatMap(value -> value.places().stream()).anyMatch(place -> !place.in(line).isMissingNode());
+    }
+
+    /** Returns the error of a check whose expression cannot be used. */
+    public TraceFormatException checkError(String expression, String found) {
+        return error(keys.text.checks.getOrDefault(expression, "/variables"), found, "an expression about the specification",
+                "Correct the check");
     }
 
     /**
@@ -282,12 +331,16 @@ public final class LoadedMapping {
 
     /** Returns the fields that tell of a step, but not those that say who took it, when, or what the line is: others have these, too. */
     List<StepField> stepFields() {
+        return stepFields;
+    }
+
+    private List<StepField> findStepFields() {
         Set<JsonPointer> common = new HashSet<>();
         Stream.of(Stream.ofNullable(keys.node).flatMap(n -> n.byAction().values().stream()), Stream.ofNullable(keys.clock),
                         Stream.ofNullable(keys.action), keys.actionRest.stream(),
                         keys.arguments.values().stream().flatMap(places -> Stream.ofNullable(places.get(keys.self))))
                 .flatMap(places -> places).filter(place -> place.at() != null).forEach(place -> common.add(place.at()));
-        Stream.ofNullable(keys.runs).flatMap(runs -> Stream.ofNullable(runs.by())).forEach(common::add);
+        Stream.ofNullable(keys.runs).flatMap(runs -> runs.by().stream()).forEach(common::add);
         List<StepField> fields = new ArrayList<>();
         keys.variables.forEach(v -> v.places().byAction().forEach((of, place) -> add(fields, common, place, v.name(), of)));
         keys.arguments.forEach((of, places) -> places.forEach((name, place) -> add(fields, common, place, "the argument " + name, of)));
@@ -334,6 +387,9 @@ public final class LoadedMapping {
         if (first.isMissingNode()) {
             return null;
         }
+        if (keys.actionRest.isEmpty()) {
+            return text(first);
+        }
         StringBuilder all = new StringBuilder(text(first));
         for (Place place : keys.actionRest) {
             JsonNode found = Pointers.at(line, Objects.requireNonNull(place.at()));
@@ -349,6 +405,9 @@ public final class LoadedMapping {
 
     /** Returns why a log without the line that ends it has none. */
     public String missingEnd() {
+        if (keys.runs != null && keys.runs.last() != null) {
+            return "the run lacks its last step, which by the mapping is one with " + keys.runs.last();
+        }
         return keys.end == null ? "the mapping does not say which line ends a whole log (\"end\")"
                 : "no line ends the log, which by the mapping is one with " + keys.end;
     }
@@ -365,6 +424,10 @@ public final class LoadedMapping {
     /** Returns the first key of a line of this action that the mapping neither reads nor ignores, or null. */
     @Nullable JsonPointer unused(JsonNode line, @Nullable String actionName, @Nullable Rule rule) {
         // What is read in the lines of one action alone is as unknown as a misspelt key in those of another.
+        ReadPlaces known = rule == null && actionName != null ? accounted.get(actionName) : null;
+        if (known != null) {
+            return known.unused(line);
+        }
         return (rule != null ? accountedByRule.computeIfAbsent(rule, this::accounted)
                 : accounted.computeIfAbsent(speaksOf(actionName) ? actionName : OTHERS, this::accounted)).unused(line);
     }

@@ -42,6 +42,11 @@ public final class MappingText {
     /** The pointers into a record that have been read as used. */
     final Set<JsonPointer> used = new HashSet<>();
 
+    /** Whether a name of {@code let} has been read. */
+    boolean hasNames;
+    /** The place of each check, by its expression. */
+    final Map<String, String> checks = new HashMap<>();
+
     private final String name;
     private final Map<String, Integer> lines = new HashMap<>();
 

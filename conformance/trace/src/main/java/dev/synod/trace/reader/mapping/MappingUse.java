@@ -71,9 +71,12 @@ public final class MappingUse {
 
     /** Returns a warning for each kind of unused part. It is meaningful once all events were read. */
     public List<String> notes() {
-        return Stream.of(conditions.notes(), pointers.notes(), unusedNames(), mapping.keys().unusedInitially.stream()
-                .map(name -> "\"initially\" has no effect on " + name + ", which is not logged as updates. Give first values under "
-                        + "\"initial\"").toList()).flatMap(List::stream).toList();
+        List<String> notes = new ArrayList<>(conditions.notes());
+        notes.addAll(pointers.notes());
+        notes.addAll(mapping.keys().text.hasNames ? unusedNames() : List.of());
+        mapping.keys().unusedInitially.forEach(name -> notes.add("\"initially\" has no effect on " + name
+                + ", which is not logged as updates. Give first values under \"initial\""));
+        return notes;
     }
 
     /** Takes what the run has taken from its lines, and a test whether another run of the same logs has a pointer. */

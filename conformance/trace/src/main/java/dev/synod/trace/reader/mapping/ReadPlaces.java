@@ -7,6 +7,7 @@ import dev.synod.trace.reader.syntax.Pointers;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +15,12 @@ import org.jspecify.annotations.Nullable;
 /** The places that a mapping reads or ignores in a record, as a tree. */
 @NullMarked
 final class ReadPlaces {
+    private static final int MOST_SEGMENTS = 200;
     private static final ReadPlaces NONE = new ReadPlaces();
 
     private final Map<String, ReadPlaces> below = new HashMap<>();
+    /** The keys that were reported as unused, as pointers. Most lines of a log have the same. */
+    private final Map<String, String> segments = new ConcurrentHashMap<>();
     private boolean read;
 
     void add(@Nullable Place place) {
@@ -68,7 +72,7 @@ final class ReadPlaces {
         for (Map.Entry<String, JsonNode> e : Nodes.properties(node)) {
             ReadPlaces next = below.getOrDefault(e.getKey(), NONE);
             if (!next.read) {
-                next.eachUnused(e.getValue(), here + "/" + e.getKey().replace("~", "~0").replace("/", "~1"), unused);
+                next.eachUnused(e.getValue(), here.isEmpty() ? segment(e.getKey()) : here + segment(e.getKey()), unused);
             }
         }
         if (node.isArray()) {
@@ -78,6 +82,17 @@ final class ReadPlaces {
                 ofElement(node, i, selected).eachUnused(node.get(i), here + "/" + (indexed ? Integer.toString(i) : "*"), unused);
             }
         }
+    }
+
+    private String segment(String key) {
+        String segment = segments.get(key);
+        if (segment == null) {
+            segment = Nodes.below(JsonPointer.empty(), key).toString();
+            if (segments.size() < MOST_SEGMENTS) {
+                segments.put(key, segment);
+            }
+        }
+        return segment;
     }
 
     private ReadPlaces ofElement(JsonNode array, int index, Map<String, Set<Integer>> selected) {

@@ -127,12 +127,14 @@ final class RuleKeys {
             if (!NAME.matcher(e.getKey()).matches()) {
                 throw text.error(here + "/let/" + e.getKey(), "the name \"" + e.getKey() + '"', "a TLA+ identifier", "Correct it");
             }
+            text.hasNames = true;
             names.put(e.getKey(), text.place(e.getValue(), here + "/let/" + e.getKey(), ValueType.Any.ANY));
         }
         return new Rule.Expressions(text.each(json.path("checks"), here + "/checks", this::check), names);
     }
 
     private Rule.Check check(JsonNode json, String here) {
+        text.checks.putIfAbsent((json.isTextual() ? json : json.path("expr")).asText(), here);
         Place truth = new Place(null, BooleanNode.TRUE, ValueType.Any.ANY, false);
         if (json.isTextual()) {
             return Rule.Check.of(Condition.ALWAYS, json.textValue(), truth, false);

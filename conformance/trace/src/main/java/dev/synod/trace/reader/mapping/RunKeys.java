@@ -2,7 +2,10 @@ package dev.synod.trace.reader.mapping;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.synod.trace.reader.syntax.Pointers;
+import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -12,21 +15,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param start a line that begins a run and is no step
  * @param first a line that is the first step of a run
- * @param by    the field whose value says to which run a line belongs
+ * @param last  a line that is the last step of a run
+ * @param by    the fields whose values say to which run a line belongs
  */
 @NullMarked
-public record RunKeys(@Nullable Condition start, @Nullable Condition first, @Nullable JsonPointer by) {
+public record RunKeys(@Nullable Condition start, @Nullable Condition first, @Nullable Condition last, List<JsonPointer> by) {
+    /** Splits a file only at the lines that end a log. */
+    public static final RunKeys NONE = new RunKeys(null, null, null, List.of());
+
     static RunKeys of(JsonNode root, MappingText text, RuleKeys rules) {
         JsonNode json = root.get("runs");
         if ("end".equals(json.textValue()) && root.has("end")) {
-            return new RunKeys(null, null, null);
+            return NONE;
         } else if (!json.isObject() || json.isEmpty()) {
-            throw text.wrong("/runs", json, "\"end\" beside the key \"end\", or an object with start, first, delimiter or by");
+            throw text.wrong("/runs", json, "\"end\" beside the key \"end\", or an object with start, first, last, delimiter or by");
         }
-        text.object(json, "/runs", "start", "first", "delimiter", "by");
-        return new RunKeys(json.has("start") ? rules.condition(json.get("start"), "/runs/start") : null,
-                json.has("first") ? rules.condition(json.get("first"), "/runs/first") : null,
-                json.has("by") ? text.pointer(json.get("by"), "/runs/by") : null);
+        text.object(json, "/runs", "start", "first", "last", "delimiter", "by");
+        JsonNode by = json.path("by");
+        boolean listed = by.isMissingNode() || by.isArray() && !by.isEmpty();
+        return new RunKeys(condition(json, "start", rules), condition(json, "first", rules), condition(json, "last", rules),
+                listed ? text.each(by, "/runs/by", text::pointer) : List.of(text.pointer(by, "/runs/by")));
+    }
+
+    private static @Nullable Condition condition(JsonNode json, String key, RuleKeys rules) {
+        return json.has(key) ? rules.condition(json.get(key), "/runs/" + key) : null;
     }
 
     /** Returns whether a line begins a run. */
@@ -34,8 +46,37 @@ public record RunKeys(@Nullable Condition start, @Nullable Condition first, @Nul
         return start != null && start.holds(line) || first != null && first.holds(line);
     }
 
+    /** Returns whether a line is the last step of its run. */
+    public boolean finishes(JsonNode line) {
+        return last != null && line.isObject() && last.holds(line);
+    }
+
+    /** Returns the values that identify the object of a line; null if it lacks one of them. */
+    public @Nullable List<String> id(JsonNode line) {
+        String[] id = new String[by.size()];
+        for (int i = 0; i < id.length; i++) {
+            JsonNode part = Pointers.at(line, by.get(i));
+            if (part.isMissingNode() || part.isNull()) {
+                return null;
+            }
+            id[i] = part.isValueNode() ? part.asText() : part.toString();
+        }
+        return id.length == 0 ? null : List.of(id);
+    }
+
+    /** Returns the name of an object, such as {@code shop=3, order=7}. Different ids have different names. */
+    public String name(List<String> id) {
+        StringJoiner name = new StringJoiner(", ");
+        for (int i = 0; i < id.size(); i++) {
+            String field = by.get(i).toString();
+            boolean ambiguous = id.size() > 1 && (id.get(i).contains(",") || id.get(i).contains("\""));
+            name.add(field.substring(field.lastIndexOf('/') + 1) + "=" + (ambiguous ? DraftText.quoted(id.get(i)) : id.get(i)));
+        }
+        return name.toString();
+    }
+
     Stream<JsonPointer> places() {
-        return Stream.concat(Stream.of(start, first).filter(Objects::nonNull).flatMap(condition -> condition.places().stream()),
-                Stream.ofNullable(by));
+        return Stream.concat(Stream.of(start, first, last).filter(Objects::nonNull).flatMap(condition -> condition.places().stream()),
+                by.stream());
     }
 }

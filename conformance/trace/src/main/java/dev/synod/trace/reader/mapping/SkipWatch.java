@@ -234,6 +234,17 @@ public final class SkipWatch {
         }
     }
 
+    /** Returns whether one of the skipped lines may be a step. */
+    public boolean hasStep() {
+        return step != null;
+    }
+
+    /** Counts lines that belong to no run, so that they are reported with this one. */
+    public void include(SkipWatch others) {
+        others.kinds.forEach((kind, count) -> kinds.merge(kind, count, Long::sum));
+        others.nearNames.forEach(nearNames::putIfAbsent);
+    }
+
     /** Adds names that the specification has for actions. */
     public void expect(Collection<String> names) {
         actions.addAll(names);

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class LineRecords implements Records {
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*+m");
     private static final Pattern JSON_START = Pattern.compile("\\{\\s*+\"");
+    private static final Pattern JSON_FIELD = Pattern.compile("[^{\"]*+\"[^\"]*+\"\\s*+:");
+    /** The start of a line inside an indented object. A line of the log may begin with a number or a bracket too, but not in this way. */
+    private static final Pattern JSON_LINE = Pattern.compile("\\s|[\"},\\]]|(?:[\\[{]|-?[\\d.eE+-]++|true|false|null),?\\s*+$");
     private static final Pattern TLA_START = Pattern.compile("\\[\\s*+\\w++\\s*+\\|->");
     private static final String SKIP_TEXT = "To skip lines of other text, such as stack traces, add \"text\":\"skip\" to the mapping";
     private static final int SHOWN = 60;
@@ -78,8 +81,10 @@ public final class LineRecords implements Records {
         List<Text> record = new ArrayList<>(List.of(pending.removeFirst()));
         int size = 0;
         boolean begins = first.find(record.get(0).text(), 0) != null && Delimiter.of(syntax.delimiter(), record.get(0).text()) == null;
-        while (begins && (!pending.isEmpty() || !cutShort && lines.next() && readLine())) {
-            String line = pending.getFirst().text();
+        if (!begins) {
+            return parsed(continued(record.get(0).text()));
+        }
+        for (String line = peek(); line != null; line = peek()) {
             if (first.find(line, 0) != null || Delimiter.of(syntax.delimiter(), line) != null) {
                 break;
             }
@@ -102,7 +107,58 @@ public final class LineRecords implements Records {
             // Whether skipped text begins like a step may show only in its later lines.
             return match == null && parsed != null && parsed.isTextual() ? new TextNode(text) : parsed;
         }
-        return parsed(text);
+        int taken = syntax.pattern() != null || syntax.log().equals("logfmt") ? record.size() : linesOfRecord(text, record.size());
+        for (int i = record.size() - 1; i >= taken; i--) {
+            pending.addFirst(record.get(i));
+        }
+        return parsed(record.stream().limit(taken).map(Text::text).collect(Collectors.joining("\n")));
+    }
+
+    /** Returns how many lines a record in brackets takes. What follows it, such as a stack trace, is read on its own. */
+    private int linesOfRecord(String text, int all) throws Mismatch {
+        int start = startAfterPrefix(text);
+        int end = start < 0 ? -1 : new Brackets().end(text, start);
+        return end < 0 ? all : 1 + (int) text.chars().limit(end).filter(c -> c == '\n').count();
+    }
+
+    private int startAfterPrefix(String text) throws Mismatch {
+        NamedGroups.Match match = syntax.prefix() == null ? null : syntax.prefix().find(text, 0);
+        int from = match == null || match.start() > 0 ? 0 : match.end();
+        int start = start(text.substring(from), syntax);
+        return start < 0 ? -1 : from + start;
+    }
+
+    /** Returns the next line without taking it; null at the end. */
+    private @Nullable String peek() {
+        return !pending.isEmpty() || !cutShort && lines.next() && readLine() ? pending.getFirst().text() : null;
+    }
+
+    /** Returns a line with those that continue the JSON object which it opens. Otherwise they would pass as other text. */
+    private String continued(String line) throws Mismatch {
+        if (!syntax.isJson() || line.indexOf('{') < 0 || Delimiter.of(syntax.delimiter(), line) != null) {
+            return line;
+        }
+        int start = startAfterPrefix(line);
+        if (start < 0 && line.stripTrailing().endsWith("{")) {
+            String next = peek();
+            cutShort |= next == null;
+            start = next != null && JSON_FIELD.matcher(next).lookingAt() ? line.lastIndexOf('{') : -1;
+            if (next != null && start >= 0 && !next.stripLeading().startsWith("\"")) {
+                throw new Mismatch("a JSON object with other text before each of its lines", "such text only before its first line");
+            }
+        }
+        Brackets brackets = new Brackets();
+        if (start < 0 || brackets.end(line, start) >= 0) {
+            return line;
+        }
+        StringBuilder text = new StringBuilder(line);
+        for (String next = peek(); next != null && text.length() < Lines.MAX_LINE && JSON_LINE.matcher(next).lookingAt(); next = peek()) {
+            text.append('\n').append(pending.removeFirst().text());
+            if (brackets.end(next, 0) >= 0) {
+                break;
+            }
+        }
+        return text.toString();
     }
 
     private boolean readLine() {
@@ -119,6 +175,9 @@ public final class LineRecords implements Records {
     }
 
     private @Nullable JsonNode record() throws Mismatch {
+        if (!pending.isEmpty()) {
+            return parsed(continued(pending.removeFirst().text()));
+        }
         ByteBuffer line = utf8();
         if (line == null) {
             return null;
@@ -129,7 +188,7 @@ public final class LineRecords implements Records {
                 && (!syntax.prefixed() && !syntax.skipText() || bytes[start + 1] == '"')) {
             return json(bytes, start, line.remaining());
         }
-        return parsed(string(line));
+        return parsed(continued(string(line)));
     }
 
     /** Returns the current line; null if it was cut short. */
@@ -230,7 +289,7 @@ public final class LineRecords implements Records {
             if (LimitedJson.isExceeded(e)) {
                 throw error(0, InputLimits.problem(e), "no more than that", "Look at the line, or log less in it");
             }
-            cutShort = !lines.ended && TruncatedLine.is(text, start, length);
+            cutShort = pending.isEmpty() && !lines.ended && TruncatedLine.is(text, start, length);
             if (cutShort) {
                 return null;
             }

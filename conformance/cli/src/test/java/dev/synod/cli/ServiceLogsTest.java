@@ -1,0 +1,120 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Logs with one run for each object, and with records of several lines. */
+class ServiceLogsTest {
+    private static final String JOB = """
+            ---- MODULE Job ----
+            EXTENDS Integers
+            VARIABLE phase
+            Init == phase = 0
+            Start == phase = 0 /\\ phase' = 1
+            Finish == phase = 1 /\\ phase' = 2
+            Spin == (\\E a, b \\in 1..1000000 : a + b + phase < 0) /\\ UNCHANGED phase
+            Next == Start \\/ Finish
+            Slow == Next \\/ Spin
+            ====
+            """;
+    private static final String BY_ID = "'skip':[{'/e':'View'}],'runs':{'by':'/id','last':{'/e':'Finish'}}";
+    private static final String WHOLE = "{'id':1,'e':'Start'}|{'id':1,'e':'Finish'}|";
+
+    @TempDir
+    private Path folder;
+
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), text.replace('\'', '"').replace('|', '\n'));
+    }
+
+    private CommandRun replay(String mapping, String log, String... options) throws IOException {
+        List<Object> arguments = new ArrayList<>(List.of("replay", write("run.log", log), "--spec",
+                Files.writeString(folder.resolve("Job.tla"), JOB), "--mapping",
+                write("m.json", "{'format':'synod-mapping/1','action':'/e'," + mapping + "}")));
+        arguments.addAll(List.of(options));
+        return CommandRun.of(arguments);
+    }
+
+    @Test
+    void aFailureAmongManyRunsComesFirstAndEachWarningOnce() throws IOException {
+        String log = IntStream.range(0, 3_000).mapToObj(id -> WHOLE.replace("1", Integer.toString(id)) + "{'e':'View'}|")
+                .collect(Collectors.joining()) + "{'id':5,'e':'View'}|{'id':7,'e':'Finish'}|";
+        String out = replay(BY_ID, log).ending(1);
+        assertThat(out.lines().findFirst().orElseThrow()).contains("[id=7 #2]:9002: the trace leaves");
+        assertThat(out).contains("3000 ok, 1 diverged", "3001 lines").containsOnlyOnce("it does not log phase");
+        assertThat(out.lines()).hasSizeLessThan(20);
+        assertThat(new ObjectMapper().readTree(replay(BY_ID, log, "--json").ending(1))).hasSize(3_001);
+    }
+
+    @Test
+    void aSkippedLineLongAfterItsRunIsComparedWithIt() throws IOException {
+        String log = IntStream.range(0, 600).mapToObj("{'id':%d,'e':'Start','p':1}|{'id':%<d,'e':'Finish','p':2}|"::formatted)
+                .collect(Collectors.joining()) + "{'id':5,'e':'View','p':%d}|";
+        assertThat(replay(BY_ID + ",'variables':{'phase':'/p'}", log.formatted(2)).ending(0)).contains("600 runs: 600 ok");
+        replay(BY_ID + ",'variables':{'phase':'/p'}", log.formatted(1)).ending(3);
+    }
+
+    @Test
+    void theLastStepIsValidatedAndEndsItsRun() throws IOException {
+        assertThat(replay(BY_ID, WHOLE + "{'id':2,'e':'Finish'}").ending(1)).contains("[id=1]: ok, 2 events");
+        assertThat(replay(BY_ID, WHOLE + "{'id':2,'e':'Start'}").ending(2)).contains("lacks its last step");
+        replay(BY_ID, WHOLE + "{'id':2,'e':'Fin").ending(2);
+        assertThat(replay("'ignore':['/id'],'runs':{'last':{'/e':'Finish'}}", WHOLE + WHOLE).ending(0)).contains("2 runs: 2 ok");
+    }
+
+    @Test
+    void anIdMayHaveTwoFieldsWhichADraftFinds() throws IOException {
+        String starts = "{'shop':1,'id':1,'e':'Start'}|{'shop':2,'id':1,'e':'Start'}|{'shop':1,'id':2,'e':'Start'}|";
+        assertThat(replay(BY_ID.replace("'/id'", "['/shop','/id']"), starts + starts.replace("Start", "Finish")).ending(0))
+                .contains("[shop=2, id=1]: ok", "3 runs: 3 ok");
+        assertThat(CommandRun.of(List.of("draft", folder.resolve("run.log"), "--spec", folder.resolve("Job.tla"))).ending(0))
+                .contains("\"runs\": {\"by\": [\"/shop\", \"/id\"]}", "it explains the log");
+    }
+
+    @Test
+    void skippedLinesBeginNoRunUnlessTheyMayBeSteps() throws IOException {
+        assertThat(replay(BY_ID, WHOLE + "{'id':2,'e':'View'}").ending(0)).contains("1 run: 1 ok", "skipped   1 line");
+        replay(BY_ID + ",'variables':{'phase':'/p'},'absent':'any'", WHOLE + "{'id':2,'e':'View','p':2}").ending(3);
+        replay(BY_ID, "{'id':2,'e':'View'}").ending(3);
+    }
+
+    @Test
+    void aStepWithoutAnIdIsReported() throws IOException {
+        assertThat(replay(BY_ID, "{'e':'Start'}|{'id':1,'e':'Finish'}").ending(0)).contains("run.log:1 is a step without /id");
+    }
+
+    @Test
+    @Tag("deep")
+    void aRunThatNeverEndsLeavesTheOthersTheirVerdicts() throws IOException {
+        assertThat(replay(BY_ID, WHOLE + "{'id':2,'e':'Spin'}|" + WHOLE, "--init", "Init", "--next", "Slow", "--time-limit", "3").ending(3))
+                .contains("3 runs: 2 ok, 1 unknown");
+    }
+
+    @Test
+    void anIndentedRecordIsNoText() throws IOException {
+        String keys = "'prefix':true,'text':'skip'";
+        String log = "1 Config {|1 {'e':'Start'}|2 INFO {|  'e': '%s'|}|Failure: late|  in a.B.c|";
+        for (String mapping : List.of(keys, keys + ",'multiline':'^[0-9]'")) {
+            assertThat(replay(mapping, log.formatted("Finish"), "--incomplete").ending(0)).contains("2 events", "3 of other text");
+            replay(mapping, log.formatted("Start"), "--incomplete").ending(1);
+        }
+        replay(keys, "1 {'e':'Start'}|2 {|2   'e': 'Start'|2 }|", "--incomplete").ending(2);
+        replay(keys, "1 {'e':'Start'}|2 {|  'e': 'Start',|3 {'e':'Finish'}", "--incomplete").ending(2);
+    }
+
+    @Test
+    void aMisspeltCheckIsAnErrorOfTheMapping() throws IOException {
+        assertThat(replay("|'checks':['fase > 0']", "{'e':'Start'}").ending(2)).contains("m.json:2", "/checks/0").doesNotContain("again");
+    }
+}
