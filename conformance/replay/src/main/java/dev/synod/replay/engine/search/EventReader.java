@@ -359,6 +359,8 @@ public final class EventReader {
         Value known = nodes.get(text);
         if (known != null) {
             return known;
+        } else if (!event.hasNode() && named == null && observed.isEmpty() && header.self() == null) {
+            return values.string(text);
         }
         List<String> domains = new ArrayList<>();
         for (Variable variable : observed) {
@@ -602,6 +604,9 @@ public final class EventReader {
 
     /** Returns the event's node in the form that was found before, or else as a string. */
     public Value node(TraceEvent event) {
+        if (nodes.isEmpty() && acting.isEmpty()) {
+            return values.string(event.node());
+        }
         return nodes.getOrDefault(event.node(),
                 acting.getOrDefault(Arrays.asList(event.action(), event.node()), values.string(event.node())));
     }

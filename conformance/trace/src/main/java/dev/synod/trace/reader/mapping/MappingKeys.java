@@ -111,7 +111,10 @@ public final class MappingKeys {
     void read(JsonNode root) {
         text.object(root, "", "format", "log", "spec", "constants", "null", "self", "hidden", "node", "clock", "action",
                 "arguments", "variables", "initial", "absent", "before", "skip", "ignore", "end", "rules", "checks", "let", "others",
-                "start", "time", "order", "rotated", "pattern", "prefix", "text", "parse", "encoding", "runs", "setup", "multiline");
+                "start", "time", "order", "rotated", "pattern", "prefix", "text", "parse", "encoding", "runs", "setup", "multiline",
+                "$schema");
+        // Only editors use it.
+        text.text(root, "", "$schema", "");
         if (!FORMAT.equals(text.text(root, "", "format", null))) {
             throw text.error("/format", "format " + root.path("format"), "\"" + FORMAT + "\"",
                     "This version of Synod reads " + FORMAT + " only");

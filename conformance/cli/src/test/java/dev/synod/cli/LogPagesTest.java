@@ -1,0 +1,37 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Follows the tutorials on logs: runs the command, makes the edit that the page asks for, and runs it again. */
+class LogPagesTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"existing-logs.md", "raft-log.md"})
+    void theOutputIsAsQuoted(String name, @TempDir Path folder) throws IOException {
+        String page = Files.readString(Path.of("../docs", name));
+        List<String> files = Listing.write(page, folder);
+        List<String> command = Stream.of(found("    synod (replay .*)", page).get(0).split(" "))
+                .map(word -> files.contains(word) ? folder.resolve(word).toString() : word).toList();
+        List<String> quoted = found("(?s)```text\\R(.*?)```", page);
+        assertThat(CommandRun.of(command).ending(0)).contains(quoted.get(0).lines().toList());
+
+        for (String file : files) {
+            Files.writeString(folder.resolve(file), Files.readString(folder.resolve(file))
+                    .replace(found("Replace `(.*?)`", page).get(0), found("` by `(.*?)`", page).get(0)));
+        }
+        assertThat(CommandRun.of(command).ending(1)).contains(quoted.get(1).lines().toList());
+    }
+
+    private static List<String> found(String pattern, String page) {
+        return Pattern.compile(pattern).matcher(page).results().map(match -> match.group(1)).toList();
+    }
+}
