@@ -4,7 +4,6 @@ import dev.synod.replay.result.KnownDivergences;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.tamper.TamperReport;
-import dev.synod.tlc.check.Outcome;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -28,6 +27,7 @@ final class SharedPrefix {
     private final Path log;
     private final TraceFormats original;
     private final TraceHeader header;
+    private final boolean complete;
     private final List<TraceEvent> events = new ArrayList<>();
     /** The states after the first {@link #taken} events. Changes come in the order of their lines, so it rarely starts again. */
     private SpecChecker.@Nullable Session prefix;
@@ -44,6 +44,7 @@ final class SharedPrefix {
             for (TraceEvent event = trace.next(); event != null; event = trace.next()) {
                 events.add(event);
             }
+            complete = trace.complete();
         }
     }
 
@@ -82,7 +83,8 @@ final class SharedPrefix {
             event = trace.next();
         }
         if (event == null) {
-            return same == events.size() && trace.skipped().step() == null ? TamperReport.Outcome.ACCEPTED : null;
+            boolean alike = same == events.size() && trace.complete() == complete && trace.skipped().step() == null;
+            return alike ? TamperReport.Outcome.ACCEPTED : null;
         }
         SpecChecker.Session session = usable ? after(same, watchdog) : null;
         for (; session != null && event != null && !session.isCrowded(); event = trace.next()) {

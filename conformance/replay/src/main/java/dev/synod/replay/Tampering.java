@@ -1,6 +1,6 @@
 package dev.synod.replay;
 
-import dev.synod.replay.result.Verdict;
+import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.tamper.Changes;
 import dev.synod.replay.tamper.TamperReport;
 import dev.synod.tlc.UnusableInputException;
@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
@@ -23,9 +24,11 @@ public final class Tampering {
     private final List<Path> logs;
     private final boolean merge;
     private final TraceFormats formats;
+    private final Predicate<ReplayResult> passes;
 
-    /** Takes one log, or the logs of one run if they are merged. */
-    public Tampering(Replayer replayer, List<Path> logs, boolean merge, TraceFormats formats) {
+    /** Takes one log, or the logs of one run if they are merged, and the test whether a result passes. */
+    public Tampering(Replayer replayer, List<Path> logs, boolean merge, TraceFormats formats, Predicate<ReplayResult> passes) {
+        this.passes = passes;
         this.replayer = replayer;
         this.logs = logs;
         this.merge = merge;
@@ -44,7 +47,7 @@ public final class Tampering {
     public TamperReport run(int most, long seed) {
         Changes changes = new Changes(most, seed);
         formats.eachEditableRun(logs, run -> {
-            if (!run.steps().isEmpty() && replayer.replayRun(logs, merge, unchanged(run)).verdict() instanceof Verdict.Ok) {
+            if (!run.steps().isEmpty() && validate(unchanged(run)) == TamperReport.Outcome.ACCEPTED) {
                 changes.add(run);
             }
         });
@@ -69,10 +72,10 @@ public final class Tampering {
     }
 
     private TamperReport.Outcome validate(TraceFormats changed) {
-        return switch (replayer.replayRun(logs, merge, changed).exitCode()) {
-            case 0 -> TamperReport.Outcome.ACCEPTED;
-            case 3 -> TamperReport.Outcome.UNDECIDED;
-            default -> TamperReport.Outcome.REJECTED;
-        };
+        ReplayResult result = replayer.replayRun(logs, merge, changed);
+        if (passes.test(result)) {
+            return TamperReport.Outcome.ACCEPTED;
+        }
+        return result.exitCode() == 3 ? TamperReport.Outcome.UNDECIDED : TamperReport.Outcome.REJECTED;
     }
 }

@@ -49,7 +49,7 @@ public final class TamperOptions {
     /** Tampers with each log, or with all together if they are merged. */
     public List<TamperReport> run(ReplayRunner runner, List<Path> logs, boolean merge, TraceFormats formats) {
         Stream<List<Path>> runs = merge ? Stream.of(logs) : logs.stream().map(List::of);
-        return runs.map(run -> runner.using(run.get(0), replayer -> new Tampering(replayer, run, merge, formats)
+        return runs.map(run -> runner.using(run.get(0), replayer -> new Tampering(replayer, run, merge, formats, runner::passes)
                 .run(changes == null ? CHANGES : changes, seed == null ? 1 : seed))).toList();
     }
 }
