@@ -92,8 +92,11 @@ public final class MutateMojo extends AbstractSelectionMojo {
             KeptMutant.validate(keep, settings);
         }
         StrengthReport report = ModelMutation.run(models, settings, getLog()::info);
-        // In a reactor, the mutant or the models may be in another module.
-        inputs().select("only", settings.only(), List.of(report), text -> List.of(report.requireMatches()));
+        try {
+            inputs().select("only", settings.only(), List.of(report), text -> List.of(report.requireMatches()));
+        } catch (NothingToDo inAnotherModule) {
+            throw new NothingToDo("it has no mutant " + only);
+        }
         if (report.models().stream().allMatch(row -> row.verdict() == ModelVerdict.SKIPPED)) {
             report.models().forEach(row -> getLog().warn(row.model().name() + " is not mutated: " + row.detail()));
             throw none("model to mutate", "only models that are skipped");

@@ -33,6 +33,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Makes mutants of a specification: all that one small edit gives in what {@code Init} and {@code Next} use. Those of its
@@ -51,6 +52,7 @@ import java.util.stream.Stream;
  * instantiated in the place of definitions, such as what elections on a ring have in common, is mutated where {@code Init} and
  * {@code Next} use it.
  */
+@NullMarked
 public final class SpecMutants {
     private static final Set<String> ORDER = Set.of("<", ">", "\\leq", "\\geq");
     private static final Set<Builtin> SETS = Set.of(Builtin.CUP, Builtin.CAP, Builtin.DIFFERENCE);
@@ -66,8 +68,10 @@ public final class SpecMutants {
     private final Set<String> ordered = new HashSet<>();
     private final Map<String, Edit> edits = new LinkedHashMap<>();
     private final List<String> enclosing = new ArrayList<>();
+    @SuppressWarnings("NullAway.Init")
     private Used current;
     /** The text in which the current definition stands. */
+    @SuppressWarnings("NullAway.Init")
     private ModuleText source;
     private boolean initial;
     /** Whether the mutants are for a model check alone. Those of algorithms have names that are recorded, and must stay the same. */
@@ -430,7 +434,9 @@ public final class SpecMutants {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            Folders.delete(folder);
+            if (folder != null) {
+                Folders.delete(folder);
+            }
         }
         return mutants;
     }
