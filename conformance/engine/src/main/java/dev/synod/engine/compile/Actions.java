@@ -4,6 +4,8 @@ import dev.synod.engine.compile.Frame.Step;
 import dev.synod.engine.compile.Scope.ByName;
 import dev.synod.engine.compile.Scope.Closure;
 import dev.synod.engine.compile.Scope.Mode;
+import dev.synod.engine.trace.Proxy;
+import dev.synod.engine.trace.SetProxy;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.SetValue;
@@ -18,6 +20,7 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Symbol.Declared;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Actions {
+    private static final int WIDEST_FORK = 4096;
+
     private final Unit unit;
     private final Routines routines;
     private final Operators operators;
@@ -64,7 +69,7 @@ final class Actions {
 
     private static Value value(Term term, Frame f, Position at) {
         try {
-            return term.eval(f).settled();
+            return (f.recorder == null ? term.eval(f) : term.peek(f)).settled();
         } catch (EvalException e) {
             throw e.at(at);
         }
@@ -75,7 +80,7 @@ final class Actions {
         if (expr instanceof Expr.Op op) {
             return operator(op, scope, mode, then);
         } else if (expr instanceof Expr.Let let) {
-            return entered(unit.enter(let, scope, mode, true), mode, then);
+            return sharing(unit, let, entered(unit.enter(let, scope, mode, true), mode, then));
         } else if (expr instanceof Expr.Instantiated instance) {
             return step(instance.body(), scope, unit.within(instance, scope, mode), then);
         } else if (expr instanceof Expr.Case arms) {
@@ -101,9 +106,23 @@ final class Actions {
                 : unit.nested(call.position(), () -> entered(unit.enter(callee, call.arguments(), scope, mode, true), mode, then));
     }
 
-    @SuppressWarnings("NullAway")
+    /** Keeps the alternatives inside a LET in one tree if they share a value that depends on the state, so that it is computed once. */
+    static Step sharing(Unit unit, Expr.Let let, Step body) {
+        if (!unit.traced || let.definitions().stream().noneMatch(each -> each.arity() == 0 && each.level() == Level.STATE)) {
+            return body;
+        }
+        return f -> {
+            f.recorder().requireState();
+            return body.run(f);
+        };
+    }
+
     private Step entered(Unit.Entered entered, Mode mode, Step then) {
-        Step body = step(entered.body(), entered.scope(), mode, then);
+        return clearing(step(entered.body(), entered.scope(), mode, then), entered);
+    }
+
+    @SuppressWarnings("NullAway")
+    static Step clearing(Step body, Unit.Entered entered) {
         int[] caches = entered.caches();
         return caches.length == 0 ? body : f -> {
             for (int slot : caches) {
@@ -142,8 +161,11 @@ final class Actions {
         };
     }
 
-    private static Step either(Step... steps) {
+    static Step either(Step... steps) {
         return f -> {
+            if (f.forks != null) {
+                return f.forks.fork(steps.length, i -> steps[i].run(f));
+            }
             for (Step step : steps) {
                 if (step.run(f)) {
                     return true;
@@ -160,9 +182,18 @@ final class Actions {
         Expr.Range range = bind.ranges().get(index);
         Term set = unit.set(range, bind.position(), outside, mode);
         Unit.Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
-        Step body = exists(bind, index + 1, outside, pattern.scope(), mode, then);
+        return forSome(set, pattern, bind.position(), exists(bind, index + 1, outside, pattern.scope(), mode, then));
+    }
+
+    static Step forSome(Term set, Unit.Pattern pattern, Position at, Step body) {
         return f -> {
-            SetValue all = enumerable(set, f, bind.position());
+            if (f.forks != null) {
+                return forkOver(set, f, at, element -> {
+                    pattern.bind(f, element);
+                    return body.run(f);
+                });
+            }
+            SetValue all = enumerable(set, f, at);
             if (all instanceof ArraySet array) {
                 f.watch.tick();
                 for (int i = 0; i < array.size(); i++) {
@@ -179,6 +210,25 @@ final class Actions {
                 return body.run(f);
             });
         };
+    }
+
+    /** The alternatives come in the order of their hashes, whatever form the set has, so that a tree has the order of the evaluator. */
+    private static boolean forkOver(Term set, Frame f, Position at, Predicate<Value> alternative) {
+        Value traced = f.recorder == null ? null : Proxy.opened(set.peek(f));
+        if (traced instanceof SetProxy proxy && proxy.fork(alternative)) {
+            return false;
+        }
+        SetValue all = enumerable(traced == null ? set : new Term.Fixed(Proxy.plain(traced)), f, at);
+        f.watch.tick();
+        if (all.bound() > WIDEST_FORK) {
+            f.requireUntraced();
+            return all.anyMatch(element -> {
+                f.watch.tick();
+                return alternative.test(element);
+            });
+        }
+        ArraySet listed = all.explicit();
+        return Objects.requireNonNull(f.forks).fork(listed.size(), i -> alternative.test(listed.get(i)));
     }
 
     private static SetValue enumerable(Term set, Frame f, Position at) {
@@ -222,6 +272,7 @@ final class Actions {
         Step first = step(op.operand(0), scope, new Mode(false, mode.now, middle, mode.substituted), Frame::resume);
         int width = unit.globals.width();
         return f -> {
+            f.requireUntraced();
             Value[] start = f.now;
             Value[] end = f.next;
             List<? extends @Nullable Predicate<Value>> filters = f.filters;
@@ -250,11 +301,17 @@ final class Actions {
             };
         }
         Term set = unit.term(op.is(Builtin.IN) ? op.operand(1) : new Expr.Op(Builtin.SUBSETS, List.of(op.operand(1)), at), scope, mode);
-        Term member = (Term.Guard) f -> f.watch.isIn(f.next[variable], SetValue.cast(set.eval(f)));
-        return f -> f.next[variable] != null ? test(member, f, at) && then.run(f) : enumerable(set, f, at).anyMatch(element -> {
-            f.watch.tick();
-            return f.assign(variable, element.settled(), then);
-        });
+        Term member = (Term.Guard) f -> f.watch.isIn(Proxy.plain(f.next[variable]), SetValue.cast(set.eval(f)));
+        return f -> {
+            if (f.next[variable] != null) {
+                return test(member, f, at) && then.run(f);
+            }
+            Predicate<Value> assign = element -> {
+                f.watch.tick();
+                return f.assign(variable, element.settled(), then);
+            };
+            return f.forks == null ? enumerable(set, f, at).anyMatch(assign) : forkOver(set, f, at, assign);
+        };
     }
 
     /** Returns the index of the variable whose next value an expression is, or -1. */

@@ -12,11 +12,21 @@ public final class Anomalies {
     private final Map<Position, Integer> changed = new ConcurrentHashMap<>();
     private final Map<Position, Value> absent = new ConcurrentHashMap<>();
 
-    void noteChanged(Position unchanged, int variable) {
+    boolean hasChanged(Position unchanged) {
+        return changed.containsKey(unchanged);
+    }
+
+    boolean hasAbsent(Position except) {
+        return absent.containsKey(except);
+    }
+
+    /** Adds an entry to {@link #changed}. */
+    public void noteChanged(Position unchanged, int variable) {
         changed.computeIfAbsent(unchanged, at -> variable);
     }
 
-    void noteAbsent(Position except, Value key) {
+    /** Adds an entry to {@link #absent}. */
+    public void noteAbsent(Position except, Value key) {
         absent.computeIfAbsent(except, at -> key);
     }
 

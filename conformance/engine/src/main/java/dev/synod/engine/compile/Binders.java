@@ -2,6 +2,10 @@ package dev.synod.engine.compile;
 
 import dev.synod.engine.compile.Scope.Mode;
 import dev.synod.engine.compile.Unit.Pattern;
+import dev.synod.engine.trace.MapProxy;
+import dev.synod.engine.trace.Proxy;
+import dev.synod.engine.trace.SetProxy;
+import dev.synod.engine.trace.TableProxy;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.EvalException;
@@ -17,11 +21,15 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Position;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +60,10 @@ final class Binders {
                 Pattern pattern = unit.pattern(range.symbols(), range.tuple(), scope);
                 Term body = unit.term(bind.body(), pattern.scope(), mode);
                 Release release = unit.globals.atoms.release();
+                if (unit.traced) {
+                    yield bind.binder() == Binder.CHOOSE ? tracedChoice(set, pattern, body, bind.position(), release)
+                            : tracedFilter(range.symbols().get(0).name(), set, pattern, body);
+                }
                 yield bind.binder() == Binder.CHOOSE
                         ? f -> Choosing.choose(f, SetValue.cast(set.eval(f)), pattern, body, bind.position(), release)
                         : filter(range.symbols().get(0).name(), set, pattern, body);
@@ -70,7 +82,39 @@ final class Binders {
         Term set = unit.set(range, bind.position(), outside, mode);
         Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
         Term body = quantifier(bind, index + 1, outside, pattern.scope(), mode);
+        if (unit.traced) {
+            return (Term.Guard) f -> {
+                Value all = Proxy.opened(set.peek(f));
+                return wanted == (all instanceof SetProxy proxy ? proxy.anyMatch(body, test(f, pattern, body, wanted))
+                        : find(f, Sets.forLoop(SetValue.cast(Proxy.plain(all))), pattern, body, wanted));
+            };
+        }
         return (Term.Guard) f -> find(f, Sets.forLoop(SetValue.cast(set.eval(f))), pattern, body, wanted) == wanted;
+    }
+
+    private static Predicate<Value> test(Frame f, Pattern pattern, Term body, boolean wanted) {
+        return element -> {
+            f.watch.tick();
+            pattern.bind(f, element);
+            return body.test(f) == wanted;
+        };
+    }
+
+    private static TracedTerms.Lazy tracedFilter(String name, Term set, Pattern pattern, Term body) {
+        return f -> {
+            Value all = Proxy.opened(set.peek(f));
+            return all instanceof SetProxy proxy ? proxy.filter(body, test(f, pattern, body, true))
+                    : filter(name, new Term.Fixed(Proxy.plain(all)), pattern, body).eval(f);
+        };
+    }
+
+    /** Reads only the candidates. */
+    private static Term tracedChoice(Term set, Pattern pattern, Term body, Position at, Release release) {
+        return f -> {
+            Value all = Proxy.opened(set.peek(f));
+            Value candidates = all instanceof SetProxy proxy ? proxy.filter(body, test(f, pattern, body, true)) : all;
+            return Choosing.choose(f, SetValue.cast(Proxy.plain(candidates)), pattern, body, at, release);
+        };
     }
 
     /** An element for which the body fails matters only if no other element decides, so the result does not depend on the order. */
@@ -189,7 +233,7 @@ final class Binders {
         Pattern[] patterns = patterns(bind, self == null ? scope : scope.with(self, new Scope.InSlot(selfSlot, mode, null, false)));
         Term body = unit.term(bind.body(), patterns[patterns.length - 1].scope(), mode);
         boolean recursive = self != null || readsOwnRow(bind.body(), scope);
-        return f -> {
+        Term ordinary = f -> {
             SetValue keys = SetValue.cast(domain.eval(f));
             if (!recursive && !Sets.staysLazy(keys)) {
                 try {
@@ -203,6 +247,32 @@ final class Binders {
                 g.slots[selfSlot] = function;
                 bind(g, patterns, key);
             }, body, selfSlot));
+        };
+        return unit.traced && !recursive ? tracedFunction(domain, patterns, body, ordinary) : ordinary;
+    }
+
+    /** Does not read the values that the function only copies from the state. */
+    private static TracedTerms.Lazy tracedFunction(Term domain, Pattern[] patterns, Term body, Term ordinary) {
+        return f -> {
+            Value set = Proxy.opened(domain.peek(f));
+            UnaryOperator<Value> rule = key -> {
+                bind(f, patterns, key);
+                return body.peek(f);
+            };
+            try {
+                Value map = set instanceof SetProxy proxy ? MapProxy.over(proxy, body, rule) : null;
+                if (map != null) {
+                    return map;
+                } else if (Proxy.plain(set) instanceof SetValue keys && !Sets.staysLazy(keys)) {
+                    ArraySet listed = keys.explicit();
+                    Value[] values = listed.toArray();
+                    Arrays.asList(values).replaceAll(rule);
+                    return TableProxy.of(listed, values);
+                }
+            } catch (EvalException e) {
+                recovered(null, e);
+            }
+            return ordinary.eval(f);
         };
     }
 

@@ -38,7 +38,7 @@ final class Compiler extends Unit {
 
     @Override
     Term term(Expr expr, Scope scope, Mode mode) {
-        size++;
+        int sizeBefore = size++;
         Scope.Compiled compiled = measured(() -> dispatch(expr, scope, mode));
         Term term = compiled.term();
         if (probes != null) {
@@ -47,8 +47,15 @@ final class Compiler extends Unit {
         if (compiled.reads() == 0 && compiled.lowestSlot() == Integer.MAX_VALUE) {
             return term instanceof Term.Fixed || term instanceof Once ? term : new Once(term, false);
         }
+        if (traced) {
+            return readsOnlyTracedStates(compiled, mode) ? Subexpression.of(term, size - sizeBefore, expr, scope, mode) : term;
+        }
         Globals shared = globals;
         return mayBeCostly(expr) ? new Memo(term, () -> Inputs.of(expr, scope, mode, shared), shared) : term;
+    }
+
+    private boolean readsOnlyTracedStates(Scope.Compiled compiled, Mode mode) {
+        return compiled.reads() != 0 && mode.now.equals(Mode.FIRST) && (compiled.reads() == READS_NOW || mode.next.equals(tracedNext));
     }
 
     /** Returns whether an expression loops, recurses, or tests a whole variable against a set as a type invariant does. */

@@ -157,14 +157,43 @@ public final class Context {
         return new Program(compiler.slots, term, step);
     }
 
+    /**
+     * Compiles a formula whose alternatives are chosen by the caller.
+     *
+     * @param traced whether it will run on proxies
+     */
+    public ForkingProgram forking(Expr expr, ForkingProgram.Aim aim, boolean traced) {
+        Compiler compiler = new Compiler(shape.globals, null);
+        compiler.allocate(shape.values);
+        Mode mode = Mode.top();
+        boolean action = aim == ForkingProgram.Aim.SUCCESSORS;
+        compiler.traced = traced;
+        compiler.tracedNext = action ? null : mode.next;
+        Scope scope = shape.scope(compiler, mode, action);
+        Frame.Step step;
+        if (action) {
+            step = compiler.step(expr, scope, mode, Frame::resume);
+        } else if (aim == ForkingProgram.Aim.VALUE) {
+            Term term = compiler.term(expr, scope, mode);
+            step = f -> f.assign(0, term.eval(f), Frame::resume);
+        } else {
+            step = new Witnesses(compiler, aim == ForkingProgram.Aim.VIOLATION).step(expr, aim == ForkingProgram.Aim.TRUTH, scope, mode);
+        }
+        return new ForkingProgram(step, slots(compiler.slots));
+    }
+
     private Frame frame(Program program, Value[] now, Value[] next, Watch watch) {
-        Value[] slots = new Value[program.slots()];
+        return new Frame(slots(program.slots()), now, next, watch);
+    }
+
+    private Value[] slots(int count) {
+        Value[] slots = new Value[count];
         for (Context context = this; context != null && context.shape.values > 0; context = context.outer) {
             if (context.value != null) {
                 slots[context.shape.values - 1] = context.value;
             }
         }
-        return new Frame(slots, now, next, watch);
+        return slots;
     }
 
     /** Evaluates an expression or a membership test. Variables without a value are null in the arrays. */

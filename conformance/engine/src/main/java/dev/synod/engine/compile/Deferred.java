@@ -61,6 +61,7 @@ final class Deferred {
     }
 
     private Frame frame(Frame caller, int size) {
+        caller.requireUntraced();
         caller.watch.tick();
         Value[] slots = new Value[size];
         System.arraycopy(caller.slots, 0, slots, 0, outerSlots);

@@ -1,5 +1,8 @@
 package dev.synod.engine.compile;
 
+import dev.synod.engine.trace.Forks;
+import dev.synod.engine.trace.Recorder;
+import dev.synod.engine.trace.Untraceable;
 import dev.synod.engine.value.Value;
 import java.util.Arrays;
 import java.util.List;
@@ -32,6 +35,10 @@ public final class Frame {
     /** For each variable, a test that a next value must pass when it is assigned. */
     List<? extends @Nullable Predicate<Value>> filters = List.of();
     @Nullable Return returns;
+    /** Decides which alternatives of an action are evaluated; null for all. */
+    @Nullable Forks forks;
+    /** Null unless the program is traced. */
+    @Nullable Recorder recorder;
 
     Frame(Value[] slots, Value[] now, Value[] next, Watch watch) {
         this.slots = slots;
@@ -42,12 +49,35 @@ public final class Frame {
 
     /** Returns a copy that later assignments do not change, for a value that is computed lazily. */
     Frame snapshot() {
-        return new Frame(slots.clone(), now, next.clone(), watch);
+        if (recorder != null) {
+            recorder.branch().noteLazyValue();
+        }
+        Frame copy = with(slots.clone());
+        copy.next = next.clone();
+        return copy;
+    }
+
+    /** Returns a frame for the same states with other slots. */
+    Frame with(Value[] others) {
+        Frame frame = new Frame(others, now, next, watch);
+        frame.recorder = recorder;
+        return frame;
+    }
+
+    Recorder recorder() {
+        return Objects.requireNonNull(recorder);
+    }
+
+    /** Ends a traced evaluation. */
+    void requireUntraced() {
+        if (recorder != null) {
+            throw new Untraceable();
+        }
     }
 
     /** Evaluates a term in a copy of this snapshot. What it caches in the first slots, which belong to outer scopes, is kept. */
     Value evaluateCopy(Consumer<Frame> prepare, Term term, int outerSlots) {
-        Frame copy = new Frame(slots.clone(), now, next, watch);
+        Frame copy = with(slots.clone());
         watch.tick();
         prepare.accept(copy);
         Value value = term.eval(copy);
@@ -115,12 +145,15 @@ public final class Frame {
         Value[] oldNow = now;
         Value[] oldNext = next;
         List<? extends @Nullable Predicate<Value>> oldFilters = filters;
+        Forks oldForks = forks;
+        forks = null;
         now = first;
         next = second;
         filters = tests;
         try {
             return step.run(this);
         } finally {
+            forks = oldForks;
             now = oldNow;
             next = oldNext;
             filters = oldFilters;

@@ -168,10 +168,10 @@ final class Inputs {
         private boolean isInJava(Definition definition) {
             return Arithmetic.expands(definition) || globals.library.find(definition.source()) != null;
         }
+    }
 
-        private static boolean isPure(Definition.Source source) {
-            return source.builtIn()
-                    && (PURE_MODULES.contains(source.module()) || source.module().equals("TLC") && PURE_IN_TLC.contains(source.name()));
-        }
+    static boolean isPure(Definition.Source source) {
+        return source.builtIn() && (PURE_MODULES.contains(source.module())
+                || source.module().equals("TLC") && PURE_IN_TLC.contains(source.name()));
     }
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Names {
     /** The size from which a program calls top-level definitions instead of expanding them, so that it cannot grow exponentially. */
-    private static final int LARGEST_EXPANDED = 100_000;
+    static final int LARGEST_EXPANDED = 100_000;
 
     private final Unit unit;
     private final Routines routines;
@@ -76,6 +76,9 @@ final class Names {
     @SuppressWarnings("NullAway")
     static Term clearing(Term body, Unit.Entered entered) {
         int[] caches = entered.caches();
+        if (caches.length > 0 && body instanceof TracedTerms.Lazy) {
+            return TracedTerms.stored(clearing(body::peek, entered));
+        }
         return caches.length == 0 ? body : f -> {
             for (int slot : caches) {
                 f.slots[slot] = null;
@@ -92,6 +95,10 @@ final class Names {
             }
             unit.use(value.slot(), 0);
             int slot = value.slot();
+            if (unit.traced && value.otherwise() instanceof ByName) {
+                // The @ of an EXCEPT may be a proxy.
+                return TracedTerms.stored(new Term.Slot(slot));
+            }
             return !value.mayFail() ? new Term.Slot(slot) : f -> {
                 if (f.slots[slot] instanceof Hole hole) {
                     throw hole.failure();
@@ -120,6 +127,9 @@ final class Names {
         }
         int slot = name.cache + (mode.primed ? 1 : 0);
         name.cached[slot - name.cache] = true;
+        if (unit.traced) {
+            return new Scope.Compiled(TracedTerms.cached(slot, term), compiled.lowestSlot(), compiled.reads());
+        }
         return new Scope.Compiled(unit.probes != null ? Probes.cached(slot, term) : f -> {
             Value value = f.slots[slot];
             if (value == null) {
@@ -135,6 +145,11 @@ final class Names {
         if (substituted != null && substituted.holdsIn(mode)) {
             return unit.term(substituted.value(), substituted.scope(), mode);
         }
+        Term stored = stored(variable, at, mode);
+        return unit.traced ? TracedTerms.stored(stored) : stored;
+    }
+
+    private Term stored(Declared variable, Position at, Mode mode) {
         int index = unit.globals.index(variable);
         if (!mode.primed) {
             unit.use(Integer.MAX_VALUE, Unit.READS_NOW);
@@ -185,11 +200,18 @@ final class Names {
             return Arithmetic.expand(definition, terms[0], terms[1]);
         }
         Operator operator = Objects.requireNonNull(unit.globals.library.find(definition.source()));
-        if (call.asksForLevel()) {
+        if (unit.traced && !TracedTerms.isPure(definition.source())) {
+            return TracedTerms.untraceable();
+        } else if (call.asksForLevel()) {
             return level(call.position(), mode);
         }
         Atoms atoms = unit.globals.atoms;
         Position at = call.position();
+        return unit.traced ? TracedTerms.library(definition.source(), terms, operands -> applied(operator, operands, firstSlots, atoms, at))
+                : applied(operator, terms, firstSlots, atoms, at);
+    }
+
+    private static Term applied(Operator operator, Term[] terms, int[] firstSlots, Atoms atoms, Position at) {
         return f -> {
             try {
                 return operator.apply(new Application(f, terms, firstSlots, atoms));

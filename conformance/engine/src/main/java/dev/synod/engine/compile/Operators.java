@@ -2,6 +2,7 @@ package dev.synod.engine.compile;
 
 import dev.synod.engine.compile.Scope.Mode;
 import dev.synod.engine.compile.Term.Guard;
+import dev.synod.engine.trace.ProxyEquality;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Comparisons;
@@ -64,8 +65,12 @@ final class Operators {
                 yield (Guard) f -> !in.test(f);
             }
             case AND, OR -> junction(op, unit.terms(op.operands(), scope, mode));
-            default -> constant(op.operator(), unit.terms(op.operands(), scope, mode));
+            default -> applied(op.operator(), unit.terms(op.operands(), scope, mode));
         };
+    }
+
+    private Term applied(Builtin operator, Term... terms) {
+        return unit.traced ? TracedTerms.operator(operator, terms, operands -> constant(operator, operands)) : constant(operator, terms);
     }
 
     private Term junction(Expr.Op op, Term[] terms) {
@@ -101,6 +106,7 @@ final class Operators {
             case EQUAL -> b instanceof Term.Fixed fixed ? (Guard) f -> f.watch.equal(a.eval(f), fixed.value())
                     : (Guard) f -> f.watch.equal(a.eval(f), b.eval(f));
             case UNEQUAL -> (Guard) f -> !f.watch.equal(a.eval(f), b.eval(f));
+            case IN -> (Guard) f -> f.watch.member(a.eval(f), SetValue.cast(b.eval(f)));
             case SUBSET_OF -> (Guard) f -> subset(f, SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
             case CUP -> f -> Sets.union(SetValue.cast(a.eval(f)), SetValue.cast(b.eval(f)));
             case CAP, DIFFERENCE -> f -> {
@@ -137,6 +143,9 @@ final class Operators {
         }
         Term before = unit.term(expr, scope, mode);
         Term after = unit.term(expr, scope, mode.prime());
+        if (unit.traced) {
+            return (Guard) f -> ProxyEquality.equal(before.peek(f), after.peek(f), written);
+        }
         return written ? (Guard) f -> f.watch.matches(before.eval(f), after.eval(f)) : (Guard) f -> before.eval(f).equals(after.eval(f));
     }
 
@@ -176,8 +185,7 @@ final class Operators {
                 return member.test(f);
             };
         }
-        Term set = unit.term(op.operand(1), scope, mode);
-        return (Guard) f -> f.watch.member(element.eval(f), SetValue.cast(set.eval(f)));
+        return applied(Builtin.IN, element, unit.term(op.operand(1), scope, mode));
     }
 
     /** Returns whether a set depends on the state and is built from others in a way that a membership test need not follow through. */
@@ -189,13 +197,18 @@ final class Operators {
                         && isComposed(callee.body, callee.scope));
     }
 
+    private static Guard isIn(int slot, Term set, boolean strict) {
+        return strict ? f -> f.watch.member(f.slots[slot], SetValue.cast(set.eval(f)))
+                : f -> f.watch.isIn(f.slots[slot], SetValue.cast(set.eval(f)));
+    }
+
     /** Compiles the test whether the value in a slot is in a set, without building more of the set than needed. */
     Term member(int slot, Expr set, Scope scope, Mode mode, boolean strict) {
         unit.use(slot, 0);
         if (!isComposed(set, scope)) {
             Term whole = unit.term(set, scope, mode);
-            return strict ? (Guard) f -> f.watch.member(f.slots[slot], SetValue.cast(whole.eval(f)))
-                    : (Guard) f -> f.watch.isIn(f.slots[slot], SetValue.cast(whole.eval(f)));
+            return !unit.traced ? isIn(slot, whole, strict)
+                    : TracedTerms.operator(Builtin.IN, new Term[] {new Term.Slot(slot), whole}, plain -> isIn(slot, plain[1], strict));
         } else if (set instanceof Expr.Call call) {
             Unit.Entered entered = unit.enter(Objects.requireNonNull(unit.callee(call, scope)), call.arguments(), scope, mode, false);
             return Names.clearing(unit.nested(set.position(), () -> member(slot, entered.body(), entered.scope(), mode, strict)), entered);

@@ -1,6 +1,8 @@
 package dev.synod.engine.compile;
 
 import dev.synod.engine.compile.Scope.Mode;
+import dev.synod.engine.trace.FunctionProxy;
+import dev.synod.engine.trace.Proxy;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.Comparisons;
@@ -32,7 +34,9 @@ final class Structures {
         Term function = unit.term(index.function(), scope, mode);
         Term argument = unit.term(index.argument(), scope, mode);
         Position at = index.position();
-        if (argument instanceof Term.Fixed fixed) {
+        if (unit.traced) {
+            return TracedTerms.index(function, argument);
+        } else if (argument instanceof Term.Fixed fixed) {
             Value key = fixed.value();
             return function instanceof Term.Slot slot ? f -> apply(f.slots[slot.index()], key, at) : f -> apply(function.eval(f), key, at);
         }
@@ -56,6 +60,9 @@ final class Structures {
         Term[] terms = new Term[domain.size()];
         for (int i = 0; i < names.size(); i++) {
             terms[domain.indexOf(names.get(i))] = unit.term(fields.values().get(i), scope, mode);
+        }
+        if (unit.traced && !fields.set()) {
+            return TracedTerms.table(domain, terms);
         }
         return fields.set() ? f -> Sets.product(domain, sets(terms, f)) : f -> new MapValue(domain, values(terms, f));
     }
@@ -82,7 +89,24 @@ final class Structures {
         int slot = unit.allocate(1);
         Term value = unit.term(except.value(),
                 scope.with(except.old(), new Scope.InSlot(slot, mode, new Scope.ByName(old, scope, mode, true, -1), false)), mode);
+        if (unit.traced) {
+            return (TracedTerms.Lazy) f -> changedProxy(f, function.peek(f), path, 0, slot, value, except.position());
+        }
         return f -> changed(f, function.eval(f), path, 0, slot, value, except.position());
+    }
+
+    /** Reads the old value only if the new one needs it. */
+    private static Value changedProxy(Frame f, Value before, Term[] path, int depth, int slot, Term value, Position at) {
+        if (Proxy.opened(before) instanceof FunctionProxy function) {
+            Value key = path[depth].eval(f);
+            Value old = function.get(key);
+            if (old != null) {
+                f.slots[slot] = old;
+                boolean last = depth + 1 == path.length;
+                return function.with(key, last ? value.peek(f) : changedProxy(f, old, path, depth + 1, slot, value, at));
+            }
+        }
+        return changed(f, Proxy.plain(before), path, depth, slot, value, at);
     }
 
     /** An argument outside of the domain leaves the function as it is. */
@@ -102,6 +126,9 @@ final class Structures {
     Term arms(Expr.Case arms, Scope scope, Mode mode) {
         ToIntFunction<Frame> selector = selector(arms, scope, mode);
         Term[] values = unit.terms(values(arms), scope, mode);
+        if (unit.traced) {
+            return (TracedTerms.Lazy) f -> values[selector.applyAsInt(f)].peek(f);
+        }
         return f -> values[selector.applyAsInt(f)].eval(f);
     }
 

@@ -12,6 +12,11 @@ import org.jspecify.annotations.NullMarked;
 interface Term {
     Value eval(Frame f);
 
+    /** Returns the value, or in a traced program perhaps a proxy for it. */
+    default Value peek(Frame f) {
+        return eval(f);
+    }
+
     /** Evaluates an expression that must be a boolean. */
     default boolean test(Frame f) {
         return BoolValue.truth(eval(f));

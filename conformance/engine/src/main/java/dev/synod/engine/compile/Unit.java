@@ -31,6 +31,10 @@ abstract class Unit {
 
     final Globals globals;
     final @Nullable Probes probes;
+    /** Whether the program runs on proxies. */
+    boolean traced;
+    /** The token of the next state, if a traced program is given that state too. */
+    @Nullable Object tracedNext;
     int slots;
     /** The lowest slot that the expression being compiled reads. Slots that it binds itself are higher than all that are free in it. */
     int lowestSlot = Integer.MAX_VALUE;

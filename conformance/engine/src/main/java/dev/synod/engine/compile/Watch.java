@@ -1,5 +1,8 @@
 package dev.synod.engine.compile;
 
+import dev.synod.engine.trace.Proxy;
+import dev.synod.engine.trace.ProxyEquality;
+import dev.synod.engine.trace.Untraceable;
 import dev.synod.engine.value.Comparisons;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
@@ -23,6 +26,7 @@ public final class Watch {
     private int sampler;
     private int level;
     private @Nullable Anomalies anomalies;
+    private @Nullable Thread tracing;
     private boolean alwaysRemembers;
     private boolean limited;
     private long deadline;
@@ -96,6 +100,9 @@ public final class Watch {
 
     /** Returns {@code a = b} where, outside of a model check, a value of another kind is simply different. */
     boolean matches(Value a, Value b) {
+        if (a instanceof Proxy || b instanceof Proxy) {
+            return ProxyEquality.equal(a, b, isStrict());
+        }
         return isStrict() ? StrictComparisons.equal(a, b) : a.equals(b);
     }
 
@@ -104,14 +111,27 @@ public final class Watch {
         return isStrict() ? StrictComparisons.member(value, set) : set.contains(value);
     }
 
+    /** Starts or ends a traced evaluation. It may evaluate more than the plain one, and so leaves new anomalies to that. */
+    public void trace(boolean on) {
+        tracing = on ? Thread.currentThread() : null;
+    }
+
+    private void requireUntraced() {
+        if (Thread.currentThread().equals(tracing)) {
+            throw new Untraceable();
+        }
+    }
+
     void noteChanged(Position unchanged, int variable) {
-        if (anomalies != null) {
+        if (anomalies != null && !anomalies.hasChanged(unchanged)) {
+            requireUntraced();
             anomalies.noteChanged(unchanged, variable);
         }
     }
 
     void noteAbsent(Position except, Value key) {
-        if (anomalies != null) {
+        if (anomalies != null && !anomalies.hasAbsent(except)) {
+            requireUntraced();
             anomalies.noteAbsent(except, key);
         }
     }

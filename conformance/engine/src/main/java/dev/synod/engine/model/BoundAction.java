@@ -2,7 +2,9 @@ package dev.synod.engine.model;
 
 import dev.synod.engine.Engine;
 import dev.synod.engine.compile.CompiledAction;
+import dev.synod.engine.compile.Context.Item;
 import dev.synod.spec.Builtin;
+import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,24 @@ public final class BoundAction {
             whole = whole == null || !tests.containsKey(depth) ? whole : and(tests.get(depth), whole, List.of());
         }
         return whole == null ? null : engine.top().compiled(parameters, whole);
+    }
+
+    /** Returns a disjunct as one action, with all that stands on the path to it. */
+    public static Item whole(Plan plan) {
+        List<Node> path = plan.disjunct().path();
+        Expr whole = plan.disjunct().body();
+        for (int depth = path.size() - 1; depth >= 0; depth--) {
+            if (path.get(depth) instanceof NextRelation.Exists exists) {
+                List<Expr.Range> range = List.of(new Expr.Range(exists.ids(), exists.tuple(), exists.bound()));
+                whole = new Expr.Bind(Binder.EXISTS, range, whole, exists.bound().position());
+            } else if (path.get(depth) instanceof NextRelation.Condition condition) {
+                Expr test = condition.holds() ? condition.expression() : op(Builtin.NOT, List.of(condition.expression()));
+                whole = and(List.of(test), whole, List.of());
+            } else {
+                whole = Objects.requireNonNull(around(path.get(depth), whole, List.of()));
+            }
+        }
+        return new Item(whole, plan.root());
     }
 
     private static @Nullable Expr around(Node node, Expr inside, List<Bound> given) {

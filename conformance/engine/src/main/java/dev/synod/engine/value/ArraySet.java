@@ -75,6 +75,11 @@ public final class ArraySet extends SetValue {
         return elements[index];
     }
 
+    /** Returns a copy of the elements. */
+    public Value[] toArray() {
+        return elements.clone();
+    }
+
     /** Returns the index of an element, or the complement of the index at which it would be inserted. */
     public int indexOf(Value value) {
         return search(value, true);

@@ -65,6 +65,16 @@ public abstract class FunctionValue extends Value {
         return table().domain().explicit();
     }
 
+    /** Returns whether the domain is a given set. */
+    public final boolean hasDomain(ArraySet keys) {
+        return this instanceof TupleValue tuple ? tuple.size() == keys.size() && keys.isOneToSize() : keys.equals(domain());
+    }
+
+    /** Returns the values in the order of a set that equals the domain. Nobody may write to the array. */
+    public final Value[] valuesOn(ArraySet keys) {
+        return table() instanceof MapValue map ? map.valuesAlong(keys) : values();
+    }
+
     /** Returns the value at an argument that must be in the domain. */
     public final Value apply(Value argument) {
         Value value = get(argument);

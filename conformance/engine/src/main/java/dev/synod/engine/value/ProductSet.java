@@ -27,6 +27,11 @@ public final class ProductSet extends LazySet {
         return domain;
     }
 
+    /** Returns the set of values for the element of the domain with an index. */
+    public SetValue range(int index) {
+        return ranges[index];
+    }
+
     /** Returns the set with each range replaced by a subset, given the argument and its range. */
     public SetValue narrowed(BiFunction<Value, SetValue, SetValue> narrower) {
         SetValue[] smaller = new SetValue[ranges.length];

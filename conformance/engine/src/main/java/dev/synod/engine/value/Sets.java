@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The operators on sets. A result stays lazy if an operand is lazy and not small. */
 @NullMarked
@@ -54,6 +55,11 @@ public final class Sets {
     /** Returns {@code SUBSET base}. */
     public static SetValue subsets(SetValue base) {
         return new PowerSet(base);
+    }
+
+    /** Returns S for a set that was made as {@code SUBSET S}; else null. */
+    public static @Nullable SetValue baseOfSubsets(SetValue set) {
+        return set instanceof PowerSet subsets ? subsets.base : null;
     }
 
     /** Returns {@code Seq(items)}. */

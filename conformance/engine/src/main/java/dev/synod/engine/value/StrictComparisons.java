@@ -47,6 +47,15 @@ public final class StrictComparisons {
         return false;
     }
 
+    /** Returns whether no test of membership can fail because it compares two values. */
+    public static boolean areComparable(Value a, Value b) {
+        try {
+            return Comparisons.equal(a, b) || !isUndecided(a, b) && !isUndecided(b, a);
+        } catch (EvalException e) {
+            return false;
+        }
+    }
+
     /** Fails if it is undefined whether an element of one set is in another. */
     public static void requireAlike(SetValue some, SetValue other) {
         requireKind(some, other);

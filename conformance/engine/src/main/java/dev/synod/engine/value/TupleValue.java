@@ -14,6 +14,7 @@ public final class TupleValue extends FunctionValue {
     public static final TupleValue EMPTY = new TupleValue(new Value[0], 0, 0);
 
     private static final int SHORT = 32;
+    private static final int UNMIXED = 6;
     private static final long BASE = 0xD1342543DE82EF95L;
     private static final VarHandle ITEM = MethodHandles.arrayElementVarHandle(Value[].class);
 
@@ -21,7 +22,7 @@ public final class TupleValue extends FunctionValue {
     private final int from;
     private final int size;
     /** The hash before its last mixing; zero until it is computed. */
-    private long polynomial;
+    private long runningHash;
 
     private TupleValue(Value[] items, int from, int size) {
         this.items = items;
@@ -83,10 +84,18 @@ public final class TupleValue extends FunctionValue {
             more[size] = value;
             longer = new TupleValue(more, 0, size + 1);
         }
-        if (size >= SHORT && polynomial != 0 && value.kind() != Kind.UNKNOWN) {
-            longer.polynomial = polynomial * BASE + mix(value.hash());
+        if (size >= SHORT && runningHash != 0 && value.kind() != Kind.UNKNOWN) {
+            longer.runningHash = extended(runningHash, size, value);
         }
         return longer;
+    }
+
+    /**
+     * Adds an item to the hash of those before it. The hash is mixed in between, because long sequences collide under any polynomial modulo
+     * a power of two. The first few items need no mixing, and their hash fixes the order of sets of tuples, on which seeded runs depend.
+     */
+    private static long extended(long before, int index, Value item) {
+        return (index < UNMIXED ? before : mix(before)) * BASE + mix(item.hash());
     }
 
     private boolean isAt(int index, Value value) {
@@ -141,12 +150,12 @@ public final class TupleValue extends FunctionValue {
 
     @Override
     protected long computeHash() {
-        long sum = polynomial;
+        long sum = runningHash;
         if (sum == 0) {
             for (int i = 0; i < size; i++) {
-                sum = sum * BASE + mix(item(i).hash());
+                sum = extended(sum, i, item(i));
             }
-            polynomial = sum;
+            runningHash = sum;
         }
         return mix(sum + mix(size ^ 0x510E527FADE682D1L)) | 1;
     }

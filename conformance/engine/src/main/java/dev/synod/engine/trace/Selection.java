@@ -1,0 +1,56 @@
+package dev.synod.engine.trace;
+
+import dev.synod.engine.packed.Chunk;
+import dev.synod.engine.packed.Field;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What a node knows about some members of a set: which of them pass a filter, or which can lead to a result of a quantifier. */
+@NullMarked
+final class Selection {
+    final Field field;
+    /** The position at which the state starts. */
+    final int base;
+    final Slots candidates;
+    /** Tells the filters apart that could come next on one path. */
+    final Object test;
+
+    Slots passing = Slots.NONE;
+    /** The members for which the filter needs more of the state, or fails. */
+    Slots undecided = Slots.NONE;
+    /** The filter was applied to the candidates below this slot. */
+    int judged;
+    /** Reads the code that the filter needs for the most members; null if no code is needed for several. */
+    @Nullable Runnable wanted;
+
+    Selection(Field field, int base, Slots candidates, Object test) {
+        this.field = field;
+        this.base = base;
+        this.candidates = candidates;
+        this.test = test;
+    }
+
+    boolean hasSameQuestion(Selection other) {
+        return field.equals(other.field) && base == other.base && candidates.equals(other.candidates) && test.equals(other.test);
+    }
+
+    int bits(Chunk chunk, long[] words) {
+        return (int) (words[base + chunk.position() >>> 6] >>> chunk.position()) & chunk.mask();
+    }
+
+    /** Returns whether the filter was applied to all candidates that a state has. */
+    boolean covers(long[] words) {
+        if (judged >= field.end()) {
+            return true;
+        }
+        Chunk[] chunks = field.chunks();
+        int newer = -1 << judged;
+        for (int index = judged >>> 5; index < chunks.length; index++) {
+            if ((bits(chunks[index], words) & newer & candidates.chunk(index)) != 0) {
+                return false;
+            }
+            newer = -1;
+        }
+        return true;
+    }
+}
