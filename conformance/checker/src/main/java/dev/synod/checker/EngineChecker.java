@@ -17,12 +17,15 @@ import dev.synod.files.OutputFile;
 import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.SourceText;
 import dev.synod.spec.resolved.ResolutionException;
+import dev.synod.tlc.Checkpoints;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.cache.CheckpointFolder;
 import dev.synod.tlc.engine.EngineRunner;
+import dev.synod.tlc.engine.EngineRunner.Declined;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Progress;
 import dev.synod.tlc.result.ProgressListener;
@@ -34,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /** Checks a model with the engine. */
@@ -68,6 +72,10 @@ public final class EngineChecker implements EngineRunner {
             throw new Declined(expected ? Evaluation.message(Objects.requireNonNull(cause)) : "the engine failed with " + cause);
         } finally {
             thread.shutdownNow();
+            if (run.checkpoints().isPresent()) {
+                // An interrupted search writes its checkpoint before it ends.
+                thread.awaitTermination(1, TimeUnit.HOURS);
+            }
         }
     }
 
@@ -81,6 +89,9 @@ public final class EngineChecker implements EngineRunner {
         Model model = ModelLoader.load(source, configuration);
         Support.require(run, source, model, configuration);
         SearchOptions options = options(run, Objects.requireNonNull(log.getParent()), progress);
+        if (run.checkpoints().isPresent()) {
+            options = options.with(saving(run.checkpoints().get()));
+        }
         SearchResult found = run.search() instanceof Search.Simulation random
                 ? RandomSearch.run(model, options, random.behaviours(), random.depth(), random.seed()) : ModelSearch.run(model, options);
         EvalException failure = found.failure();
@@ -116,11 +127,17 @@ public final class EngineChecker implements EngineRunner {
         }
     }
 
+    private static SearchOptions.Saving saving(Checkpoints checkpoints) throws IOException {
+        Optional<Path> last = CheckpointFolder.last(checkpoints);
+        Path folder = last.isPresent() ? last.get() : CheckpointFolder.fresh(checkpoints);
+        return new SearchOptions.Saving(folder.resolve("search.chkpt"), Duration.ofMinutes(checkpoints.minutes()));
+    }
+
     private static SearchOptions options(ModelRun run, Path folder, ProgressListener progress) {
         long heap = Runtime.getRuntime().maxMemory();
         return new SearchOptions(run.workers(), run.timeLimit().orElse(null),
                 run.heapMegabytes().isPresent() ? Math.min(heap, (long) run.heapMegabytes().getAsInt() << MIB_BITS) : heap, folder,
-                run.diskReserve(), true, run.coverage(), state -> { },
+                run.diskReserve(), true, run.coverage(), SearchOptions.NO_LISTENER,
                 counts -> progress.progress(new Progress(counts.depth(), counts.generated(), counts.distinct(), counts.queued())));
     }
 
@@ -133,7 +150,8 @@ public final class EngineChecker implements EngineRunner {
         } else {
             text.append(String.format(Locale.ROOT, "%,d states generated, %,d distinct, %,d left on the queue; depth %d\n",
                     counts.generated(), counts.distinct(), counts.queued(), counts.depth()));
-            text.append(String.format(Locale.ROOT, "Probability of a fingerprint collision: %.1e\n", counts.collision()));
+            text.append(found.exact() ? "States were stored exactly: no collision is possible\n"
+                    : String.format(Locale.ROOT, "Probability of a fingerprint collision: %.1e\n", found.collision()));
         }
         text.append("Result: ").append(found.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' '))
                 .append(found.reason().isEmpty() ? "" : ", " + found.reason()).append('\n');

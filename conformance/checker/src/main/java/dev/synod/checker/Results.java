@@ -90,6 +90,8 @@ final class Results {
             case OUT_OF_MEMORY -> new CheckResult.LimitReached(Limit.MEMORY, found.reason() + "; the engine runs in Synod's own process, "
                     + "so raise Java's -Xmx as well as the memory of the check", details);
             case OUT_OF_DISK -> new CheckResult.LimitReached(Limit.DISK, found.reason(), details);
+            case INCONSISTENT -> new CheckResult.ToolCrash(found.reason() + ". This is a defect of Synod; check the model with TLC",
+                    List.of(), details);
             case ASSUMPTION, ASSERTION, UNKNOWN -> failed(Objects.requireNonNull(found.failure()), behaviour, details);
         };
     }
@@ -111,7 +113,7 @@ final class Results {
                     Duration.ZERO);
         }
         return new Statistics(Optional.of(new Statistics.Counts(counts.generated(), counts.distinct(), counts.queued())),
-                OptionalInt.of(counts.depth()), duration, Optional.of(new Statistics.Collision(counts.collision(), OptionalDouble.empty())),
+                OptionalInt.of(counts.depth()), duration, Optional.of(new Statistics.Collision(found.collision(), OptionalDouble.empty())),
                 OptionalLong.empty(), Duration.ZERO);
     }
 

@@ -46,7 +46,6 @@ final class Support {
     /** Declines a run for its options or its configuration. */
     static void require(ModelRun run, String configuration) throws Declined {
         decline(run.distribution().isPresent(), "a distributed search");
-        decline(run.checkpoints().isPresent(), "checkpoints");
         decline(run.graph().isPresent(), "a state graph");
         decline(run.search() instanceof Search.Generation, "the mode generate");
         List<String> options = run.options().stream().filter(option -> !option.startsWith("-Xss")).toList();
@@ -62,6 +61,8 @@ final class Support {
         ResolvedSpec spec = model.engine().spec();
         decline(source.libraries().hasOperators(spec.sources().keySet()), "operators in Java");
         decline(!(run.search() instanceof Search.Exhaustive) && !model.liveness().isEmpty(), "temporal properties in a simulation");
+        decline(run.checkpoints().isPresent() && !(run.search() instanceof Search.Exhaustive), "checkpoints of a simulation");
+        decline(run.checkpoints().isPresent() && !model.liveness().isEmpty(), "checkpoints with temporal properties");
         decline(assumes(model, "TLCSet"), "TLCSet");
         Optional<String> impure = impureOperator(model, configuration);
         decline(impure.isPresent(), impure.orElse(""));

@@ -21,7 +21,6 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
-import dev.synod.spec.resolved.Position;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,8 +60,10 @@ final class Binders {
                 Term body = unit.term(bind.body(), pattern.scope(), mode);
                 Release release = unit.globals.atoms.release();
                 if (unit.traced) {
-                    yield bind.binder() == Binder.CHOOSE ? tracedChoice(set, pattern, body, bind.position(), release)
-                            : tracedFilter(range.symbols().get(0).name(), set, pattern, body);
+                    TracedTerms.Lazy narrowed = narrowed(set, pattern, body, parameters(bind, scope, mode));
+                    yield bind.binder() == Binder.CHOOSE
+                            ? f -> Choosing.choose(f, SetValue.cast(narrowed.eval(f)), pattern, body, bind.position(), release)
+                            : tracedFilter(range.symbols().get(0).name(), narrowed, pattern, body);
                 }
                 yield bind.binder() == Binder.CHOOSE
                         ? f -> Choosing.choose(f, SetValue.cast(set.eval(f)), pattern, body, bind.position(), release)
@@ -83,9 +84,11 @@ final class Binders {
         Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
         Term body = quantifier(bind, index + 1, outside, pattern.scope(), mode);
         if (unit.traced) {
+            Parameters parameters = parameters(new Expr.Bind(bind.binder(), bind.ranges().subList(index, bind.ranges().size()), bind.body(),
+                    bind.position()), inside, mode);
             return (Term.Guard) f -> {
                 Value all = Proxy.opened(set.peek(f));
-                return wanted == (all instanceof SetProxy proxy ? proxy.anyMatch(body, test(f, pattern, body, wanted))
+                return wanted == (all instanceof SetProxy proxy ? proxy.anyMatch(parameters.key(f), test(f, pattern, body, wanted))
                         : find(f, Sets.forLoop(SetValue.cast(Proxy.plain(all))), pattern, body, wanted));
             };
         }
@@ -100,20 +103,23 @@ final class Binders {
         };
     }
 
-    private static TracedTerms.Lazy tracedFilter(String name, Term set, Pattern pattern, Term body) {
+    /** Describes a binder whose parts have just been compiled. */
+    private Parameters parameters(Expr.Bind bind, Scope scope, Mode mode) {
+        return new Parameters(bind, scope, mode, unit.readsUntracedState(unit.reads, mode));
+    }
+
+    /** Filters a set if it is a proxy, and leaves an ordinary one as it is. */
+    private static TracedTerms.Lazy narrowed(Term set, Pattern pattern, Term body, Parameters parameters) {
         return f -> {
             Value all = Proxy.opened(set.peek(f));
-            return all instanceof SetProxy proxy ? proxy.filter(body, test(f, pattern, body, true))
-                    : filter(name, new Term.Fixed(Proxy.plain(all)), pattern, body).eval(f);
+            return all instanceof SetProxy proxy ? proxy.filter(parameters.key(f), test(f, pattern, body, true)) : Proxy.plain(all);
         };
     }
 
-    /** Reads only the candidates. */
-    private static Term tracedChoice(Term set, Pattern pattern, Term body, Position at, Release release) {
+    private static TracedTerms.Lazy tracedFilter(String name, Term narrowed, Pattern pattern, Term body) {
         return f -> {
-            Value all = Proxy.opened(set.peek(f));
-            Value candidates = all instanceof SetProxy proxy ? proxy.filter(body, test(f, pattern, body, true)) : all;
-            return Choosing.choose(f, SetValue.cast(Proxy.plain(candidates)), pattern, body, at, release);
+            Value some = narrowed.peek(f);
+            return some instanceof SetProxy ? some : filter(name, new Term.Fixed(some), pattern, body).eval(f);
         };
     }
 
@@ -248,11 +254,11 @@ final class Binders {
                 bind(g, patterns, key);
             }, body, selfSlot));
         };
-        return unit.traced && !recursive ? tracedFunction(domain, patterns, body, ordinary) : ordinary;
+        return unit.traced && !recursive ? tracedFunction(domain, patterns, body, parameters(bind, scope, mode), ordinary) : ordinary;
     }
 
     /** Does not read the values that the function only copies from the state. */
-    private static TracedTerms.Lazy tracedFunction(Term domain, Pattern[] patterns, Term body, Term ordinary) {
+    private static TracedTerms.Lazy tracedFunction(Term domain, Pattern[] patterns, Term body, Parameters parameters, Term ordinary) {
         return f -> {
             Value set = Proxy.opened(domain.peek(f));
             UnaryOperator<Value> rule = key -> {
@@ -260,7 +266,7 @@ final class Binders {
                 return body.peek(f);
             };
             try {
-                Value map = set instanceof SetProxy proxy ? MapProxy.over(proxy, body, rule) : null;
+                Value map = set instanceof SetProxy proxy ? MapProxy.over(proxy, parameters.key(f), rule) : null;
                 if (map != null) {
                     return map;
                 } else if (Proxy.plain(set) instanceof SetValue keys && !Sets.staysLazy(keys)) {

@@ -47,15 +47,13 @@ final class Compiler extends Unit {
         if (compiled.reads() == 0 && compiled.lowestSlot() == Integer.MAX_VALUE) {
             return term instanceof Term.Fixed || term instanceof Once ? term : new Once(term, false);
         }
-        if (traced) {
-            return readsOnlyTracedStates(compiled, mode) ? Subexpression.of(term, size - sizeBefore, expr, scope, mode) : term;
+        if (traced && compiled.reads() != 0) {
+            return readsUntracedState(compiled.reads(), mode) ? term : Subexpression.of(term, size - sizeBefore, expr, scope, mode);
+        } else if (traced && !(expr instanceof Expr.Call)) {
+            return term;
         }
         Globals shared = globals;
         return mayBeCostly(expr) ? new Memo(term, () -> Inputs.of(expr, scope, mode, shared), shared) : term;
-    }
-
-    private boolean readsOnlyTracedStates(Scope.Compiled compiled, Mode mode) {
-        return compiled.reads() != 0 && mode.now.equals(Mode.FIRST) && (compiled.reads() == READS_NOW || mode.next.equals(tracedNext));
     }
 
     /** Returns whether an expression loops, recurses, or tests a whole variable against a set as a type invariant does. */

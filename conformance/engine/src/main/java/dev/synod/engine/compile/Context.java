@@ -177,7 +177,7 @@ public final class Context {
             Term term = compiler.term(expr, scope, mode);
             step = f -> f.assign(0, term.eval(f), Frame::resume);
         } else {
-            step = new Witnesses(compiler, aim == ForkingProgram.Aim.VIOLATION).step(expr, aim == ForkingProgram.Aim.TRUTH, scope, mode);
+            step = new Witnesses(compiler, aim == ForkingProgram.Aim.VIOLATION).step(expr, false, scope, mode);
         }
         return new ForkingProgram(step, slots(compiler.slots));
     }

@@ -16,7 +16,7 @@ public final class ForkingProgram {
         SUCCESSORS,
         /** The value of an expression, which is left in the first element of the next state. */
         VALUE,
-        TRUTH,
+        /** A way in which a predicate is false. */
         FALSITY,
         /** The same, for a predicate that is expected to hold in all states. */
         VIOLATION

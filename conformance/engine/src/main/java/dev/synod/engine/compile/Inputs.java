@@ -5,6 +5,7 @@ import dev.synod.engine.compile.Scope.Closure;
 import dev.synod.engine.compile.Scope.InSlot;
 import dev.synod.engine.compile.Scope.Meaning;
 import dev.synod.engine.compile.Scope.Mode;
+import dev.synod.engine.trace.Proxy;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.LazyFunction;
 import dev.synod.engine.value.SetValue;
@@ -79,7 +80,7 @@ final class Inputs {
     }
 
     static boolean isLazy(Value value) {
-        return value instanceof LazyFunction || value instanceof SetValue set && Sets.staysLazy(set);
+        return value instanceof Proxy || value instanceof LazyFunction || value instanceof SetValue set && Sets.staysLazy(set);
     }
 
     /** Follows the compiler's expansion of definitions. A symbol that the expression binds itself has no meaning in the scope. */

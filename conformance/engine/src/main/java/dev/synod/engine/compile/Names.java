@@ -95,16 +95,14 @@ final class Names {
             }
             unit.use(value.slot(), 0);
             int slot = value.slot();
-            if (unit.traced && value.otherwise() instanceof ByName) {
-                // The @ of an EXCEPT may be a proxy.
-                return TracedTerms.stored(new Term.Slot(slot));
-            }
-            return !value.mayFail() ? new Term.Slot(slot) : f -> {
+            Term stored = !value.mayFail() ? new Term.Slot(slot) : f -> {
                 if (f.slots[slot] instanceof Hole hole) {
                     throw hole.failure();
                 }
                 return f.slots[slot];
             };
+            // The @ of an EXCEPT and the argument of a recursive operator may be proxies.
+            return unit.traced && value.mode() != null ? TracedTerms.stored(stored) : stored;
         }
         ByName name = (ByName) meaning;
         Scope.Compiled compiled = name.compiled.get(mode);

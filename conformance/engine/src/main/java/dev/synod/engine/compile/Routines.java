@@ -135,7 +135,7 @@ final class Routines {
         Value[] values = new Value[arguments.length];
         for (int i = 0; i < values.length; i++) {
             try {
-                values[i] = arguments[i].eval(f);
+                values[i] = f.recorder == null ? arguments[i].eval(f) : arguments[i].peek(f);
             } catch (EvalException e) {
                 values[i] = new Hole(e);
             }

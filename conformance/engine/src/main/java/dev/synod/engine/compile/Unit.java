@@ -85,6 +85,11 @@ abstract class Unit {
         return slots - count;
     }
 
+    /** Returns whether some reads are of a state that an action is building, and not of one that is being traced. */
+    final boolean readsUntracedState(int read, Mode mode) {
+        return !mode.now.equals(Mode.FIRST) || (read & READS_NEXT) != 0 && !mode.next.equals(tracedNext);
+    }
+
     final void use(int slot, int read) {
         lowestSlot = Math.min(lowestSlot, slot);
         reads |= read;

@@ -94,9 +94,15 @@ final class Witnesses {
         } else if (op.is(Builtin.ENABLED) && wanted) {
             return enabled(parts.get(0), scope, mode);
         }
-        boolean isType = (op.is(Builtin.IN) || op.is(Builtin.SUBSET_OF)) && parts.get(0) instanceof Expr.Call name
-                && name.symbol() instanceof Symbol.Declared && scope.level(parts.get(1)) == Level.CONSTANT;
+        boolean isType = (op.is(Builtin.IN) || op.is(Builtin.SUBSET_OF)) && isPlace(parts.get(0))
+                && scope.level(parts.get(1)) == Level.CONSTANT;
         return isType && splitsTypes && !wanted ? type(op, scope, mode) : null;
+    }
+
+    /** Returns whether an expression is a variable or a part of one, which is cheap to evaluate for each alternative. */
+    private static boolean isPlace(Expr expr) {
+        return expr instanceof Expr.Index index ? isPlace(index.function()) : expr.is(Builtin.DOMAIN) && isPlace(expr.parts().get(0))
+                || expr instanceof Expr.Call name && name.symbol() instanceof Symbol.Declared;
     }
 
     private Frame.Step instances(Expr.Bind bind, int index, Scope outside, Scope inside, Mode mode) {

@@ -16,6 +16,14 @@ final class Ints {
         items[size++] = item;
     }
 
+    void addAll(Ints others) {
+        if (size + others.size > items.length) {
+            items = Arrays.copyOf(items, Math.addExact(size + others.size, size / 2));
+        }
+        System.arraycopy(others.items, 0, items, size, others.size);
+        size += others.size;
+    }
+
     int get(int index) {
         return items[index];
     }

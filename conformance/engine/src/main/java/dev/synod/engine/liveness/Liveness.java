@@ -15,7 +15,6 @@ import org.jspecify.annotations.NullMarked;
 /** The temporal properties of a model, ready to be checked on its state graph. For one thread. */
 @NullMarked
 public final class Liveness {
-    private final Evaluator evaluator;
     private final List<Item> atoms;
     private final Ltl fairness;
     private final List<Map.Entry<String, Goal>> goals = new ArrayList<>();
@@ -30,7 +29,6 @@ public final class Liveness {
 
     /** Translates the properties and the fairness, or throws an {@link EvalException} that says what cannot be checked. */
     public Liveness(Model model, Evaluator evaluator) {
-        this.evaluator = evaluator;
         LtlReader reader = new LtlReader(evaluator);
         fairness = Ltl.junction(true, model.fairness().stream().map(reader::read).toList());
         for (Model.Temporal property : model.liveness()) {
@@ -39,13 +37,18 @@ public final class Liveness {
         atoms = reader.atoms();
     }
 
+    /** Returns the state predicates and actions that the formulas are made of. */
+    public List<Item> atoms() {
+        return atoms;
+    }
+
     /**
      * Returns a violation of the first property that has one.
      *
      * @param checkpoint is run often, and may end the search with an exception
      */
     public Optional<Lasso> violation(StateGraph graph, Runnable checkpoint) {
-        Truths truths = new Truths(graph, evaluator, atoms);
+        Truths truths = new Truths(graph, atoms);
         for (Map.Entry<String, Goal> goal : goals) {
             Product product = new Product(graph, new Automaton(goal.getValue().rest()), truths, checkpoint);
             List<Integer> cycle = new FairCycles(product, goal.getValue().pairs(), truths, checkpoint).find();
@@ -61,7 +64,7 @@ public final class Liveness {
         if (fairness.equals(Ltl.Junction.TRUE)) {
             return false;
         }
-        Truths truths = new Truths(graph, evaluator, atoms);
+        Truths truths = new Truths(graph, atoms);
         return Goal.of(fairness, Ltl.Junction.FALSE).stream().allMatch(goal -> new FairCycles(
                 new Product(graph, new Automaton(goal.rest()), truths, checkpoint), goal.pairs(), truths, checkpoint).find().isEmpty());
     }

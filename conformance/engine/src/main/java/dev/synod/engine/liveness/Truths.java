@@ -1,6 +1,5 @@
 package dev.synod.engine.liveness;
 
-import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.compile.Context.Item;
@@ -15,24 +14,22 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Truths {
     private final StateGraph graph;
-    private final Evaluator evaluator;
     private final Atom[] atoms;
 
     /** A state predicate or an action, with the states or steps on which it is known and on which it holds. */
-    private record Atom(Item formula, boolean ofSteps, boolean changes, BitSet known, BitSet holds) {
+    private record Atom(boolean ofSteps, boolean changes, BitSet known, BitSet holds) {
     }
 
-    Truths(StateGraph graph, Evaluator evaluator, List<Item> formulas) {
+    Truths(StateGraph graph, List<Item> formulas) {
         this.graph = graph;
-        this.evaluator = evaluator;
-        atoms = formulas.stream().map(item -> new Atom(item, !TemporalFormula.level(item.expr(), item.context()).atMost(Level.STATE),
+        atoms = formulas.stream().map(item -> new Atom(!TemporalFormula.level(item.expr(), item.context()).atMost(Level.STATE),
                 item.expr().is(Builtin.ANGLE_ACTION), new BitSet(), new BitSet())).toArray(Atom[]::new);
     }
 
     /** Returns whether a formula holds on a step of a state. */
     boolean holds(Ltl formula, int state, int edge) {
         if (formula instanceof Ltl.Literal literal) {
-            return holds(atoms[literal.atom()], state, edge) == literal.positive();
+            return holds(literal.atom(), state, edge) == literal.positive();
         }
         Ltl.Junction junction = (Ltl.Junction) formula;
         for (Ltl part : junction.parts()) {
@@ -43,20 +40,21 @@ final class Truths {
         return junction.all();
     }
 
-    private boolean holds(Atom atom, int state, int edge) {
+    private boolean holds(int index, int state, int edge) {
+        Atom atom = atoms[index];
         if (atom.changes() && graph.target(edge) == state) {
             return false;
         }
         int at = atom.ofSteps() ? edge : state;
         if (!atom.known().get(at)) {
             atom.known().set(at);
-            State from = graph.state(state);
-            State to = atom.ofSteps() ? graph.state(graph.target(edge)) : evaluator.engine().unknown();
             try {
-                if (evaluator.holds(atom.formula().expr(), atom.formula().context(), from, to)) {
+                if (atom.ofSteps() ? graph.holdsOn(index, state, edge) : graph.holdsIn(index, state)) {
                     atom.holds().set(at);
                 }
             } catch (EvalException e) {
+                State from = graph.state(state);
+                State to = graph.state(graph.target(edge));
                 throw new FailedAtom(e, atom.ofSteps() && !from.equals(to) ? List.of(from, to) : List.of(from));
             }
         }

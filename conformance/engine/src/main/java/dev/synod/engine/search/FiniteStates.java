@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class FiniteStates {
-    private static final int REMEMBERED = 1 << 16;
+    private static final int REMEMBERED = 1 << 14;
 
     /** The hashes of recent values without an infinite set. Most parts of a new state are among them. */
     private final long[] finite = new long[REMEMBERED];

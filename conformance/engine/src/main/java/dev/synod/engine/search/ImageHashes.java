@@ -34,7 +34,7 @@ final class ImageHashes {
             permutation.keySet().forEach(atom -> atoms.computeIfAbsent(atom,
                     moved -> group.stream().mapToLong(each -> each.getOrDefault(moved, moved).hash()).toArray()));
         }
-        keys = new long[Integer.highestOneBit(Math.max(256, Math.min(1 << 15, MOST_LONGS / count)))];
+        keys = new long[count == 1 ? 1 : Integer.highestOneBit(Math.max(256, Math.min(1 << 15, MOST_LONGS / count)))];
         recent = new long[keys.length][];
     }
 
@@ -44,6 +44,21 @@ final class ImageHashes {
         for (int i = 0; i < values.length; i++) {
             add(sums, values[i].hash(), images(values[i]), Value.mix(i), FIXED);
         }
+        return least(sums);
+    }
+
+    /** Adds to the sum for each permutation a hash of the image of a pair. Pairs of different sorts have different salts. */
+    void addPair(long[] sums, long salt, Value first, Value second) {
+        long[] firsts = count == 1 ? FIXED : images(first);
+        long[] seconds = count == 1 ? FIXED : images(second);
+        for (int p = 0; p < sums.length; p++) {
+            long ofFirst = Value.mix(salt + (firsts.length == 0 ? first.hash() : firsts[p]));
+            sums[p] += Value.mix(ofFirst + (seconds.length == 0 ? second.hash() : seconds[p]));
+        }
+    }
+
+    /** Returns a hash that does not depend on the order of some sums. */
+    static long least(long[] sums) {
         long least = Long.MAX_VALUE;
         for (long sum : sums) {
             least = Math.min(least, sum);

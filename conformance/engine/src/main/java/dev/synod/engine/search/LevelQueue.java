@@ -1,47 +1,60 @@
 package dev.synod.engine.search;
 
+import dev.synod.engine.value.Atoms;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The states of one level of a search. Those that do not fit into its share of the memory are kept on disk. Any thread may use it. */
 @NullMarked
 final class LevelQueue implements AutoCloseable {
-    /** About how many bytes of heap a byte of a written state takes. */
+    /** About how many bytes of heap a byte of a written value takes. */
     private static final int EXPANSION = 12;
     /** So many batches are kept without estimating their size. */
     private static final int FEW = 16;
 
-    private final StateCodec codec;
+    private final Atoms atoms;
     private final SpillFile file;
-    private final long budget;
     private final Deque<Batch> inMemory = new ArrayDeque<>();
     private final Deque<SpillFile.Block> onDisk = new ArrayDeque<>();
-    private long mostBatches = FEW;
-    private boolean estimated;
+    private long bytesLeft;
+    private long bytesOfValues;
 
-    LevelQueue(SearchOptions options, StateCodec codec, long budget) {
-        this.codec = codec;
+    LevelQueue(SearchOptions options, Atoms atoms, long budget) {
+        this.atoms = atoms;
         this.file = new SpillFile(options);
-        this.budget = budget;
+        this.bytesLeft = budget;
     }
 
     void add(Batch batch) {
         synchronized (this) {
-            if (inMemory.size() == FEW && !estimated) {
-                estimated = true;
-                mostBatches = budget / ((long) codec.encode(batch).remaining() * EXPANSION);
-            }
-            if (inMemory.size() < mostBatches) {
+            bytesLeft -= inMemory.size() < FEW ? 0 : bytes(batch);
+            if (bytesLeft >= 0) {
                 inMemory.add(batch);
                 return;
             }
         }
-        SpillFile.Block block = file.write(codec.encode(batch));
+        SpillFile.Block block = file.write(batch.encode());
         synchronized (this) {
             onDisk.add(block);
         }
+    }
+
+    private long bytes(Batch batch) {
+        if (batch.rows.values.length == 0) {
+            return (batch.rows.width() + 2L) * Long.BYTES * Rows.CAPACITY;
+        } else if (bytesOfValues == 0 || bytesLeft >= 0 && inMemory.size() % (4 * FEW) == 0) {
+            bytesOfValues = (long) batch.encode().remaining() * EXPANSION;
+        }
+        return bytesOfValues;
+    }
+
+    /** Takes back a batch that was not expanded completely. */
+    synchronized void putBack(Batch batch) {
+        inMemory.addFirst(batch);
     }
 
     /** Returns the batches in the order in which they were added; null if there is none left. */
@@ -53,7 +66,13 @@ final class LevelQueue implements AutoCloseable {
             }
             block = onDisk.poll();
         }
-        return block == null ? null : codec.decode(file.read(block));
+        return block == null ? null : Batch.decode(file.read(block), atoms);
+    }
+
+    /** Visits the encoded batches without removing them. */
+    synchronized void forEachBlock(Consumer<ByteBuffer> visitor) {
+        inMemory.forEach(batch -> visitor.accept(batch.encode()));
+        onDisk.forEach(block -> visitor.accept(file.read(block)));
     }
 
     synchronized int batches() {

@@ -5,48 +5,47 @@ import dev.synod.engine.State;
 import dev.synod.engine.liveness.FailedAtom;
 import dev.synod.engine.liveness.Liveness;
 import dev.synod.engine.liveness.StateGraph;
+import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** One breadth-first search of a model, level by level. States are told apart by fingerprints, as in TLC. */
+/** One breadth-first search of a model, level by level. */
 @NullMarked
 public final class ModelSearch {
-    private static final long STACK_BYTES = 64L << 20;
-    private static final long POLL_MILLIS = 100;
-    private static final int POLLS_BETWEEN_REPORTS = 10;
-    /** After this time, the part of the graph that is known is checked for liveness whenever it has doubled. */
-    private static final Duration EARLY_LIVENESS = Duration.ofSeconds(20);
+    /** Up to so many distinct or generated states one worker searches alone, so that the results on small models are reproducible. */
+    private static final long DISTINCT_ALONE = 20_000;
+    private static final long GENERATED_ALONE = 400_000;
+    /** From this size on, a graph whose levels still grow is checked for liveness whenever it has become so many times as large. */
+    private static final long EARLY_LIVENESS = 200_000;
+    private static final int LIVENESS_GROWTH = 4;
 
     private final SearchState search;
+    private final StateStore store;
     private final Model model;
     private final ExecutorService pool;
     private final List<SearchWorker> workers = new ArrayList<>();
-    private final List<StateGraph.Node> graph = new ArrayList<>();
-    private int initial;
-    private int checkedNodes;
     private boolean vacuous;
 
-    private ModelSearch(SearchState search, ExecutorService pool) {
+    private ModelSearch(SearchState search, StateStore store, ExecutorService pool) {
         this.search = search;
+        this.store = store;
         this.model = search.model;
         this.pool = pool;
     }
@@ -59,49 +58,19 @@ public final class ModelSearch {
 
     /** Searches a model. */
     public static SearchResult run(Model model, SearchOptions options) throws InterruptedException {
-        return supervise(model, options, (search, pool) -> new ModelSearch(search, pool).search());
-    }
-
-    /** Runs a search in a thread with a large stack, while this thread reports its progress and keeps its time limit. */
-    static SearchResult supervise(Model model, SearchOptions options, BiFunction<SearchState, ExecutorService, SearchResult> task)
-            throws InterruptedException {
-        ExecutorService pool = threads(options.workers());
-        SearchState search = new SearchState(model, options);
-        try (search) {
-            Future<SearchResult> result = pool.submit(() -> task.apply(search, pool));
-            for (int polls = 1; true; polls++) {
-                try {
-                    return result.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                } catch (TimeoutException e) {
-                    if (search.isLate()) {
-                        search.stop.compareAndSet(null, outOfTime());
-                    } else if (polls % POLLS_BETWEEN_REPORTS == 0) {
-                        options.progress().accept(search.counts());
-                    }
-                }
+        return Supervisor.run(model, options, (search, pool) -> {
+            try (StateStore store = new StateStore(search)) {
+                return new ModelSearch(search, store, pool).search();
+            } catch (EvalException | LimitException e) {
+                // The relation cannot be divided for coverage.
+                return new SearchResult(Verdict.UNKNOWN, Evaluation.message(e), List.of(), -1, search.counts(), Map.of());
             }
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof OutOfMemoryError) {
-                return new SearchResult(Verdict.OUT_OF_MEMORY, "the search ran out of memory", List.of(), -1, search.counts(), Map.of());
-            }
-            throw new IllegalStateException(e.getCause());
-        } finally {
-            search.stop.compareAndSet(null, outOfTime());
-            pool.shutdownNow();
-        }
-    }
-
-    static Stop outOfTime() {
-        return new Stop(Verdict.OUT_OF_TIME, "the search takes too long", List.of());
+        });
     }
 
     /** Returns threads whose stacks allow deeply recursive definitions. */
     public static ExecutorService threads(int count) {
-        return Executors.newFixedThreadPool(count, task -> {
-            Thread thread = new Thread(null, task, "synod-search", STACK_BYTES);
-            thread.setDaemon(true);
-            return thread;
-        });
+        return Supervisor.threads(count);
     }
 
     private SearchResult search() {
@@ -117,7 +86,7 @@ public final class ModelSearch {
         } catch (EvalException | LimitException e) {
             stop = Stop.of(e, List.of());
         }
-        stop = stop.verdict == Verdict.UNKNOWN && search.isLate() ? outOfTime() : stop;
+        stop = stop.verdict == Verdict.UNKNOWN && search.isLate() ? Stop.outOfTime() : stop;
         search.descend(Math.max(0, stop.last.size() - 1));
         return result(stop.verdict, stop.reason, stop.last.isEmpty() || search.depth == 0 ? stop.last : behaviour(stop.last), -1,
                 stop.failure);
@@ -126,44 +95,87 @@ public final class ModelSearch {
     private Optional<Liveness.Lasso> explore() {
         Evaluator evaluator = search.evaluator();
         search.checkAssumptions(evaluator);
-        Liveness liveness = search.options.liveness() && !model.liveness().isEmpty() ? new Liveness(model, evaluator) : null;
-        if (liveness != null && (model.view() != null || !model.symmetry().isEmpty() || model.asksForLevel())) {
+        Liveness liveness = store.keepsGraph ? new Liveness(model, evaluator) : null;
+        if (liveness != null && (StateSpace.isReduced(model) || model.asksForLevel())) {
             throw new EvalException("the engine does not check temporal properties with SYMMETRY, VIEW or TLCGet");
+        } else if (liveness != null && search.options.saving() != null) {
+            throw new EvalException("the engine does not support checkpoints with temporal properties");
         }
-        LevelQueue level = search.newLevel();
-        try {
-            for (int i = 0; i < search.options.workers(); i++) {
-                workers.add(new SearchWorker(search, level, liveness != null));
+        start();
+        int initial = (int) Math.min(Integer.MAX_VALUE, search.distinct.sum());
+        long livenessAt = EARLY_LIVENESS;
+        while (store.next.batches() > 0) {
+            store.descend();
+            int batches = store.current.batches();
+            expandLevel();
+            boolean complete = store.next.batches() == 0;
+            if (liveness != null && (complete || search.expanded.sum() >= livenessAt && store.next.batches() >= batches)) {
+                livenessAt = LIVENESS_GROWTH * search.expanded.sum();
+                StateGraph known = new StateGraph(store.graph, initial,
+                        new StoredGraph(Objects.requireNonNull(store.seen.exact), workers.get(0).space, liveness.atoms()));
+                Optional<Liveness.Lasso> lasso = liveness.violation(known, search::throwIfStopped);
+                if (lasso.isPresent()) {
+                    return lasso;
+                }
+                vacuous = complete && liveness.isVacuous(known, search::throwIfStopped);
             }
+        }
+        return Optional.empty();
+    }
+
+    /** Finds the initial states, or completes the level of a checkpoint. */
+    private void start() {
+        SearchOptions.Saving saving = search.options.saving();
+        if (saving != null && Files.exists(saving.file())) {
+            new Checkpoint(search, store, saving.file()).restore();
+            workers.add(new SearchWorker(search, store, 0));
+            expandLevel();
+        } else {
+            workers.add(new SearchWorker(search, store, 0));
             workers.get(0).begin();
-            initial = (int) Math.min(Integer.MAX_VALUE, search.distinct.get());
-            while (level.batches() > 0) {
-                search.descend(1);
-                try (LevelQueue current = level) {
-                    level = search.newLevel();
-                    expand(current, level);
-                }
-                boolean due = level.batches() == 0 || graph.size() > 2 * checkedNodes && search.elapsed().compareTo(EARLY_LIVENESS) > 0;
-                if (liveness != null && due) {
-                    checkedNodes = graph.size();
-                    StateGraph known = new StateGraph(graph, initial);
-                    Optional<Liveness.Lasso> lasso = liveness.violation(known, search::checkpoint);
-                    if (lasso.isPresent()) {
-                        return lasso;
-                    }
-                    vacuous = level.batches() == 0 && liveness.isVacuous(known, search::checkpoint);
-                }
-            }
-            return Optional.empty();
-        } finally {
-            level.close();
         }
     }
 
-    private void expand(LevelQueue level, LevelQueue next) {
-        List<Future<?>> others = workers.stream().limit(level.batches()).skip(1)
-                .<Future<?>>map(worker -> pool.submit(() -> expand(worker, level, next))).toList();
-        expand(workers.get(0), level, next);
+    private void expandLevel() {
+        while (store.current.batches() > 0) {
+            if (search.pauseWanted) {
+                pause();
+            }
+            runWorkers();
+        }
+    }
+
+    /** Does what needs all workers to stand still. */
+    private void pause() {
+        search.pauseWanted = false;
+        search.throwIfStopped();
+        search.isPaused = true;
+        Stop end = search.suspension;
+        SearchOptions.Saving saving = end != null || search.isCheckpointDue() ? search.options.saving() : null;
+        workers.get(0).space = store.reorganize(workers.get(0).space, saving != null);
+        if (saving != null && store.packing != null) {
+            new Checkpoint(search, store, saving.file()).save(store.packing.layout);
+            search.noteCheckpoint();
+        }
+        if (end != null) {
+            throw end;
+        }
+        search.isPaused = false;
+    }
+
+    private void runWorkers() {
+        boolean large = search.distinct.sum() > DISTINCT_ALONE || search.generated.sum() > GENERATED_ALONE;
+        boolean parallel = store.packing != null && (large || search.options.budgets().thorough());
+        int count = parallel ? Math.min(search.options.workers(), store.current.batches()) : 1;
+        List<Future<?>> others = new ArrayList<>();
+        for (int i = 1; i < count; i++) {
+            if (i == workers.size()) {
+                workers.add(new SearchWorker(search, store, i));
+            }
+            SearchWorker worker = workers.get(i);
+            others.add(pool.submit(() -> expand(worker)));
+        }
+        expand(workers.get(0));
         try {
             for (Future<?> other : others) {
                 other.get();
@@ -175,20 +187,19 @@ public final class ModelSearch {
             throw new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw outOfTime();
+            throw Stop.outOfTime();
         }
-        search.checkpoint();
         for (SearchWorker worker : workers) {
-            graph.addAll(worker.nodes);
-            worker.nodes.clear();
+            worker.handOver();
         }
+        search.throwIfStopped();
     }
 
-    private void expand(SearchWorker worker, LevelQueue level, LevelQueue next) {
+    private void expand(SearchWorker worker) {
         try {
-            worker.expand(level, next);
+            worker.expand();
         } catch (Stop stop) {
-            search.stop.compareAndSet(null, stop);
+            search.stop(stop);
         }
     }
 
@@ -196,7 +207,8 @@ public final class ModelSearch {
     private List<State> behaviour(List<State> last) {
         List<State> states = new ArrayList<>();
         try {
-            states.addAll(new PathReplay(model).before(last.get(0), search.depth - last.size() + 1, search.paths));
+            PathReplay replay = new PathReplay(model, store.newSpace(new Evaluator(model.engine())));
+            states.addAll(replay.before(last.get(0), search.depth - last.size() + 1, store.paths));
         } catch (Stop | EvalException | LimitException e) {
             // The finding stands, but cannot be confirmed.
             return last;
@@ -207,12 +219,10 @@ public final class ModelSearch {
 
     private SearchResult result(Verdict verdict, String reason, List<State> behaviour, int loop, @Nullable EvalException failure) {
         Map<Plan, SearchResult.Counts> coverage = new LinkedHashMap<>();
-        for (int i = 0; !workers.isEmpty() && i < workers.get(0).coverage.length; i++) {
-            int at = i;
-            coverage.put(model.actions().plans().get(i), new SearchResult.Counts(
-                    workers.stream().mapToLong(worker -> worker.coverage[at][0]).sum(),
-                    workers.stream().mapToLong(worker -> worker.coverage[at][1]).sum(), 0, 0));
+        for (int i = 0; !workers.isEmpty() && i < store.coverage.length; i++) {
+            coverage.put(store.plans.get(i), new SearchResult.Counts(store.coverage[i][0], store.coverage[i][1], 0, 0));
         }
-        return new SearchResult(verdict, reason, behaviour, loop, search.counts(), coverage, failure, search.anomalies);
+        return new SearchResult(verdict, reason, behaviour, loop, search.counts(), coverage, failure, search.anomalies,
+                store.seen.exact != null);
     }
 }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Records the fingerprint of each state with that of its predecessor, level after level. Older records are kept on disk. */
@@ -18,21 +19,49 @@ final class PathLog implements AutoCloseable {
     private final List<SpillFile.Block> blocks = new ArrayList<>();
     private ByteBuffer recent = ByteBuffer.allocate(RECORD);
 
+    /** Receives records. */
+    interface Visitor {
+        void visit(long fingerprint, long predecessor);
+    }
+
     PathLog(SearchOptions options) {
         file = new SpillFile(options);
         capacity = (int) Math.max(RECORD, Long.highestOneBit(Math.min(options.memoryBytes() / 64, 8 << 20)));
     }
 
     /** Adds some states, given their predecessors. */
-    synchronized void add(Batch batch, long[] predecessors) {
-        for (int i = 0; i < batch.size; i++) {
-            if (!recent.hasRemaining() && recent.capacity() < capacity) {
-                recent = ByteBuffer.allocate(2 * recent.capacity()).put(recent.flip());
-            } else if (!recent.hasRemaining()) {
-                blocks.add(file.write(recent.flip()));
-                recent.clear();
-            }
-            recent.putLong(batch.fingerprints[i]).putLong(predecessors[i]);
+    synchronized void add(long[] fingerprints, long[] predecessors, int count) {
+        for (int i = 0; i < count; i++) {
+            add(fingerprints[i], predecessors[i]);
+        }
+    }
+
+    /** Adds a state while no other thread does. */
+    void add(long fingerprint, long predecessor) {
+        if (!recent.hasRemaining() && recent.capacity() < capacity) {
+            recent = ByteBuffer.allocate(2 * recent.capacity()).put(recent.flip());
+        } else if (!recent.hasRemaining()) {
+            blocks.add(file.write(recent.flip()));
+            recent.clear();
+        }
+        recent.putLong(fingerprint).putLong(predecessor);
+    }
+
+    synchronized void forEachBlock(Consumer<ByteBuffer> visitor) {
+        for (SpillFile.Block block : blocks) {
+            visitor.accept(file.read(block));
+        }
+        visitor.accept(recent.duplicate().flip());
+    }
+
+    /** Visits all records in the order of their addition. */
+    void forEach(Visitor visitor) {
+        forEachBlock(block -> forEach(block, visitor));
+    }
+
+    static void forEach(ByteBuffer block, Visitor visitor) {
+        while (block.hasRemaining()) {
+            visitor.visit(block.getLong(), block.getLong());
         }
     }
 

@@ -4,6 +4,7 @@ import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
+import dev.synod.engine.tree.PackedState;
 import dev.synod.engine.value.EvalException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,18 +24,24 @@ final class PathReplay {
 
     private final Model model;
     private final ModelEvaluator steps;
-    private final StateIdentity identity;
+    private final StateSpace space;
+    private final PackedState buffer = new PackedState();
 
-    PathReplay(Model model) {
+    PathReplay(Model model, StateSpace space) {
         this.model = model;
-        this.steps = new ModelEvaluator(model);
-        this.identity = new StateIdentity(model, steps.evaluator());
+        this.steps = space.steps;
+        this.space = space;
+    }
+
+    private long fingerprint(State state) {
+        space.load(state, null, buffer);
+        return space.fingerprint(buffer, null);
     }
 
     /** Returns the states before one that the search has kept on some level, or throws an {@link EvalException}. */
     List<State> before(State goal, int level, PathLog log) {
         steps.evaluator().watch().level(level);
-        long own = identity.of(goal) | 1;
+        long own = fingerprint(goal);
         List<Long> fingerprints = new ArrayList<>(log.before(own));
         fingerprints.add(own);
         List<State> path = new ArrayList<>();
@@ -42,7 +49,7 @@ final class PathReplay {
         while (path.size() < fingerprints.size()) {
             int at = path.size();
             Predicate<State> wanted = at == fingerprints.size() - 1 ? goal::equals
-                    : state -> (identity.of(state) | 1) == fingerprints.get(at) && !deadEnds.contains(Map.entry(at, state));
+                    : state -> fingerprint(state) == fingerprints.get(at) && !deadEnds.contains(Map.entry(at, state));
             if (!extend(path, wanted)) {
                 if (at == 0 || deadEnds.size() == MOST_DEAD_ENDS) {
                     throw new EvalException("a step gives another state when it is taken again");

@@ -38,7 +38,7 @@ public final class RandomSearch {
 
     /** Takes some behaviours of at most so many states, in one thread. The verdict is {@code SAFE} if none of them violates anything. */
     public static SearchResult run(Model model, SearchOptions options, long behaviours, int depth, long seed) throws InterruptedException {
-        return ModelSearch.supervise(model, options, (search, pool) -> new RandomSearch(search, seed).run(behaviours, depth));
+        return Supervisor.run(model, options, (search, pool) -> new RandomSearch(search, seed).run(behaviours, depth));
     }
 
     private SearchResult run(long behaviours, int depth) {
@@ -49,7 +49,7 @@ public final class RandomSearch {
             for (long count = 0; count < behaviours; count++) {
                 behaviour.clear();
                 for (State state = initial.get(random.nextInt(initial.size())); state != null;) {
-                    search.checkpoint();
+                    search.throwIfSuspended();
                     add(state);
                     state = behaviour.size() < depth ? next(state) : null;
                 }
@@ -57,7 +57,7 @@ public final class RandomSearch {
         } catch (Stop e) {
             stop = e;
         } catch (EvalException | LimitException e) {
-            stop = search.isLate() ? ModelSearch.outOfTime() : Stop.of(e, behaviour);
+            stop = search.isLate() ? Stop.outOfTime() : Stop.of(e, behaviour);
         }
         return new SearchResult(stop.verdict, stop.reason, List.copyOf(stop.last), -1, search.counts(), Map.of(), stop.failure,
                 search.anomalies);
@@ -82,7 +82,7 @@ public final class RandomSearch {
 
     private void add(State state) {
         behaviour.add(state);
-        search.generated.incrementAndGet();
+        search.generated.increment();
         steps.evaluator().watch().level(behaviour.size());
         fail(Verdict.INVARIANT, checks.ofState(state));
         if (behaviour.size() > 1) {

@@ -1,6 +1,7 @@
 package dev.synod.engine.search;
 
 import dev.synod.engine.State;
+import dev.synod.engine.tree.Budgets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -15,16 +16,45 @@ import org.jspecify.annotations.Nullable;
  * @param folder      where it does that
  * @param diskReserve how many bytes of the disk must stay free
  * @param liveness    whether to check the temporal properties too
- * @param coverage    whether to count the steps of each action, which takes time
- * @param states      receives each distinct state, from any worker
+ * @param coverage    whether to count the steps of each action
+ * @param states      receives each distinct state, from any worker. That takes time, unless it is {@link #NO_LISTENER}
  * @param progress    receives the counts about once a second
+ * @param saving      where a safety search keeps its checkpoint; null for none
  */
 @NullMarked
 public record SearchOptions(int workers, @Nullable Duration limit, long memoryBytes, Path folder, long diskReserve, boolean liveness,
-        boolean coverage, Consumer<State> states, Consumer<SearchResult.Counts> progress) {
+        boolean coverage, Consumer<State> states, Consumer<SearchResult.Counts> progress, Budgets budgets, @Nullable Saving saving) {
+
+    /** Stands for a caller that does not need the states, so that they need not be unpacked. */
+    public static final Consumer<State> NO_LISTENER = state -> { };
+
+    /**
+     * The checkpoint of a search, which is resumed if the file exists. The caller makes sure that it is of the same model. It is written
+     * periodically, at a limit of time or memory, and when the calling thread is interrupted.
+     */
+    public record Saving(Path file, Duration period) {
+    }
+
+    /** Creates options with the usual budgets and without checkpoints. */
+    public SearchOptions(int workers, @Nullable Duration limit, long memoryBytes, Path folder, long diskReserve, boolean liveness,
+            boolean coverage, Consumer<State> states, Consumer<SearchResult.Counts> progress) {
+        this(workers, limit, memoryBytes, folder, diskReserve, liveness, coverage, states, progress,
+                Budgets.of(memoryBytes, workers), null);
+    }
+
     /** Returns the options of a search with the whole heap and the folder for temporary files. */
     public static SearchOptions of(int workers, @Nullable Duration limit, boolean liveness, Consumer<State> states) {
         return new SearchOptions(workers, limit, Runtime.getRuntime().maxMemory(), Path.of(System.getProperty("java.io.tmpdir")), 0,
                 liveness, false, states, counts -> { });
+    }
+
+    /** Returns these options with other budgets. */
+    public SearchOptions with(Budgets other) {
+        return new SearchOptions(workers, limit, memoryBytes, folder, diskReserve, liveness, coverage, states, progress, other, saving);
+    }
+
+    /** Returns these options with checkpoints. */
+    public SearchOptions with(Saving other) {
+        return new SearchOptions(workers, limit, memoryBytes, folder, diskReserve, liveness, coverage, states, progress, budgets, other);
     }
 }

@@ -18,10 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param coverage  the counts of each disjunct, if they were asked for
  * @param failure   the evaluation error, assertion or assumption that ended the search; else null
  * @param anomalies what the search met that deserves a warning
+ * @param exact     whether states were told apart by their whole values, and not by fingerprints
  */
 @NullMarked
 public record SearchResult(Verdict verdict, String reason, List<State> behaviour, int loop, Counts counts, Map<Plan, Counts> coverage,
-        @Nullable EvalException failure, Anomalies anomalies) {
+        @Nullable EvalException failure, Anomalies anomalies, boolean exact) {
+
+    /** Creates the result of a search that did not store its states exactly. */
+    public SearchResult(Verdict verdict, String reason, List<State> behaviour, int loop, Counts counts, Map<Plan, Counts> coverage,
+            @Nullable EvalException failure, Anomalies anomalies) {
+        this(verdict, reason, behaviour, loop, counts, coverage, failure, anomalies, false);
+    }
     /** Creates a result without a failed evaluation or anomalies. */
     public SearchResult(Verdict verdict, String reason, List<State> behaviour, int loop, Counts counts, Map<Plan, Counts> coverage) {
         this(verdict, reason, behaviour, loop, counts, coverage, null, new Anomalies());
@@ -41,11 +48,13 @@ public record SearchResult(Verdict verdict, String reason, List<State> behaviour
         ASSERTION, DEADLOCK, LIVENESS,
         /** Something could not be evaluated. */
         UNKNOWN,
-        OUT_OF_TIME, OUT_OF_MEMORY, OUT_OF_DISK;
+        OUT_OF_TIME, OUT_OF_MEMORY, OUT_OF_DISK,
+        /** The decision trees and the plain evaluator disagree, which is a defect of the engine. */
+        INCONSISTENT;
 
         /** Returns whether the search gave no answer. */
         public boolean isUndecided() {
-            return this == UNKNOWN || this == OUT_OF_TIME || this == OUT_OF_MEMORY || this == OUT_OF_DISK;
+            return this == UNKNOWN || this == OUT_OF_TIME || this == OUT_OF_MEMORY || this == OUT_OF_DISK || this == INCONSISTENT;
         }
     }
 
@@ -56,10 +65,11 @@ public record SearchResult(Verdict verdict, String reason, List<State> behaviour
      * @param depth     the number of states on the longest shortest path
      */
     public record Counts(long generated, long distinct, long queued, int depth) {
-        /** Returns the probability that a state was missed because it had the fingerprint of another, which has 63 bits. */
-        public double collision() {
-            return Math.min(1, distinct * (distinct - 1.0) / 2 / 0x1p63);
-        }
+    }
+
+    /** Returns the probability that a state was missed because it had the fingerprint of another, which has 63 bits. */
+    public double collision() {
+        return exact ? 0 : Math.min(1, distinct() * (double) distinct() / 2 / 0x1p63);
     }
 
     /** Returns the number of distinct states. */

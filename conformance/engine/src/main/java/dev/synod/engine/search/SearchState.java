@@ -7,46 +7,41 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.Step;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** What the workers of one search share. */
+/** The counts of one search, and the signals between its threads. */
 @NullMarked
-final class SearchState implements AutoCloseable {
-    /** The fingerprints may take this share of the memory, and each of the two levels that exist at a time that share. */
-    private static final double FOR_FINGERPRINTS = 0.62;
-    private static final double FOR_A_LEVEL = 0.05;
+final class SearchState {
+    /** How long after its end a search may go on to finish the states that it is expanding, if it is to be saved. */
+    static final Duration GRACE = Duration.ofSeconds(5);
 
     final Model model;
     final SearchOptions options;
-    final Fingerprints seen = new Fingerprints();
-    final PathLog paths;
     final Anomalies anomalies = new Anomalies();
-    final AtomicLong generated = new AtomicLong();
-    final AtomicLong distinct = new AtomicLong();
-    final AtomicLong expanded = new AtomicLong();
-    final AtomicReference<@Nullable Stop> stop = new AtomicReference<>();
+    final LongAdder generated = new LongAdder();
+    final LongAdder distinct = new LongAdder();
+    final LongAdder expanded = new LongAdder();
+    /** Asks the workers to return after the states that they are expanding. */
+    volatile boolean pauseWanted;
+    volatile boolean isPaused;
+    /** The end of the search, once it has been saved. */
+    volatile @Nullable Stop suspension;
     /** The level of the states that are being expanded; 0 while the initial states are found. */
     volatile int depth;
     private final long start = System.nanoTime();
-    private final StateCodec codec;
+    private final AtomicReference<@Nullable Stop> stop = new AtomicReference<>();
+    private volatile long savedAt = start;
 
     SearchState(Model model, SearchOptions options) {
         this.model = model;
         this.options = options;
-        paths = new PathLog(options);
-        codec = new StateCodec(model.engine().variables().size());
     }
 
     synchronized void descend(int levels) {
         depth += levels;
-    }
-
-    LevelQueue newLevel() {
-        return new LevelQueue(options, codec, (long) (options.memoryBytes() * FOR_A_LEVEL));
     }
 
     /** Returns an evaluator that keeps the time limit. */
@@ -54,7 +49,7 @@ final class SearchState implements AutoCloseable {
         Evaluator evaluator = new Evaluator(model.engine());
         evaluator.watch().checkModel(anomalies);
         if (options.limit() != null) {
-            evaluator.watch().limit(options.limit().toNanos());
+            evaluator.watch().limit(options.limit().minus(elapsed()).plus(options.saving() == null ? Duration.ZERO : GRACE).toNanos());
         }
         return evaluator;
     }
@@ -84,23 +79,48 @@ final class SearchState implements AutoCloseable {
         return options.limit() != null && elapsed().compareTo(options.limit()) >= 0;
     }
 
-    /** Throws a {@link Stop} if the search must end. */
-    void checkpoint() {
+    boolean isCheckpointDue() {
+        return options.saving() != null && System.nanoTime() - savedAt >= options.saving().period().toNanos();
+    }
+
+    void noteCheckpoint() {
+        savedAt = System.nanoTime();
+    }
+
+    /** Ends the search, unless it has ended already. */
+    void stop(Stop end) {
+        stop.compareAndSet(null, end);
+        pauseWanted = true;
+    }
+
+    /** Ends the search, after a checkpoint if it makes any. */
+    void suspend(Stop end) {
+        if (options.saving() == null) {
+            stop(end);
+        } else {
+            suspension = end;
+            pauseWanted = true;
+        }
+    }
+
+    void throwIfStopped() {
         Stop known = stop.get();
         if (known != null) {
             throw known;
-        } else if (seen.bytes() > options.memoryBytes() * FOR_FINGERPRINTS) {
-            throw new Stop(SearchResult.Verdict.OUT_OF_MEMORY, "the fingerprints of the states fill the memory", List.of());
+        }
+    }
+
+    /** Throws a {@link Stop} if the search is to end, at a point where it cannot be saved. */
+    void throwIfSuspended() {
+        throwIfStopped();
+        Stop known = suspension;
+        if (known != null) {
+            throw known;
         }
     }
 
     SearchResult.Counts counts() {
-        long found = distinct.get();
-        return new SearchResult.Counts(generated.get(), found, Math.max(0, found - expanded.get()), depth);
-    }
-
-    @Override
-    public void close() {
-        paths.close();
+        long found = distinct.sum();
+        return new SearchResult.Counts(generated.sum(), found, Math.max(0, found - expanded.sum()), depth);
     }
 }

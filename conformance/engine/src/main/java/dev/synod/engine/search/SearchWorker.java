@@ -1,240 +1,333 @@
 package dev.synod.engine.search;
 
-import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
 import dev.synod.engine.liveness.StateGraph;
-import dev.synod.engine.model.Model;
-import dev.synod.engine.model.ModelEvaluator;
-import dev.synod.engine.model.Transition;
 import dev.synod.engine.search.SearchResult.Verdict;
+import dev.synod.engine.tree.PackedState;
+import dev.synod.engine.tree.Successors;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Expands states for one thread of a search. Its methods throw a {@link Stop} where the search ends. */
+/**
+ * Expands states for one thread of a search. Successors wait in a buffer, so that many can be looked up together, and are then settled in
+ * the order of their generation. Its methods throw a {@link Stop} where the search ends.
+ */
 @NullMarked
-final class SearchWorker {
-    private static final int BATCH = 256;
-    /** So many generated states are looked up together. */
-    private static final int LOOKUPS = 64;
-    private static final int REACHED = 1 << 17;
+final class SearchWorker implements Successors {
+    private static final int PARENTS = 16;
+    private static final int PENDING = 64;
 
-    /** The expanded states with their successors, if liveness is checked. */
-    final List<StateGraph.Node> nodes = new ArrayList<>();
-    /** For each disjunct, how many states it generated and how many of them were new; empty unless coverage is asked for. */
-    final long[][] coverage;
+    StateSpace space;
 
     private final SearchState search;
-    private final Model model;
-    private final Evaluator evaluator;
-    private final ModelEvaluator steps;
-    private final SafetyChecks checks;
-    private final StateIdentity identity;
+    private final StateStore store;
+    private final int number;
+    /** Whether a state may be outside of the constraints although one with its fingerprint was kept. */
+    private final boolean constraintsFirst;
+    private final boolean checksSteps;
     private final FiniteStates finite = new FiniteStates();
-    private final boolean keepsGraph;
-    /** The plain hashes of recent states within the constraints, if fingerprints are costly because of a symmetry; else empty. */
-    private final long[] reached;
-    private final Evaluator.Sink successor = this::reach;
-
-    /** Generated states that have not been looked up yet, each with its predecessor and its disjunct. */
-    private final Batch pending = new Batch(LOOKUPS);
-    private final State[] sources = new State[LOOKUPS];
-    private final long[] sourceFingerprints = new long[LOOKUPS];
-    private final int[] disjuncts = new int[LOOKUPS];
-    private final long[] stored = new long[LOOKUPS];
-    private Batch found = new Batch(BATCH);
-    private final long[] predecessors = new long[BATCH];
-    private long[] successors = new long[LOOKUPS];
-    private int edges;
-    private long generated;
-    private long reported;
-
-    private LevelQueue next;
+    private final StateGraph.Steps graph = new StateGraph.Steps();
+    private final long[][] coverage;
     private int depth;
-    private State from;
-    private long fromFingerprint = PathLog.NONE;
-    private int disjunct;
 
-    SearchWorker(SearchState search, LevelQueue first, boolean keepsGraph) {
+    private final PackedState[] parents = new PackedState[PARENTS];
+    /** The parent that is being expanded, and the last one whose successors have begun to be settled; -1 for none. */
+    private int parent = -1;
+    private int settledParent = -1;
+    private boolean hasSuccessor;
+
+    private final Pending[] pending = new Pending[PENDING];
+    private int pendingCount;
+
+    private Batch found = new Batch();
+    private final long[] predecessors = new long[Rows.CAPACITY];
+    /** The counts that have not been published. */
+    private int generated;
+    private int distinct;
+    private int expanded;
+
+    /** A generated state. */
+    private static final class Pending {
+        final PackedState state = new PackedState();
+        int parent;
+        int action;
+        boolean excluded;
+        /** Keeps the compiler from dropping the load. */
+        @SuppressWarnings("UnusedVariable")
+        long prefetched;
+    }
+
+    SearchWorker(SearchState search, StateStore store, int number) {
         this.search = search;
-        this.model = search.model;
-        this.next = first;
-        this.keepsGraph = keepsGraph;
-        evaluator = search.evaluator();
-        steps = new ModelEvaluator(model, evaluator);
-        checks = new SafetyChecks(model, evaluator);
-        identity = new StateIdentity(model, evaluator);
-        reached = new long[model.symmetry().isEmpty() || model.asksForLevel() ? 0 : REACHED];
-        from = model.engine().unknown();
-        coverage = new long[search.options.coverage() && !model.behaviour().next().isEmpty() ? model.actions().plans().size() : 0][2];
+        this.store = store;
+        this.number = number;
+        space = store.newSpace(search.evaluator());
+        constraintsFirst = StateSpace.isReduced(search.model) || space.checks.byLevel || !search.model.actionConstraints().isEmpty();
+        checksSteps = !space.checks.steps.formulas.isEmpty();
+        coverage = new long[store.plans.size()][2];
+        Arrays.setAll(parents, i -> new PackedState());
+        Arrays.setAll(pending, i -> new Pending());
     }
 
     /** Finds the initial states. */
     void begin() {
         try {
-            steps.initialStates(from, state -> {
-                reach(state);
-                evaluator.watch().level(1);
-                fail(Verdict.INITIAL, checks.ofInitial(state), from, state);
-                evaluator.watch().level(0);
-                return false;
-            });
+            space.steps.initialStates(search.model.engine().unknown(), this::takeInitial);
             settle();
-        } finally {
             flush();
-        }
-    }
-
-    /** Expands states of a level until none is left. */
-    void expand(LevelQueue level, LevelQueue following) {
-        next = following;
-        depth = search.depth;
-        try {
-            for (Batch batch = level.poll(); batch != null; batch = level.poll()) {
-                search.checkpoint();
-                for (int i = 0; i < batch.size; i++) {
-                    expand(batch.states[i], batch.fingerprints[i]);
-                }
-                search.expanded.addAndGet(batch.size);
-            }
-            settle();
         } finally {
+            publish();
+        }
+    }
+
+    private boolean takeInitial(State state) {
+        search.model.requireComplete(state);
+        space.load(state, pendingCount == 0 ? null : pending[pendingCount - 1].state, buffer());
+        accept(0);
+        space.level(1);
+        String property = space.checks.ofInitial(state);
+        if (property != null) {
+            generated += pendingCount;
+            throw new Stop(Verdict.INITIAL, property, List.of(state));
+        } else if (search.pauseWanted) {
+            // No checkpoint can hold the rest of this enumeration.
+            settle();
             flush();
+            search.pauseWanted = false;
+            search.throwIfSuspended();
+            space = store.reorganize(space, false);
         }
-    }
-
-    private void expand(State state, long fingerprint) {
-        from = state;
-        fromFingerprint = fingerprint;
-        edges = 0;
-        long before = generated;
-        try {
-            evaluator.watch().level(depth);
-            if (coverage.length == 0) {
-                steps.successors(state, successor);
-            }
-            for (disjunct = 0; disjunct < coverage.length; disjunct++) {
-                for (Transition step : steps.transitions(state, model.actions().plans().get(disjunct))) {
-                    coverage[disjunct][0]++;
-                    reach(step.to());
-                }
-            }
-        } catch (EvalException | LimitException e) {
-            settle();
-            throw Stop.of(e, List.of(state));
-        }
-        if (generated == before && model.deadlock()) {
-            settle();
-            throw new Stop(Verdict.DEADLOCK, "deadlock", List.of(state));
-        } else if (keepsGraph) {
-            nodes.add(new StateGraph.Node(state, fingerprint, Arrays.copyOf(successors, edges)));
-        }
-    }
-
-    /** Takes a generated state. One outside of the constraints is checked but not kept. */
-    private boolean reach(State to) {
-        generated++;
-        model.requireComplete(to);
-        try {
-            take(to);
-        } catch (EvalException | LimitException e) {
-            settle();
-            throw Stop.of(e, last(from, to));
-        }
+        space.level(0);
         return false;
     }
 
-    private void take(State to) {
-        evaluator.watch().level(depth + 1);
-        boolean inModel = checks.isWithinConstraints(to);
-        evaluator.watch().level(depth);
-        inModel = inModel && (depth == 0 || steps.allHold(model.actionConstraints(), from, to));
-        evaluator.watch().level(depth + 1);
-        if (!inModel) {
-            fail(Verdict.INVARIANT, checks.ofState(to), from, to);
-        } else if (reached.length == 0 || !wasReached(to.hash() | 1)) {
-            keep(to, identity.of(to) | 1);
-        }
-        evaluator.watch().level(depth);
-        String property = depth == 0 ? null : checks.ofStep(from, to);
-        if (property != null || pending.size == LOOKUPS) {
-            settle();
-            fail(Verdict.STEP, property, from, to);
-        }
-    }
-
-    private boolean wasReached(long hash) {
-        int slot = (int) (hash >>> Integer.SIZE) & REACHED - 1;
-        boolean known = reached[slot] == hash;
-        reached[slot] = hash;
-        return known;
-    }
-
-    private void keep(State to, long fingerprint) {
-        sources[pending.size] = from;
-        sourceFingerprints[pending.size] = fromFingerprint;
-        disjuncts[pending.size] = disjunct;
-        pending.add(to, fingerprint);
-        if (keepsGraph && depth > 0) {
-            successors = edges < successors.length ? successors : Arrays.copyOf(successors, 2 * edges);
-            successors[edges++] = fingerprint;
-        }
-    }
-
-    /** Keeps and checks those of the pending states that are new. */
-    private void settle() {
-        int count = pending.size;
-        pending.size = 0;
-        for (int i = 0; i < count; i++) {
-            stored[i] = search.seen.prefetch(pending.fingerprints[i]);
-        }
-        evaluator.watch().level(depth + 1);
-        for (int i = 0; i < count; i++) {
-            if (stored[i] != pending.fingerprints[i] && search.seen.add(pending.fingerprints[i])) {
-                State state = pending.states[i];
-                predecessors[found.size] = sourceFingerprints[i];
-                if (found.add(state, pending.fingerprints[i])) {
-                    flush();
-                    search.checkpoint();
+    /** Expands states of the current level until none is left or a pause is wanted. */
+    void expand() {
+        depth = search.depth;
+        try {
+            for (Batch batch = store.current.poll(); batch != null; batch = store.current.poll()) {
+                while (batch.expanded < batch.size() && !search.pauseWanted) {
+                    expandNext(batch);
                 }
-                if (coverage.length > 0 && depth > 0) {
-                    coverage[disjuncts[i]][1]++;
-                }
-                search.options.states().accept(state);
-                try {
-                    finite.require(state);
-                    fail(Verdict.INVARIANT, checks.ofState(state), sources[i], state);
-                } catch (EvalException | LimitException e) {
-                    throw Stop.of(e, last(sources[i], state));
+                if (batch.expanded < batch.size()) {
+                    store.current.putBack(batch);
+                    break;
                 }
             }
+            settleParents();
+            flush();
+        } finally {
+            publish();
         }
-        evaluator.watch().level(depth);
     }
 
-    private void fail(Verdict verdict, @Nullable String property, State source, State state) {
+    private void expandNext(Batch batch) {
+        PackedState from = parents[++parent];
+        space.level(depth);
+        load(batch, batch.expanded++, from);
+        hasSuccessor = false;
+        try {
+            space.successors(from, this);
+        } catch (EvalException | LimitException e) {
+            settleParents();
+            throw Stop.of(e, List.of(space.values(from)));
+        }
+        if (!hasSuccessor && search.model.deadlock()) {
+            settleParents();
+            throw new Stop(Verdict.DEADLOCK, "deadlock", List.of(space.values(from)));
+        } else if (parent == PARENTS - 1) {
+            settleParents();
+        }
+    }
+
+    private void load(Batch batch, int row, PackedState into) {
+        batch.rows.load(row, into, space.width());
+        into.fingerprint = batch.fingerprints[row];
+        into.number = batch.numbers[row];
+        if (batch.early && space.packs()) {
+            space.load(space.values(into), null, into);
+            into.fingerprint = space.fingerprint(into, null);
+        }
+        into.unsure = batch.unsure;
+    }
+
+    @Override
+    public PackedState buffer() {
+        return pending[pendingCount].state;
+    }
+
+    @Override
+    public void accept(int action) {
+        Pending step = pending[pendingCount];
+        step.parent = parent;
+        step.action = action;
+        hasSuccessor = true;
+        try {
+            if (constraintsFirst) {
+                classify(step);
+            } else {
+                step.state.fingerprint = space.ownFingerprint(step.state);
+            }
+        } catch (EvalException | LimitException e) {
+            settle();
+            throw Stop.of(e, last(step));
+        }
+        if (++pendingCount == PENDING) {
+            settle();
+        }
+    }
+
+    private void classify(Pending step) {
+        PackedState from = source(step);
+        space.level(depth + 1);
+        step.excluded = space.constraints.violatedIn(step.state, from) != null;
+        space.level(depth);
+        step.excluded = step.excluded || from != null && space.actionConstraints.violatedOn(from, step.state) != null;
+        if (!step.excluded) {
+            space.level(depth + 1);
+            step.state.fingerprint = space.fingerprint(step.state, from);
+            space.level(depth);
+        }
+    }
+
+    private @Nullable PackedState source(Pending step) {
+        return step.parent < 0 ? null : parents[step.parent];
+    }
+
+    private void settleParents() {
+        settle();
+        advanceTo(parent);
+        parent = -1;
+        settledParent = -1;
+    }
+
+    private void advanceTo(int index) {
+        while (settledParent < index) {
+            settledParent++;
+            expanded++;
+            if (store.keepsGraph) {
+                graph.addState(parents[settledParent].number);
+            }
+        }
+    }
+
+    private void settle() {
+        int count = pendingCount;
+        pendingCount = 0;
+        prefetch(count);
+        for (int i = 0; i < count; i++) {
+            try {
+                settle(pending[i]);
+            } catch (EvalException | LimitException e) {
+                throw Stop.of(e, last(pending[i]));
+            }
+        }
+        publish();
+        if (store.isPackingDue()) {
+            search.pauseWanted = true;
+        }
+    }
+
+    private void prefetch(int count) {
+        SeenStates seen = store.seen;
+        for (int i = 0; i < count; i++) {
+            pending[i].prefetched = seen.prefetch(pending[i].state.fingerprint);
+        }
+    }
+
+    private void settle(Pending step) {
+        advanceTo(step.parent);
+        generated++;
+        if (coverage.length > 0 && depth > 0) {
+            coverage[step.action][0]++;
+        }
+        boolean inModel = !step.excluded && store.seen.contains(step.state, space.width()) || settleUnseen(step);
+        if (store.keepsGraph && inModel && depth > 0) {
+            graph.addSuccessor(step.state.number);
+        }
+        if (checksSteps && depth > 0) {
+            fail(Verdict.STEP, space.stepProperties.violatedOn(parents[step.parent], step.state), step);
+        }
+    }
+
+    /** Checks a state and keeps it. Returns false for one outside of the constraints, which is checked but not kept. */
+    private boolean settleUnseen(Pending step) {
+        PackedState state = step.state;
+        PackedState from = source(step);
+        space.level(depth + 1);
+        boolean inModel = constraintsFirst ? !step.excluded : space.constraints.violatedIn(state, from) == null;
+        boolean isNew = inModel && store.seen.add(number, state, space.width());
+        if (isNew) {
+            count(step);
+        }
+        if (isNew || !inModel) {
+            fail(Verdict.INVARIANT, space.invariants.violatedIn(state, from), step);
+        }
+        if (isNew) {
+            predecessors[found.size()] = from == null ? PathLog.NONE : from.fingerprint;
+            found.unsure |= state.unsure;
+            found.add(state, space.width());
+            if (found.size() == Rows.CAPACITY) {
+                flush();
+            }
+        }
+        space.level(depth);
+        return inModel;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private void count(Pending step) {
+        distinct++;
+        if (coverage.length > 0 && depth > 0) {
+            coverage[step.action][1]++;
+        }
+        if (search.options.states() != SearchOptions.NO_LISTENER) {
+            search.options.states().accept(space.values(step.state));
+        }
+        if (!step.state.isPacked) {
+            finite.require(space.values(step.state));
+        }
+    }
+
+    private void fail(Verdict verdict, @Nullable String property, Pending step) {
         if (property != null) {
-            throw new Stop(verdict, property, last(source, state));
+            throw new Stop(verdict, property, last(step));
         }
     }
 
-    private List<State> last(State source, State state) {
-        return depth == 0 ? List.of(state) : List.of(source, state);
+    private List<State> last(Pending step) {
+        PackedState from = source(step);
+        return from == null ? List.of(space.values(step.state)) : List.of(space.values(from), space.values(step.state));
     }
 
     private void flush() {
-        search.generated.addAndGet(generated - reported);
-        reported = generated;
-        if (found.size > 0) {
-            Batch full = found;
-            found = new Batch(BATCH);
-            search.distinct.addAndGet(full.size);
-            search.paths.add(full, predecessors);
-            next.add(full);
+        search.throwIfStopped();
+        if (found.size() > 0) {
+            store.add(found, predecessors);
+            found = new Batch();
+        }
+    }
+
+    private void publish() {
+        search.generated.add(generated);
+        search.distinct.add(distinct);
+        search.expanded.add(expanded);
+        generated = 0;
+        distinct = 0;
+        expanded = 0;
+    }
+
+    /** Moves its steps and its coverage to the store, while all workers pause. */
+    void handOver() {
+        graph.moveTo(store.graph);
+        for (int action = 0; action < coverage.length; action++) {
+            store.coverage[action][0] += coverage[action][0];
+            store.coverage[action][1] += coverage[action][1];
+            Arrays.fill(coverage[action], 0);
         }
     }
 }

@@ -56,6 +56,10 @@ public final class StateIdentity {
         return group;
     }
 
+    ImageHashes images() {
+        return images;
+    }
+
     /** Returns the fingerprint of a complete state. */
     public long of(State state) {
         if (!symmetric && model.view() == null) {

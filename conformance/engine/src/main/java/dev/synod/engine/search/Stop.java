@@ -30,6 +30,10 @@ final class Stop extends RuntimeException {
         this.last = last;
     }
 
+    static Stop outOfTime() {
+        return new Stop(SearchResult.Verdict.OUT_OF_TIME, "the search takes too long", List.of());
+    }
+
     static Stop ofAssumption(Position at, EvalException failure) {
         return new Stop(SearchResult.Verdict.ASSUMPTION, "the assumption at " + at, List.of(), failure);
     }

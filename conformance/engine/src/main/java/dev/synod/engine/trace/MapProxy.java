@@ -63,15 +63,15 @@ public final class MapProxy extends FunctionProxy {
      * set is derived from the domain of a function in the state.
      */
     @SuppressWarnings("ReferenceEquality")
-    public static @Nullable Value over(SetProxy domain, Object identity, UnaryOperator<Value> rule) {
+    public static @Nullable Value over(SetProxy domain, @Nullable Object identity, UnaryOperator<Value> rule) {
         Members members = domain.members;
         if (!members.field().hasCells()) {
             return null;
         }
-        SetProxy changed = domain.filter(identity, key -> domain.added.contains(key)
-                || !(rule.apply(key) instanceof Cell cell && cell.keys == members && members.field().value(cell.slot).equals(key)));
+        SetProxy changed = new SetProxy(members, domain.slots, ArraySet.EMPTY).filter(identity, key ->
+                !(rule.apply(key) instanceof Cell cell && cell.keys == members && members.field().value(cell.slot).equals(key)));
         Map<Value, Value> changes = new LinkedHashMap<>();
-        for (Value key : changed.readAll().toArray()) {
+        for (Value key : changed.plus(domain.added).readAll().toArray()) {
             changes.put(key, rule.apply(key));
         }
         return new MapProxy(domain, changes);

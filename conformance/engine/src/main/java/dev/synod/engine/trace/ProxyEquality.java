@@ -5,6 +5,7 @@ import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.LazyFunction;
+import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.StrictComparisons;
 import dev.synod.engine.value.TupleValue;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** Compares values that may be proxies, and reads as little of them as it can. */
 @NullMarked
 public final class ProxyEquality {
+    private static final int FEW = 16;
+
     private ProxyEquality() {
     }
 
@@ -53,8 +56,8 @@ public final class ProxyEquality {
             return tables(table, other, checked);
         } else if (proxy instanceof SetProxy set && other instanceof SetProxy second) {
             return sets(set, second);
-        } else if (proxy instanceof SetProxy set && other instanceof ArraySet listed && listed.isEmpty()) {
-            return set.isEmpty();
+        } else if (proxy instanceof SetProxy set && other instanceof SetValue listed && listed.bound() <= FEW) {
+            return set.containsAll(listed.explicit()) && set.minus(listed.explicit()).isEmpty();
         } else if (proxy instanceof MapProxy map && other instanceof TupleValue tuple && tuple.size() == 0) {
             return map.keys.isEmpty();
         }

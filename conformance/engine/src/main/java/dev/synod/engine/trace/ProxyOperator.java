@@ -9,6 +9,7 @@ import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.StrictComparisons;
 import dev.synod.engine.value.Value;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,11 @@ public enum ProxyOperator {
         };
     }
 
+    /** Identifies a filter by this operator and its other operand. */
+    private @Nullable Object key(Value operand) {
+        return Keys.isPlain(operand) ? List.of(this, operand) : null;
+    }
+
     private static @Nullable ArraySet few(Value value) {
         return Proxy.plain(value) instanceof SetValue set && set.bound() <= FEW ? set.explicit() : null;
     }
@@ -45,14 +51,10 @@ public enum ProxyOperator {
     private @Nullable Value subset(Value a, Value b) {
         if (b instanceof SetProxy set) {
             ArraySet some = few(a);
-            if (some == null) {
-                return null;
-            }
-            boolean comparable = set.added.isEmpty() && set.slotsOf(some) != null;
-            return BoolValue.of(comparable ? some.allMatch(set::contains) : some.filter(set::contains).size() == some.size());
+            return some == null ? null : BoolValue.of(set.containsAll(some));
         }
         return a instanceof SetProxy set && set.added.isEmpty() && b instanceof SetValue all
-                ? BoolValue.of(!set.anyMatch(this, element -> !StrictComparisons.member(element, all))) : null;
+                ? BoolValue.of(!set.anyMatch(key(all.settled()), element -> !StrictComparisons.member(element, all))) : null;
     }
 
     private static @Nullable Value union(Value proxy, Value other) {
@@ -62,7 +64,7 @@ public enum ProxyOperator {
 
     private @Nullable Value intersection(Value proxy, Value other) {
         ArraySet some = few(other);
-        return proxy instanceof SetProxy set && some != null ? set.filter(this, element -> SetProxy.isIn(element, some)) : null;
+        return proxy instanceof SetProxy set && some != null ? set.filter(key(some), element -> SetProxy.isIn(element, some)) : null;
     }
 
     private static @Nullable Value difference(Value a, Value b) {

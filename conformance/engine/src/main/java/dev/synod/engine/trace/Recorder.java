@@ -40,6 +40,9 @@ public final class Recorder extends Forks {
     /** The cell for the next node or leaf. */
     private int cell = NO_CELL;
     private Branch branch = new Branch(null, 0);
+    /** Whether the run has met a fork, and a subexpression before that. */
+    private boolean forked;
+    private boolean guarded;
     private boolean speculating;
     private int supposed = -1;
     private @Nullable Runnable wanted;
@@ -50,6 +53,8 @@ public final class Recorder extends Forks {
         part = into.root;
         nodes = into.nodes();
         words = state;
+        forked = false;
+        guarded = false;
         branch = new Branch(null, 0);
         tree.noteMiss(part);
         enter(Nodes.ROOT);
@@ -259,6 +264,7 @@ public final class Recorder extends Forks {
 
     @Override
     protected boolean beyondPath(int count, IntPredicate alternative) {
+        noteFork(Nodes.FORK);
         int node = node(Nodes.FORK, 0, count, 2 * count + 1);
         for (int i = 0; i < count; i++) {
             if (!walker.walk(nodes, node + Nodes.CHILDREN + i, words)) {
@@ -275,8 +281,14 @@ public final class Recorder extends Forks {
         return false;
     }
 
+    private void noteFork(int kind) {
+        tree.guardedForks += guarded && !forked && next(kind) == Nodes.MISSING ? 1 : 0;
+        forked = true;
+    }
+
     /** Gives each member of a set a subtree that does not depend on the other members. */
     void forkOverMembers(Selection question, Predicate<Value> alternative) {
+        noteFork(Nodes.MEMBERS);
         question.passing = question.candidates;
         Selection members = recalled(Nodes.MEMBERS, question);
         int node = node(Nodes.MEMBERS, members, Nodes.HASH_TABLE);
@@ -307,7 +319,8 @@ public final class Recorder extends Forks {
             return false;
         }
         part.hasSubexpressions = true;
-        return part.factored;
+        guarded = true;
+        return part.factored || depth == 0 && !forked && tree.guardsFactored;
     }
 
     /**

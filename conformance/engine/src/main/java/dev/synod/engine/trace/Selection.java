@@ -12,7 +12,7 @@ final class Selection {
     /** The position at which the state starts. */
     final int base;
     final Slots candidates;
-    /** Tells the filters apart that could come next on one path. */
+    /** Identifies the filter, with the values of its parameters. */
     final Object test;
 
     Slots passing = Slots.NONE;

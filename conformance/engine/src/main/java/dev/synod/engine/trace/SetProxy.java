@@ -64,6 +64,11 @@ public final class SetProxy extends Proxy {
         return set.contains(value);
     }
 
+    boolean containsAll(ArraySet some) {
+        boolean comparable = added.isEmpty() && slotsOf(some) != null;
+        return comparable ? some.allMatch(this::contains) : some.filter(this::contains).size() == some.size();
+    }
+
     boolean isEmpty() {
         return added.isEmpty() && !members.any(slots);
     }
@@ -99,8 +104,8 @@ public final class SetProxy extends Proxy {
         return found;
     }
 
-    /** Returns the elements that pass a test. The identity tells the test from others. */
-    public SetProxy filter(Object identity, Predicate<Value> test) {
+    /** Returns the elements that pass a test. Tests with equal identities are the same; without one, all members are read. */
+    public SetProxy filter(@Nullable Object identity, Predicate<Value> test) {
         Sorted sorted = sort(identity, test);
         Slots passing = sorted.passing();
         for (Value member : sorted.untested().toArray()) {
@@ -110,7 +115,7 @@ public final class SetProxy extends Proxy {
     }
 
     /** Returns whether an element passes a test. Every element for which the plain evaluator could fail first is tested. */
-    public boolean anyMatch(Object identity, Predicate<Value> test) {
+    public boolean anyMatch(@Nullable Object identity, Predicate<Value> test) {
         Sorted sorted = sort(identity, test);
         for (Value element : Sets.union(sorted.untested(), added).explicit().toArray()) {
             if (passes(element, test)) {
@@ -120,10 +125,10 @@ public final class SetProxy extends Proxy {
         return members.any(sorted.passing());
     }
 
-    private Sorted sort(Object identity, Predicate<Value> test) {
+    private Sorted sort(@Nullable Object identity, Predicate<Value> test) {
         Slots passing = Slots.NONE;
         Slots undecided = slots;
-        for (int codes = 0; !members.areKnown(undecided); codes++) {
+        for (int codes = 0; identity != null && !members.areKnown(undecided); codes++) {
             Selection selection = members.select(undecided, identity, test);
             passing = passing.union(selection.passing);
             undecided = selection.undecided;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** An immutable set of slots of a field. An open one has all slots with finitely many exceptions, and so also those that are added later. */
+/** An immutable set of slots of a field. An open one has all slots but a few, and so also those that are added later. */
 @NullMarked
 final class Slots {
     static final Slots ALL = new Slots(new int[0], -1);

@@ -18,6 +18,12 @@ public final class Tree {
     /** Factoring slows every walk, so it is done only if more than one walk in so many has missed. */
     private static final int WALKS_PER_MISS = 40;
 
+    /** Guards are factored once they have led to so many copies of the alternatives that follow them. */
+    private static final int MOST_COPIES = 4;
+
+    /** How many forks there are that follow a subexpression and no other fork, and whether such subexpressions are factored. */
+    int guardedForks;
+    boolean guardsFactored;
     final Part root = new Part(Nodes.ROOT);
     private final Map<Object, Part> parts = new HashMap<>();
     /** The parts that have missed often enough to be considered for factoring. */
@@ -116,6 +122,10 @@ public final class Tree {
     /** Restarts the parts that grow too fast in factored form, given how often the tree has been walked. */
     public void factor(long walksSoFar) {
         walks = walksSoFar;
+        if (guardedForks > MOST_COPIES && !guardsFactored && !root.factored) {
+            guardsFactored = true;
+            nodes.cells[Nodes.ROOT] = Nodes.MISSING;
+        }
         while (!grown.isEmpty()) {
             Part part = grown.remove(grown.size() - 1);
             if (part.hasSubexpressions && walks - part.walksBefore < (long) part.misses * WALKS_PER_MISS) {

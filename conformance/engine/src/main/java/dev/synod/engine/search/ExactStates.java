@@ -1,0 +1,60 @@
+package dev.synod.engine.search;
+
+import dev.synod.engine.tree.PackedState;
+import java.util.Arrays;
+import org.jspecify.annotations.NullMarked;
+
+/** Whole states by number. Each worker fills pages of its own, and any may read them. */
+@NullMarked
+final class ExactStates {
+    /** About what a state takes that is kept as values. */
+    private static final int BYTES_OF_VALUES = 2_048;
+    private static final int MOST_PAGES = 1 << Integer.SIZE - 2 - Rows.BITS;
+
+    /** The page that each worker fills. */
+    private final int[] open;
+    private volatile Rows[] pages = new Rows[4];
+    private int count;
+    private long bytes;
+
+    ExactStates(int workers) {
+        open = new int[workers];
+        Arrays.fill(open, -1);
+    }
+
+    /** Returns the state's number. Those of a single worker are consecutive. */
+    int add(int worker, PackedState state, int width) {
+        if (open[worker] < 0 || pages[open[worker]].size == Rows.CAPACITY) {
+            open[worker] = newPage(state.isPacked ? width * Long.BYTES : BYTES_OF_VALUES);
+        }
+        Rows page = pages[open[worker]];
+        page.add(state, width);
+        return open[worker] << Rows.BITS | page.size - 1;
+    }
+
+    private synchronized int newPage(long bytesOfState) {
+        Rows[] all = count < pages.length ? pages : Arrays.copyOf(pages, 2 * count);
+        all[count] = new Rows();
+        pages = all;
+        bytes += bytesOfState * Rows.CAPACITY;
+        return count++;
+    }
+
+    boolean is(int number, PackedState state, int width) {
+        return pages[number >>> Rows.BITS].is(number & Rows.CAPACITY - 1, state, width);
+    }
+
+    void load(int number, PackedState into, int width) {
+        pages[number >>> Rows.BITS].load(number & Rows.CAPACITY - 1, into, width);
+        into.number = number;
+    }
+
+    /** Returns a number above those of all states. */
+    synchronized int end() {
+        return count << Rows.BITS;
+    }
+
+    synchronized boolean exceeds(long budget) {
+        return bytes > budget || count > MOST_PAGES;
+    }
+}

@@ -1,0 +1,165 @@
+package dev.synod.engine.search;
+
+import dev.synod.engine.Evaluator;
+import dev.synod.engine.State;
+import dev.synod.engine.liveness.StateGraph;
+import dev.synod.engine.model.Model;
+import dev.synod.engine.model.Plan;
+import dev.synod.engine.search.SearchResult.Verdict;
+import dev.synod.engine.tree.Budgets;
+import dev.synod.engine.tree.PackedState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What a breadth-first search has found. Its workers add to it; its fields are replaced only while they pause. */
+@NullMarked
+final class StateStore implements AutoCloseable {
+    /** The fingerprints may take this share of the memory, and each of the two levels that exist at a time that share. */
+    private static final double FOR_FINGERPRINTS = 0.62;
+    private static final double FOR_A_LEVEL = 0.04;
+    /** Packing also starts once so many times as many states were generated as it needs distinct ones. */
+    private static final int GENERATED_PER_STATE = 10;
+    /** Tables that have more values are frozen if most states bring a new one, as with a history. */
+    private static final int MANY_VALUES = 50_000;
+
+    /** The disjuncts, if coverage is asked for, and for each how many states it generated and how many of them were new. */
+    final List<Plan> plans;
+    final long[][] coverage;
+    final boolean keepsGraph;
+    final StateGraph.Steps graph = new StateGraph.Steps();
+    SeenStates seen;
+    PathLog paths;
+    LevelQueue current;
+    LevelQueue next;
+    @Nullable Packing packing;
+
+    private final SearchState search;
+    private final Budgets budgets;
+    private final boolean canPack;
+    /** The states that were found before packing, in the order of the path log. */
+    private final List<State> early = new ArrayList<>();
+
+    StateStore(SearchState search) {
+        this.search = search;
+        Model model = search.model;
+        budgets = search.options.budgets();
+        plans = search.options.coverage() && !model.behaviour().next().isEmpty() ? model.actions().plans() : List.of();
+        coverage = new long[plans.size()][2];
+        keepsGraph = search.options.liveness() && !model.liveness().isEmpty();
+        canPack = model.behaviour().next().size() == 1 && !model.engine().variables().isEmpty();
+        seen = emptySet();
+        paths = new PathLog(search.options);
+        current = newLevel();
+        next = newLevel();
+    }
+
+    private SeenStates emptySet() {
+        return new SeenStates(StateSpace.isReduced(search.model) ? null : new ExactStates(search.options.workers()));
+    }
+
+    private LevelQueue newLevel() {
+        return new LevelQueue(search.options, search.model.engine().atoms(), (long) (search.options.memoryBytes() * FOR_A_LEVEL));
+    }
+
+    StateSpace newSpace(Evaluator evaluator) {
+        return new StateSpace(search.model, evaluator, plans, budgets, packing);
+    }
+
+    void descend() {
+        current.close();
+        current = next;
+        next = newLevel();
+        search.descend(1);
+    }
+
+    /** Queues some new states, given the fingerprints of their predecessors. */
+    void add(Batch batch, long[] predecessors) {
+        batch.early = packing == null;
+        for (int row = 0; batch.early && canPack && row < batch.size(); row++) {
+            early.add(Objects.requireNonNull(batch.rows.values(row)));
+        }
+        paths.add(batch.fingerprints, predecessors, batch.size());
+        next.add(batch);
+        if (packing != null && packing.layout.tables().size() > Math.max(MANY_VALUES, search.distinct.sum() / 2)) {
+            packing.layout.tables().freeze();
+        }
+        if (seen.bytes() > search.options.memoryBytes() * FOR_FINGERPRINTS) {
+            search.suspend(new Stop(Verdict.OUT_OF_MEMORY, "the fingerprints of the states fill the memory", List.of()));
+        } else if (hasTooManyExact()) {
+            search.pauseWanted = true;
+        }
+    }
+
+    private boolean hasTooManyExact() {
+        return !keepsGraph && seen.exact != null && seen.exact.exceeds(budgets.exactBytes());
+    }
+
+    /** Returns whether the model has proved large enough for packing to start. */
+    boolean isPackingDue() {
+        return packing == null && canPack && Math.max(search.distinct.sum(), search.generated.sum() / GENERATED_PER_STATE)
+                >= budgets.packAfter();
+    }
+
+    /**
+     * Starts to pack states and stops to store them exactly, as far as either is due.
+     *
+     * @return the state space that replaces the first worker's
+     */
+    StateSpace reorganize(StateSpace space, boolean packNow) {
+        StateSpace present = packing == null && !early.isEmpty() && (packNow || isPackingDue()) ? pack(space) : space;
+        if (hasTooManyExact()) {
+            keepOnlyFingerprints();
+        }
+        return present;
+    }
+
+    /** Gives the states so far their packed forms and new fingerprints. They keep their numbers. */
+    private StateSpace pack(StateSpace plain) {
+        packing = Packing.of(search.model, early, plain.identity.group(), budgets);
+        StateSpace space = newSpace(plain.steps.evaluator());
+        seen = emptySet();
+        Map<Long, long[]> fingerprintAndLevel = new HashMap<>(Map.of(PathLog.NONE, new long[] {PathLog.NONE, 0}));
+        Iterator<State> states = early.iterator();
+        PackedState[] buffers = {new PackedState(), new PackedState()};
+        try (PathLog old = paths) {
+            paths = new PathLog(search.options);
+            old.forEach((fingerprint, predecessor) -> {
+                long[] before = Objects.requireNonNull(fingerprintAndLevel.get(predecessor));
+                PackedState state = buffers[0];
+                space.level((int) before[1] + 1);
+                space.load(states.next(), buffers[1], state);
+                state.fingerprint = space.fingerprint(state, null);
+                seen.add(0, state, space.width());
+                paths.add(state.fingerprint, before[0]);
+                fingerprintAndLevel.put(fingerprint, new long[] {state.fingerprint, before[1] + 1});
+                buffers[0] = buffers[1];
+                buffers[1] = state;
+            });
+        }
+        early.clear();
+        return space;
+    }
+
+    /** Rebuilds the set of seen states from the fingerprints in the path log. */
+    void keepOnlyFingerprints() {
+        seen = new SeenStates(null);
+        PackedState state = new PackedState();
+        paths.forEach((fingerprint, predecessor) -> {
+            state.fingerprint = fingerprint;
+            seen.add(0, state, 0);
+        });
+    }
+
+    @Override
+    public void close() {
+        paths.close();
+        current.close();
+        next.close();
+    }
+}

@@ -1,0 +1,24 @@
+package dev.synod.engine.tree;
+
+import dev.synod.engine.trace.Tree;
+import org.jspecify.annotations.NullMarked;
+
+/** The tree of one root in one thread. */
+@NullMarked
+final class LearntTree {
+    final int number;
+    final Roots.Root root;
+    final Tree tree;
+    final Payoff payoff;
+    final Gates gates;
+    /** How many of the places that it has read are known to the roots. */
+    int notedPlaces;
+
+    LearntTree(int number, Roots.Root root, Tree tree, Payoff payoff, Gates gates) {
+        this.number = number;
+        this.root = root;
+        this.tree = tree;
+        this.payoff = payoff;
+        this.gates = gates;
+    }
+}

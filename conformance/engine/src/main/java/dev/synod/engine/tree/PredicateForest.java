@@ -1,0 +1,87 @@
+package dev.synod.engine.tree;
+
+import dev.synod.engine.State;
+import dev.synod.engine.Variable;
+import dev.synod.engine.trace.StepWords;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The trees of some predicates. Its methods return the index of the first predicate that is false, or -1.
+ * If they throw an {@link EvalException}, the predicates must be evaluated as they are written.
+ */
+@NullMarked
+public final class PredicateForest extends Forest {
+    private final RecentValues recent = new RecentValues();
+    private final StepWords step;
+
+    /** Creates empty trees for one thread. */
+    public PredicateForest(Learner learner, Roots roots) {
+        super(learner, roots);
+        step = new StepWords(learner.layout);
+    }
+
+    /**
+     * Tests a packed state.
+     *
+     * @param passed a packed state for which the answer was -1, or null. Only trees that have read a place in which they differ are walked
+     */
+    public int ofState(PackedState state, @Nullable PackedState passed) {
+        learner.refresh();
+        for (int group = 0; group < gates.length; group++) {
+            long open = passed == null ? gates[group].open(state.words) : affected(group, state, passed);
+            int found = first(group, open, state.words, state, null);
+            if (found >= 0) {
+                return found;
+            }
+        }
+        return -1;
+    }
+
+    /** Tests a step between packed states. */
+    public int ofStep(PackedState from, PackedState to) {
+        learner.refresh();
+        long[] words = step.of(from.words, to.words);
+        for (int group = 0; group < gates.length; group++) {
+            int found = first(group, gates[group].open(words), words, from, to);
+            if (found >= 0) {
+                return found;
+            }
+        }
+        return -1;
+    }
+
+    private long affected(int group, PackedState state, PackedState passed) {
+        long[] readers = roots.readers(group);
+        long affected = passed.unsure & gates[group].all();
+        for (int word = 0; word < tables.width(); word++) {
+            for (long left = state.words[word] ^ passed.words[word]; left != 0; left &= left - 1) {
+                affected |= readers[tables.fieldAt(word * Long.SIZE + Long.numberOfTrailingZeros(left)).place()];
+            }
+        }
+        return affected;
+    }
+
+    private int first(int group, long open, long[] words, PackedState from, @Nullable PackedState to) {
+        for (long left = open; left != 0; left &= left - 1) {
+            LearntTree learnt = trees[group * Long.SIZE + Long.numberOfTrailingZeros(left)];
+            if (walk(learnt, words) ? walker.count() > 0 : byEvaluator(learnt, from, to)) {
+                return learnt.root.formula();
+            }
+        }
+        return -1;
+    }
+
+    private boolean byEvaluator(LearntTree learnt, PackedState from, @Nullable PackedState to) {
+        if (to == null) {
+            from.unsure |= 1L << learnt.number;
+        }
+        State now = learner.values(from);
+        State next = to == null ? unknown() : learner.values(to);
+        Variable[] reads = learnt.payoff.trial > 0 ? null : roots.formulas.get(learnt.root.formula()).reads();
+        return !recent.passes(learnt.number, reads, now, next, () -> {
+            evaluate(learnt, now, next);
+            return results.isEmpty();
+        });
+    }
+}

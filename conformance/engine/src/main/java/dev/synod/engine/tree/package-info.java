@@ -1,0 +1,11 @@
+/**
+ * Evaluates formulas on packed states by decision trees, which are learnt from the evaluator when a state needs a path that is missing.
+ *
+ * <p>A formula has one tree for each alternative that is chosen before anything is read ({@code Roots}). Each thread has its own trees
+ * ({@code Forest}). The plain evaluator serves a tree whose learning does not pay ({@code Payoff}). It gives the same results in the same
+ * order, so that time decides nothing but speed.
+ */
+@API(status = API.Status.INTERNAL)
+package dev.synod.engine.tree;
+
+import org.apiguardian.api.API;
