@@ -12,6 +12,7 @@ import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.model.PlusCalLabels;
 import dev.synod.engine.search.ModelSearch;
+import dev.synod.engine.search.SearchOptions;
 import dev.synod.engine.search.SearchResult;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
@@ -108,7 +109,7 @@ final class Cause {
     /** Nor does it for some later errors, such as one in a constraint. */
     private Optional<Finding> bySearch() {
         try {
-            SearchResult found = ModelSearch.run(model, 1, TIME.dividedBy(2), state -> { });
+            SearchResult found = ModelSearch.run(model, 1, TIME.dividedBy(2), SearchOptions.NO_LISTENER);
             State last = found.state();
             int level = found.behaviour().size();
             return found.failure() == null || last == null ? Optional.empty()

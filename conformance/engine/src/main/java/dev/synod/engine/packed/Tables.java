@@ -21,6 +21,7 @@ public final class Tables {
     private final int[] usedBits;
     private final Field[] fieldAt;
     private final int[] slotAt;
+    private final int[] placeAt;
     private final List<Field> fields = new ArrayList<>();
     private final List<Entry> entries = new ArrayList<>();
     private long bytesLeft;
@@ -36,6 +37,7 @@ public final class Tables {
         usedBits = new int[words];
         fieldAt = new Field[words * Long.SIZE];
         slotAt = new int[fieldAt.length];
+        placeAt = new int[fieldAt.length];
         bytesLeft = bytes;
     }
 
@@ -52,6 +54,11 @@ public final class Tables {
     /** Returns the field of a bit that is in use. */
     public Field fieldAt(int position) {
         return fieldAt[position];
+    }
+
+    /** Returns the number of its place. */
+    public int placeAt(int position) {
+        return placeAt[position];
     }
 
     /** Returns the slot of a bit in a field of members. */
@@ -117,6 +124,7 @@ public final class Tables {
         int count = field.chunks.length;
         for (int bit = 0; bit < bits; bit++) {
             fieldAt[position + bit] = field;
+            placeAt[position + bit] = field.place();
             slotAt[position + bit] = count * Integer.SIZE + bit;
         }
         usedBits[word] += bits;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class SearchWorker implements Successors {
     private static final int PARENTS = 16;
-    private static final int PENDING = 64;
+    private static final int PENDING = 128;
 
     StateSpace space;
 
@@ -29,6 +29,8 @@ final class SearchWorker implements Successors {
     /** Whether a state may be outside of the constraints although one with its fingerprint was kept. */
     private final boolean constraintsFirst;
     private final boolean checksSteps;
+    /** Null if it matters by which step a state is reached again. */
+    private final @Nullable RecentStates recent;
     private final FiniteStates finite = new FiniteStates();
     private final StateGraph.Steps graph = new StateGraph.Steps();
     private final long[][] coverage;
@@ -42,6 +44,8 @@ final class SearchWorker implements Successors {
 
     private final Pending[] pending = new Pending[PENDING];
     private int pendingCount;
+    private final long[] lookups = new long[PENDING];
+    private int lookupCount;
 
     private Batch found = new Batch();
     private final long[] predecessors = new long[Rows.CAPACITY];
@@ -56,9 +60,8 @@ final class SearchWorker implements Successors {
         int parent;
         int action;
         boolean excluded;
-        /** Keeps the compiler from dropping the load. */
-        @SuppressWarnings("UnusedVariable")
-        long prefetched;
+        /** Whether the same state is settled before it. */
+        boolean repeated;
     }
 
     SearchWorker(SearchState search, StateStore store, int number) {
@@ -66,7 +69,9 @@ final class SearchWorker implements Successors {
         this.store = store;
         this.number = number;
         space = store.newSpace(search.evaluator());
-        constraintsFirst = StateSpace.isReduced(search.model) || space.checks.byLevel || !search.model.actionConstraints().isEmpty();
+        boolean dependsOnStep = space.checks.byLevel || !search.model.actionConstraints().isEmpty();
+        constraintsFirst = dependsOnStep || StateSpace.isReduced(search.model);
+        recent = dependsOnStep || store.keepsGraph ? null : new RecentStates();
         checksSteps = !space.checks.steps.formulas.isEmpty();
         coverage = new long[store.plans.size()][2];
         Arrays.setAll(parents, i -> new PackedState());
@@ -129,6 +134,8 @@ final class SearchWorker implements Successors {
         PackedState from = parents[++parent];
         space.level(depth);
         load(batch, batch.expanded++, from);
+        // Many steps change nothing.
+        repeats(from);
         hasSuccessor = false;
         try {
             space.successors(from, this);
@@ -166,18 +173,30 @@ final class SearchWorker implements Successors {
         step.parent = parent;
         step.action = action;
         hasSuccessor = true;
+        step.repeated = repeats(step.state);
+        if (!step.repeated) {
+            identify(step);
+        }
+        if (++pendingCount == PENDING) {
+            settle();
+        }
+    }
+
+    private boolean repeats(PackedState state) {
+        return recent != null && state.isPacked && recent.repeats(state.words, space.width());
+    }
+
+    private void identify(Pending step) {
         try {
             if (constraintsFirst) {
                 classify(step);
             } else {
                 step.state.fingerprint = space.ownFingerprint(step.state);
             }
+            lookups[lookupCount++] = step.state.fingerprint;
         } catch (EvalException | LimitException e) {
             settle();
             throw Stop.of(e, last(step));
-        }
-        if (++pendingCount == PENDING) {
-            settle();
         }
     }
 
@@ -218,7 +237,8 @@ final class SearchWorker implements Successors {
     private void settle() {
         int count = pendingCount;
         pendingCount = 0;
-        prefetch(count);
+        store.seen.prefetch(lookups, lookupCount);
+        lookupCount = 0;
         for (int i = 0; i < count; i++) {
             try {
                 settle(pending[i]);
@@ -232,22 +252,17 @@ final class SearchWorker implements Successors {
         }
     }
 
-    private void prefetch(int count) {
-        SeenStates seen = store.seen;
-        for (int i = 0; i < count; i++) {
-            pending[i].prefetched = seen.prefetch(pending[i].state.fingerprint);
-        }
-    }
-
     private void settle(Pending step) {
         advanceTo(step.parent);
         generated++;
         if (coverage.length > 0 && depth > 0) {
             coverage[step.action][0]++;
         }
-        boolean inModel = !step.excluded && store.seen.contains(step.state, space.width()) || settleUnseen(step);
-        if (store.keepsGraph && inModel && depth > 0) {
-            graph.addSuccessor(step.state.number);
+        if (!step.repeated) {
+            boolean inModel = !step.excluded && store.seen.contains(step.state, space.width()) || settleUnseen(step);
+            if (store.keepsGraph && inModel && depth > 0) {
+                graph.addSuccessor(step.state.number);
+            }
         }
         if (checksSteps && depth > 0) {
             fail(Verdict.STEP, space.stepProperties.violatedOn(parents[step.parent], step.state), step);

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class SeenStates {
-    private static final int SHARDS = 256;
+    private static final int SHARDS = 64;
     /** A table of more slots is filled further and grows more slowly, because memory then matters more than time. */
-    private static final int LARGE = 1 << 16;
+    private static final int LARGE = 1 << 18;
     private static final long UPPER_HALF = -1L << Integer.SIZE;
 
     final @Nullable ExactStates exact;
@@ -45,10 +45,15 @@ final class SeenStates {
         return (int) ((entry >>> Integer.SIZE) * table.length >>> Integer.SIZE);
     }
 
-    /** Loads the place of a fingerprint into the processor's cache. Several such loads overlap, where several additions would wait. */
-    long prefetch(long fingerprint) {
-        long[] table = tables[shard(fingerprint)];
-        return table[home(fingerprint, table)];
+    /**
+     * Loads the entries for some fingerprints into the processor's cache, and overwrites the array with them. Such loads overlap, where
+     * several additions would wait for each other.
+     */
+    void prefetch(long[] fingerprints, int count) {
+        for (int i = 0; i < count; i++) {
+            long[] table = tables[shard(fingerprints[i])];
+            fingerprints[i] = table[home(fingerprints[i], table)];
+        }
     }
 
     /** Returns whether a state is in the set, and sets its number if so. It may miss one that another thread has added. */

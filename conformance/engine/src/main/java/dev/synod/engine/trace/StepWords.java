@@ -31,7 +31,7 @@ public final class StepWords {
             words[(NEXT >>> 6) + i] = to[i];
             words[(DIFFERENCE >>> 6) + i] = from[i] ^ to[i];
             for (long left = from[i] ^ to[i]; left != 0; left &= left - 1) {
-                int place = tables.fieldAt(i * Long.SIZE + Long.numberOfTrailingZeros(left)).place();
+                int place = tables.placeAt(i * Long.SIZE + Long.numberOfTrailingZeros(left));
                 words[CHANGED + place >>> 6] |= 1L << place;
             }
         }

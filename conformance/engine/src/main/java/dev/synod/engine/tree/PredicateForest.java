@@ -56,7 +56,7 @@ public final class PredicateForest extends Forest {
         long affected = passed.unsure & gates[group].all();
         for (int word = 0; word < tables.width(); word++) {
             for (long left = state.words[word] ^ passed.words[word]; left != 0; left &= left - 1) {
-                affected |= readers[tables.fieldAt(word * Long.SIZE + Long.numberOfTrailingZeros(left)).place()];
+                affected |= readers[tables.placeAt(word * Long.SIZE + Long.numberOfTrailingZeros(left))];
             }
         }
         return affected;
