@@ -31,4 +31,6 @@ Some_Request(p, Q) ==
   /\ Q \in MayAsk[p]
   /\ Asks(p, Q, Cardinality(Q))
   /\ UNCHANGED detection
+
+\* synod: accept dead-branch IsAnswered: a process that needs all answers runs only after the last
 =============================================================================

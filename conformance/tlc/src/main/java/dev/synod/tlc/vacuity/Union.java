@@ -32,7 +32,6 @@ public final class Union {
 
     private final List<Member> members;
     private final Set<String> exercised = new HashSet<>();
-    private final Set<String> exercisedQuickly = new HashSet<>();
 
     /** Combines models. */
     public Union(List<Member> members) {
@@ -42,11 +41,7 @@ public final class Union {
 
     /** Adds what a model has exercised in a longer search. */
     public void include(Member member) {
-        List<String> keys = member.exercise().exercised().stream().map(member.files()::qualified).toList();
-        exercised.addAll(keys);
-        if (!member.files().deep) {
-            exercisedQuickly.addAll(keys);
-        }
+        member.exercise().exercised().forEach(key -> exercised.add(member.files().qualified(key)));
     }
 
     /** Returns the keys that no model has exercised, and that a longer search of one may. */
@@ -65,7 +60,7 @@ public final class Union {
     /** Returns a model with a finding that its search is unfinished, if it is and no other finding says so. */
     public Member withUnfinished(Member member, String module) throws IOException {
         Exercise known = member.exercise();
-        if (pending(member).isEmpty() || !remaining(member, exercised).stream().allMatch(Gap::certain)) {
+        if (pending(member).isEmpty() || !remaining(member).stream().allMatch(Gap::certain)) {
             return member;
         }
         List<Gap> gaps = new ArrayList<>(known.gaps());
@@ -76,7 +71,7 @@ public final class Union {
     /** Returns what is reported for a model. */
     public Findings findings(Member member) throws IOException {
         Findings all = new Findings(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(member.files().malformed));
-        for (Gap gap : remaining(member, exercised)) {
+        for (Gap gap : remaining(member)) {
             Finding found = gap.finding();
             Optional<Acceptance> acceptance = acceptance(member, gap);
             if (acceptance.isPresent()) {
@@ -107,10 +102,10 @@ public final class Union {
         return member.files().acceptances.stream().filter(acceptance -> acceptance.accepts(gap)).findFirst();
     }
 
-    private List<Gap> remaining(Member member, Set<String> witnessed) throws IOException {
+    private List<Gap> remaining(Member member) throws IOException {
         List<Gap> gaps = new ArrayList<>();
         for (Gap gap : member.exercise().gaps()) {
-            if (!witnessed.contains(member.files().qualified(gap.key())) && !isUsedElsewhere(gap, member)) {
+            if (!exercised.contains(member.files().qualified(gap.key())) && !isUsedElsewhere(gap, member)) {
                 gaps.add(gap);
             }
         }
@@ -123,7 +118,7 @@ public final class Union {
                         .flatMap(ModelFiles::folders).distinct().toList());
     }
 
-    /** An acceptance in a configuration is judged by its model alone, so that this can be checked with or without the others. */
+    /** An acceptance is judged only by the models that it applies to, so that these can be checked with or without the others. */
     private boolean isObsolete(Acceptance acceptance, Member member) throws IOException {
         if (acceptance.kind() == FindingKind.VACUITY_UNDECIDED && !member.exercise().pending().isEmpty()) {
             return false;
@@ -131,11 +126,15 @@ public final class Union {
             return isAnalyzed(member) && member.exercise().gaps().stream().noneMatch(acceptance::accepts)
                     && !(member.exercise().unexamined().contains(acceptance.subject()) && !member.exercise().pending().isEmpty());
         }
-        for (Member other : members) {
-            // A check without the deep models needs the acceptance even if one of them has a witness.
-            Set<String> witnessed = other.files().deep ? exercised : exercisedQuickly;
-            if (other.files().acceptances.contains(acceptance) && remaining(other, witnessed).stream().anyMatch(acceptance::accepts)) {
-                return false;
+        List<Member> users = members.stream().filter(other -> other.files().acceptances.contains(acceptance)).toList();
+        for (Member user : users) {
+            for (Gap gap : user.exercise().gaps()) {
+                // A check without the deep models needs the acceptance even if one of them has a witness.
+                if (acceptance.accepts(gap) && !isUsedElsewhere(gap, user) && users.stream()
+                        .filter(other -> user.files().deep || !other.files().deep)
+                        .noneMatch(other -> other.exercise().exercised().contains(gap.key()))) {
+                    return false;
+                }
             }
         }
         return isAnalyzed(member) && !member.exercise().unexamined().contains(acceptance.subject());
