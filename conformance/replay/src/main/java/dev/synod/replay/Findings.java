@@ -51,7 +51,7 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
         }
         warnings.addAll(TypeHints.of(verdict, reader.names(), session));
         warnings.addAll(order.notes(verdict));
-        Remarks remarks = MappingFindings.with(warnings, verdict, () -> LogFiles.gaps(reader));
+        Remarks remarks = spec.engine().mappingFindings.with(warnings, verdict, () -> LogFiles.gaps(reader));
         return spec.judged(new ReplayResult(reader.name(), trace.header(), verdict, reader.complete(), events, session.coverage(),
                 Remarks.copyOf(spec.engine().notes()).plus(remarks), duration, session.places(), spec.engine().steps())
                 .leaving(session.unlogged().withGap(reader.gap()), reader.skipped()));

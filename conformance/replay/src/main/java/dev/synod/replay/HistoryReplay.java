@@ -78,9 +78,9 @@ final class HistoryReplay {
 
     /**
      * Returns the result for such a history. It is empty for any other trace, and if the settings change the specification or ask about its
-     * steps and states, so that the events have to be validated against it.
+     * steps and states, so that the events have to be validated against it. The last parameter is called before the search of each key.
      */
-    static Optional<ReplayResult> of(MappedTrace trace, ReplaySettings settings) {
+    static Optional<ReplayResult> of(MappedTrace trace, ReplaySettings settings, Runnable nextKey) {
         SpecConfiguration configuration = settings.configuration;
         if (!trace.header().source().containsKey("partition") || !settings.known.equals(KnownDivergences.NONE) || !configuration.isPlain()
                 || !Set.of("Initial").containsAll(configuration.constants().keySet()) || !new SpecFolders(List.of())
@@ -89,7 +89,7 @@ final class HistoryReplay {
         }
         boolean needsSteps = settings.needsAllBehaviours() || settings.examination.opinion() || settings.examination.second() != null;
         return LogFiles.history(trace.events()).filter(reader -> !needsSteps)
-                .map(reader -> new HistoryReplay(trace, reader, settings.limits).result());
+                .map(reader -> new HistoryReplay(trace, reader, settings.limits).result(nextKey));
     }
 
     private void read() {
@@ -108,11 +108,13 @@ final class HistoryReplay {
         }
     }
 
-    private ReplayResult result() {
+    private ReplayResult result(Runnable nextKey) {
         long start = System.nanoTime();
         read();
-        Parts.Part<Object> failure = new Parts<>(History.of(intervals, 0), call -> calls.get(call).key(), this::decide).failure()
-                .orElse(null);
+        Parts.Part<Object> failure = new Parts<>(History.of(intervals, 0), call -> calls.get(call).key(), (part, history) -> {
+            nextKey.run();
+            return decide(part, history);
+        }).failure().orElse(null);
         long explained = failure == null ? events.size() : calls.get(failure.lastCall()).event().n() - 1;
         Map<String, Long> actions = new LinkedHashMap<>();
         trace.spec().engine().specification().actions().forEach(action -> actions.put(action, 0L));

@@ -598,7 +598,7 @@ final class MergedReplay {
                 warnings.add("a log has no footer: the logs may be prefixes");
             }
         }
-        Remarks remarks = MappingFindings.with(warnings, verdict, () -> LogFiles.gaps(merge));
+        Remarks remarks = new MappingFindings().with(warnings, verdict, () -> LogFiles.gaps(merge));
         return new ReplayResult(name, header, verdict, complete, events, session.coverage(), Remarks.copyOf(notes).plus(remarks),
                 Duration.ofNanos(System.nanoTime() - start), session.places(), counts.get())
                 .leaving(session.unlogged().withGap(merge.gap()), merge.skipped());

@@ -31,6 +31,7 @@ import java.util.TreeSet;
 
 /** One specification in the engine. */
 final class SpecEngine implements SpecChecker {
+    final MappingFindings mappingFindings = new MappingFindings();
     private final LoadedSpecification specification;
     private final ReplayLimits limits;
     private final List<Property> properties;

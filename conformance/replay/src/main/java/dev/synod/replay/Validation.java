@@ -114,8 +114,12 @@ final class Validation {
             List<TraceEvent> coming = trace.coming();
             SpecEngine engine = trace.spec().engine();
             session = Partition.of(engine.open(name, trace.header()), engine, settings, name, trace.header(), coming);
-            Optional<ReplayResult> history = verdictOnly ? HistoryReplay.of(trace, settings) : Optional.empty();
+            Optional<ReplayResult> history = !verdictOnly ? Optional.empty() : HistoryReplay.of(trace, settings, () -> {
+                listener.explained(0, session);
+                watchdog.start();
+            });
             if (history.isPresent()) {
+                watchdog.stop();
                 return new Outcome(history.get(), false);
             }
         } catch (SpecException e) {

@@ -201,6 +201,9 @@ public final class EventMapper {
             return null;
         }
         boolean alone = mapping.keys().actionRest.isEmpty();
+        if (alone && first.isTextual()) {
+            return first.textValue();
+        }
         for (Place place : Stream.concat(Stream.of(mapping.keys().action), mapping.keys().actionRest.stream()).toList()) {
             JsonNode found = Pointers.at(json, place.at());
             if (alone ? !found.isTextual() && !(found.isIntegralNumber() && mapping.names(found.asText()))
