@@ -109,6 +109,12 @@ class MutateModelsTest {
     }
 
     @Test
+    void stepsThatAnotherActionAlsoHasChangeNothing() throws IOException {
+        model(COUNTER + "Set(v) == x = 0 /\\ x' = v\nBoth(v) == Set(v) \\/ x' = 1\nNext == x' = 2 \\/ \\E v \\in {1} : Both(v)", STEPS);
+        assertThat(results()).containsEntry("Set: drop x = 0", "guard equivalent").containsEntry("Both: never x' = 1", "update survived");
+    }
+
+    @Test
     void aLimitOrAnErrorIsNeverAKill() throws IOException {
         model(COUNTER + "Next == x < 2 /\\ x' = x + <<1>>[1]\nSmall == x < 1000 /\\ x >= 0", STEPS + "INVARIANT Small");
         assertThat(results()).containsEntry("Next: drop x < 2", "guard undecided")

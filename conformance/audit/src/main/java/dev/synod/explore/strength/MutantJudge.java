@@ -49,11 +49,12 @@ final class MutantJudge {
         if (mutant.kind() == ModelMutant.Kind.FAIRNESS && loader.original().liveness().isEmpty()) {
             return new Trial(Status.SURVIVED, "no liveness property is checked");
         }
-        return guarded(() -> judge(loader.load(mutant), mutant.kind()));
+        return guarded(() -> judge(loader.load(mutant), mutant));
     }
 
-    private Trial judge(Model model, ModelMutant.Kind kind) throws InterruptedException {
-        boolean same = kind != ModelMutant.Kind.FAIRNESS && steps.areSameIn(model, limits);
+    private Trial judge(Model model, ModelMutant mutant) throws InterruptedException {
+        ModelMutant.Kind kind = mutant.kind();
+        boolean same = kind != ModelMutant.Kind.FAIRNESS && steps.areSameIn(model, mutant, limits);
         Trial equivalent = new Trial(Status.EQUIVALENT, "");
         if (same && !seesActions) {
             return equivalent;
@@ -67,7 +68,7 @@ final class MutantJudge {
             return new Trial(Status.SURVIVED, "every property still holds");
         }
         String what = kind == ModelMutant.Kind.INITIAL ? "initial states; " : "steps; ";
-        return switch (steps.changeIn(model, limits)) {
+        return switch (steps.changeIn(model, mutant, limits)) {
             case ADDS -> new Trial(Status.SURVIVED, "adds " + what + trial.detail());
             case REMOVES -> new Trial(Status.SURVIVED, "only removes " + what + trial.detail());
             case NONE, UNKNOWN -> trial;

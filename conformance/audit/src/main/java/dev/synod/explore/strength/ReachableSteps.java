@@ -6,9 +6,14 @@ import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
+import dev.synod.engine.value.Value;
+import dev.synod.explore.mutation.ModelMutant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,7 +26,10 @@ final class ReachableSteps {
     /** Stands for the missing successor of a state, where deadlock is checked. */
     private static final long DEADLOCK = 0;
 
+    private final Model original;
     private final List<State> states;
+    /** For each edited definition and each state, a hash of the steps of the original's actions that use the definition. */
+    private final Map<String, long[]> ofActions = new ConcurrentHashMap<>();
     /** The sorted fingerprints of the initial states, then those of each state's successors; empty if they could not be computed. */
     private final List<long[]> rows = new ArrayList<>();
 
@@ -31,6 +39,7 @@ final class ReachableSteps {
     }
 
     ReachableSteps(Model model, List<State> states, SearchLimits limits) {
+        original = model;
         this.states = states;
         ModelEvaluator evaluator = limits.evaluator(model);
         try {
@@ -44,22 +53,23 @@ final class ReachableSteps {
     }
 
     /** Returns whether a mutant is known to have the same steps. */
-    boolean areSameIn(Model mutant, SearchLimits limits) {
-        return compare(mutant, limits, true) == Change.NONE;
+    boolean areSameIn(Model mutant, ModelMutant edit, SearchLimits limits) {
+        return compare(mutant, edit, limits, true) == Change.NONE;
     }
 
     /** Returns how a mutant differs. One that both adds and removes steps counts as adding. */
-    Change changeIn(Model mutant, SearchLimits limits) {
-        return compare(mutant, limits, false);
+    Change changeIn(Model mutant, ModelMutant edit, SearchLimits limits) {
+        return compare(mutant, edit, limits, false);
     }
 
-    private Change compare(Model mutant, SearchLimits limits, boolean firstOnly) {
+    private Change compare(Model mutant, ModelMutant edit, SearchLimits limits, boolean firstOnly) {
         ModelEvaluator evaluator = limits.evaluator(mutant);
         Change change = rows.isEmpty() ? Change.UNKNOWN : Change.NONE;
         try {
+            IntPredicate unaffected = unaffected(mutant, edit, limits);
             for (int row = 0; row < rows.size() && (change == Change.NONE || !firstOnly); row++) {
                 long[] before = rows.get(row);
-                long[] after = row(mutant, evaluator, row);
+                long[] after = row > 0 && unaffected.test(row - 1) ? before : row(mutant, evaluator, row);
                 if (!Arrays.equals(before, after)) {
                     if (LongStream.of(after).anyMatch(state -> state != DEADLOCK && Arrays.binarySearch(before, state) < 0)) {
                         return Change.ADDS;
@@ -71,6 +81,27 @@ final class ReachableSteps {
         } catch (EvalException | LimitException e) {
             return Change.UNKNOWN;
         }
+    }
+
+    /** Returns a quick test of whether the edited actions do the same as before in a state. If not, other actions may make up for it. */
+    private IntPredicate unaffected(Model mutant, ModelMutant edit, SearchLimits limits) {
+        ModelEvaluator before = EditedActions.of(original, edit.position()).map(limits::evaluator).orElse(null);
+        ModelEvaluator after = EditedActions.of(mutant, edit.position()).map(limits::evaluator).orElse(null);
+        if (before == null || after == null) {
+            return index -> false;
+        }
+        long[] known = ofActions.computeIfAbsent(edit.position().module() + "!" + edit.definition(),
+                definition -> states.stream().mapToLong(state -> hashOfSteps(before, state)).toArray());
+        return index -> known[index] == hashOfSteps(after, states.get(index));
+    }
+
+    private static long hashOfSteps(ModelEvaluator evaluator, State from) {
+        long[] sum = {0};
+        evaluator.successors(from, state -> {
+            sum[0] += Value.mix(state.hash()) | 1;
+            return false;
+        });
+        return sum[0];
     }
 
     private long[] row(Model model, ModelEvaluator evaluator, int row) {
