@@ -62,7 +62,8 @@ final class Refutation {
             witnesses.unlimited();
             boolean symmetric = reductions && probes.stream().allMatch(probe -> invariance.underSymmetry(probe.formula));
             SearchResult result = ModelSearch.run(denying(probes, symmetric), new SearchOptions(resources.workers(), left,
-                    resources.memoryBytes(), resources.folder(), resources.diskReserve(), false, false, state -> { }, counts -> { }));
+                    resources.memoryBytes(), resources.folder(), resources.diskReserve(), false, false, SearchOptions.NO_LISTENER,
+                    counts -> { }));
             states = Math.max(states, result.distinct() - result.counts().queued());
             if (result.verdict() == SearchResult.Verdict.SAFE) {
                 finished = true;
