@@ -14,9 +14,9 @@ import org.jspecify.annotations.NullMarked;
 /** Validates the runs of a log in batches, each on one thread, while the caller reads the next. Results come in order. */
 @NullMarked
 final class RunBatches {
-    private static final int LARGEST = 3_000;
+    private static final int LARGEST = 1_000;
     /** A batch is what was read in this time, which bounds its memory whatever the size of the runs. */
-    private static final long NANOS = 250_000_000;
+    private static final long NANOS = 20_000_000;
 
     private final Function<TraceFormats, ReplayResult> validate;
     private final Runnable forget;
