@@ -47,13 +47,14 @@ final class Compiler extends Unit {
         if (compiled.reads() == 0 && compiled.lowestSlot() == Integer.MAX_VALUE) {
             return term instanceof Term.Fixed || term instanceof Once ? term : new Once(term, false);
         }
-        if (traced && compiled.reads() != 0) {
-            return readsUntracedState(compiled.reads(), mode) ? term : Subexpression.of(term, size - sizeBefore, expr, scope, mode);
-        } else if (traced && !(expr instanceof Expr.Call)) {
-            return term;
-        }
         Globals shared = globals;
-        return mayBeCostly(expr) ? new Memo(term, () -> Inputs.of(expr, scope, mode, shared), shared) : term;
+        boolean namesVariables = compiled.reads() != 0;
+        // A remembered value would hide the reads of a traced term.
+        if (mayBeCostly(expr) && (!traced || !namesVariables && expr instanceof Expr.Call)) {
+            term = new Memo(term, () -> Inputs.of(expr, scope, mode, shared), shared);
+        }
+        return !traced || readsUntracedState(compiled.reads(), mode) ? term
+                : Subexpression.of(term, size - sizeBefore, namesVariables, expr, scope, mode);
     }
 
     /** Returns whether an expression loops, recurses, or tests a whole variable against a set as a type invariant does. */

@@ -20,6 +20,7 @@ import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
+import dev.synod.spec.resolved.Symbol;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -141,12 +142,43 @@ final class Operators {
         if (mode.primed) {
             return Term.failing("a primed expression is primed again", expr.position());
         }
+        if (unit.traced) {
+            return tracedUnchanged(expr, scope, mode, written);
+        }
         Term before = unit.term(expr, scope, mode);
         Term after = unit.term(expr, scope, mode.prime());
-        if (unit.traced) {
-            return (Guard) f -> ProxyEquality.equal(before.peek(f), after.peek(f), written);
-        }
         return written ? (Guard) f -> f.watch.matches(before.eval(f), after.eval(f)) : (Guard) f -> before.eval(f).equals(after.eval(f));
+    }
+
+    /** Compares the components of a tuple one by one, so that each variable of a refinement mapping can get a tree of its own. */
+    private Term tracedUnchanged(Expr expr, Scope scope, Mode mode, boolean checked) {
+        Scope.Closure callee = expr instanceof Expr.Call name && name.arguments().isEmpty() ? unit.callee(name, scope) : null;
+        if (callee != null && callee.body.is(Builtin.TUPLE) && Unit.is(callee, Definition.Kind.OPERATOR)) {
+            return unit.nested(expr.position(), () -> tracedUnchanged(callee.body, callee.scope, mode, checked));
+        }
+        Guard same;
+        if (expr.is(Builtin.TUPLE) && !expr.parts().stream().allMatch(part -> isVariable(part, mode))) {
+            List<Term> parts = expr.parts().stream().map(part -> tracedUnchanged(part, scope, mode, checked)).toList();
+            same = f -> {
+                // All are evaluated, because any of them may be undefined.
+                boolean all = true;
+                for (Term part : parts) {
+                    all &= part.test(f);
+                }
+                return all;
+            };
+        } else {
+            Term before = unit.term(expr, scope, mode);
+            Term after = unit.term(expr, scope, mode.prime());
+            same = f -> ProxyEquality.equal(before.peek(f), after.peek(f), checked);
+        }
+        boolean inline = isVariable(expr, mode) || unit.readsUntracedState(Unit.READS_NEXT, mode);
+        return inline ? same : new Subexpression(same, new Parameters(expr, scope, mode, false), true);
+    }
+
+    private static boolean isVariable(Expr expr, Mode mode) {
+        return expr instanceof Expr.Call name && name.symbol() instanceof Symbol.Declared declared
+                && !mode.substituted.containsKey(declared);
     }
 
     private static boolean subset(Frame f, SetValue a, SetValue b) {

@@ -6,6 +6,7 @@ import dev.synod.engine.compile.Scope.InSlot;
 import dev.synod.engine.compile.Scope.Meaning;
 import dev.synod.engine.compile.Scope.Mode;
 import dev.synod.engine.trace.Keys;
+import dev.synod.engine.trace.Proxy;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.Symbol;
@@ -44,6 +45,15 @@ final class Parameters {
             }
         }
         return !readsOtherStates || Keys.appendAll(f.now, key) && Keys.appendAll(f.next, key) ? key : null;
+    }
+
+    boolean hasProxy(Frame f) {
+        for (int slot : slots()) {
+            if (f.slots[slot] instanceof Proxy) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the slots of the symbols that are bound outside of the expression. */

@@ -22,25 +22,28 @@ final class Subexpression implements TracedTerms.Lazy {
 
     private final Term term;
     private final Parameters parameters;
+    /** If not, it reads a state only through parameters that are proxies. */
+    private final boolean namesVariables;
 
-    private Subexpression(Term term, Parameters parameters) {
+    Subexpression(Term term, Parameters parameters, boolean namesVariables) {
+        this.namesVariables = namesVariables;
         this.term = term;
         this.parameters = parameters;
     }
 
     /** Wraps a term that reads only the states which are being traced, if its form and its size make that worthwhile. */
-    static Term of(Term term, int size, Expr expr, Scope scope, Mode mode) {
+    static Term of(Term term, int size, boolean namesVariables, Expr expr, Scope scope, Mode mode) {
         boolean loops = expr instanceof Expr.Bind || expr instanceof Expr.Call call && call.symbol() instanceof Definition used
-                && used.kind() == Definition.Kind.RECURSIVE;
+                && (used.kind() == Definition.Kind.RECURSIVE || call.arguments().stream().anyMatch(Expr.Lambda.class::isInstance));
         boolean combines = expr instanceof Expr.Op op ? WORTHWHILE.contains(op.operator())
-                : expr instanceof Expr.Call call && call.symbol() instanceof Definition && !call.arguments().isEmpty();
-        boolean worthwhile = loops || combines && size >= LEAST_SIZE;
-        return worthwhile && !(term instanceof Subexpression) ? new Subexpression(term, new Parameters(expr, scope, mode, false)) : term;
+                : expr instanceof Expr.Call call && call.symbol() instanceof Definition;
+        boolean worthwhile = (loops || combines && size >= LEAST_SIZE) && !(term instanceof Subexpression);
+        return worthwhile ? new Subexpression(term, new Parameters(expr, scope, mode, false), namesVariables) : term;
     }
 
     @Override
     public Value peek(Frame f) {
-        Value value = f.recorder().factors() ? byOwnTree(f) : null;
+        Value value = (namesVariables || parameters.hasProxy(f)) && f.recorder().factors() ? byOwnTree(f) : null;
         return value != null ? value : term.peek(f);
     }
 

@@ -24,7 +24,9 @@ final class StateStore implements AutoCloseable {
     private static final double FOR_FINGERPRINTS = 0.62;
     private static final double FOR_A_LEVEL = 0.04;
     /** Packing also starts once so many times as many states were generated as it needs distinct ones. */
-    private static final int GENERATED_PER_STATE = 10;
+    private static final int GENERATED_PER_STATE = 5;
+    /** A model of which less than this part is on the queue may be nearly finished, and must be so many times as large. */
+    private static final int SHORT_QUEUE = 4;
     /** Tables that have more values are frozen if most states bring a new one, as with a history. */
     private static final int MANY_VALUES = 50_000;
 
@@ -102,8 +104,12 @@ final class StateStore implements AutoCloseable {
 
     /** Returns whether the model has proved large enough for packing to start. */
     boolean isPackingDue() {
-        return packing == null && canPack && Math.max(search.distinct.sum(), search.generated.sum() / GENERATED_PER_STATE)
-                >= budgets.packAfter();
+        if (packing != null || !canPack) {
+            return false;
+        }
+        SearchResult.Counts counts = search.counts();
+        long size = Math.max(counts.distinct(), counts.generated() / GENERATED_PER_STATE);
+        return (counts.queued() * SHORT_QUEUE < counts.distinct() ? size / SHORT_QUEUE : size) >= budgets.packAfter();
     }
 
     /**

@@ -119,8 +119,9 @@ public final class Tree {
         }
     }
 
-    /** Restarts the parts that grow too fast in factored form, given how often the tree has been walked. */
-    public void factor(long walksSoFar) {
+    /** Restarts the parts that grow too fast in factored form, given how often the tree has been walked. Returns whether any did. */
+    public boolean factor(long walksSoFar) {
+        boolean restarted = false;
         walks = walksSoFar;
         if (guardedForks > MOST_COPIES && !guardsFactored && !root.factored) {
             guardsFactored = true;
@@ -130,11 +131,13 @@ public final class Tree {
             Part part = grown.remove(grown.size() - 1);
             if (part.hasSubexpressions && walks - part.walksBefore < (long) part.misses * WALKS_PER_MISS) {
                 part.factored = true;
+                restarted = true;
                 nodes.cells[part.cell] = Nodes.MISSING;
             }
             part.misses = 0;
             part.walksBefore = walks;
         }
+        return restarted;
     }
 
     /** Returns the number by which a leaf refers to a value. */

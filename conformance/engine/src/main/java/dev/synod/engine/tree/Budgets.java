@@ -21,6 +21,6 @@ public record Budgets(int packAfter, int fewValues, int words, long tableBytes, 
 
     /** Returns the budgets for some memory and threads. */
     public static Budgets of(long memory, int workers) {
-        return new Budgets(2_000, 12, Tables.MOST_WORDS, memory / 16, Math.min(memory / 16 / workers, 1L << 30), memory / 4, 500, false);
+        return new Budgets(2_000, 12, Tables.MOST_WORDS, memory / 16, Math.min(memory / 16 / workers, 1L << 30), memory / 4, 400, false);
     }
 }

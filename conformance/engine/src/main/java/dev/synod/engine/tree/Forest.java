@@ -68,7 +68,9 @@ abstract class Forest {
         }
         long start = System.nanoTime();
         learner.makeRoom();
-        learnt.tree.factor(learnt.payoff.walks);
+        if (learnt.tree.factor(learnt.payoff.walks)) {
+            learnt.payoff.reconsider();
+        }
         boolean complete = false;
         for (int runs = 0; !complete && runs < MOST_RUNS && learner.learn(roots, learnt, words); runs++) {
             complete = walker.walk(learnt.tree.nodes(), words);

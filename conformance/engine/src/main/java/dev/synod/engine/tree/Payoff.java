@@ -42,6 +42,11 @@ final class Payoff {
         return trial == 0;
     }
 
+    /** Shortens the next pause, because the tree has a new form. */
+    void reconsider() {
+        pause /= 2;
+    }
+
     void learnt(long nanos) {
         learningNanos += nanos;
         if (++misses >= LEAST_MISSES && learningNanos >= period) {

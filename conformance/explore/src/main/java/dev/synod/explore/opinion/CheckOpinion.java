@@ -88,7 +88,8 @@ public final class CheckOpinion {
             Model model = ModelLoader.load(report.model().module(), configuration, library);
             boolean liveness = !model.liveness().isEmpty() && (tlc.kind() == ResultKind.SUCCESS
                     || tlc.kind() == ResultKind.LIVENESS_FAILURE);
-            SearchResult own = ModelSearch.run(model, SearchOptions.of(Math.max(1, tlc.workers()), limit, liveness, SearchOptions.NO_LISTENER));
+            SearchResult own = ModelSearch.run(model,
+                    SearchOptions.of(Math.max(1, tlc.workers()), limit, liveness, SearchOptions.NO_LISTENER));
             if (liveness && tlc.kind() == ResultKind.SUCCESS && own.verdict() == Verdict.UNKNOWN) {
                 SearchResult safety = ModelSearch.run(model, Math.max(1, tlc.workers()), limit, SearchOptions.NO_LISTENER);
                 if (!safety.verdict().isUndecided()) {
