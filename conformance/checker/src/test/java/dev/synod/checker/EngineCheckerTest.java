@@ -183,6 +183,16 @@ class EngineCheckerTest {
     }
 
     @Test
+    void aDifferenceBetweenTreesAndEvaluatorGivesNoVerdict() throws Exception {
+        Configuration configuration = Configuration.parse("M.cfg", "SPECIFICATION Spec");
+        Model model = ModelLoader.load(write(""), configuration, List.of());
+        SearchResult found = new SearchResult(Verdict.INCONSISTENT, "differ", List.of(), -1, new SearchResult.Counts(1, 1, 0, 1), Map.of());
+
+        assertThat(new Results(model, configuration, found).of(run("").build(), Duration.ZERO, folder.resolve("M.log")))
+                .isInstanceOf(CheckResult.ToolCrash.class);
+    }
+
+    @Test
     void declinesAnInvariantWithoutASpecification() throws Exception {
         ModelRun.Builder run = run("");
         Files.writeString(folder.resolve("M.cfg"), "INVARIANT Low");
@@ -217,7 +227,8 @@ class EngineCheckerTest {
 
         assertThat(first.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
         assertThat(TextReport.repairs(TlaTools.bundled(), new CheckReport(List.of(first), Duration.ZERO))).isEmpty();
-        assertThat(first.notes()).contains("checked by Synod's engine", "Print and PrintT print nothing with Synod's engine");
+        assertThat(first.notes()).contains("checked by Synod's engine", "Print and PrintT print nothing with Synod's engine",
+                "states were stored exactly: no collision is possible");
         assertThat(check("INVARIANT Printing", nine, ModelChecker.SYNOD).upToDate()).isTrue();
         assertThat(check("INVARIANT Printing", nine, ModelChecker.TLC).upToDate()).isFalse();
         assertThat(check("CONSTRAINT Low", nine, ModelChecker.SYNOD).reasons()).containsExactly("distinctStates is pinned at 9, found 5");

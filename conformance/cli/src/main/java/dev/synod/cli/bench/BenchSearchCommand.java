@@ -1,20 +1,20 @@
 package dev.synod.cli.bench;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.files.ChildProcesses;
 import dev.synod.files.TemporaryFiles;
 import dev.synod.tlc.Folders;
-import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.ForeignFiles;
+import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.check.Outcome;
-import dev.synod.tlc.check.ResultKind;
+import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
-import dev.synod.tlc.process.Tlc;
-import dev.synod.tlc.result.ProgressListener;
+import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -23,8 +23,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,10 +37,12 @@ import picocli.CommandLine.Spec;
 
 /** Measures the engine's enumeration of states against TLC's. */
 @Command(name = "search", mixinStandardHelpOptions = true, versionProvider = SynodVersion.class,
-        description = "Benchmark the search of check --engine synod against TLC: whole processes with the same heap.",
+        description = "Benchmark check --engine synod against stock TLC: whole processes with the same heap.",
         footer = {"", "The models must hold. Peak memory is that of the last round with one worker, and is measured on Linux only."})
 @NullMarked
 final class BenchSearchCommand implements Callable<Integer> {
+    private static final Pattern TLC_STATES = Pattern.compile("(?m)^[0-9]+ states generated, ([0-9]+) distinct states found");
+
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
@@ -91,39 +96,64 @@ final class BenchSearchCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Returns the number of states. */
+    /** Runs TLC as it is run by hand, and returns the number of states. */
     private long byTlc(Model model) throws IOException, InterruptedException {
         Path work = TemporaryFiles.directory("synod-bench-");
         try {
-            ModelRun run = ModelRun.of(model.module(), model.config().file(work)).heapMegabytes(heap).build();
-            return Optional.of(Outcome.of(new Tlc(TlaTools.bundled()).run(run, work.resolve("tlc.log"), ProgressListener.NONE), 1))
-                    .filter(outcome -> outcome.kind() == ResultKind.SUCCESS).map(Outcome::distinct)
-                    .orElseThrow(() -> new UnusableInputException(model.name(), "a model that TLC does not find to hold", "one that holds",
-                            "check it with synod check, or leave it out"));
+            Path folder = Objects.requireNonNull(model.module().getParent());
+            List<Path> library = SharedModules.library(model.module(), List.of(folder));
+            ForeignFiles.refuseClasses(library, List.of());
+            String printed = java(work, List.of("-XX:+UseParallelGC",
+                    "-DTLA-Library=" + library.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+                    "-cp", TlaTools.bundled().classPath().toString(), TlaTools.bundled().mainClass(),
+                    "-metadir", work.resolve("states").toString(), "-workers", "1",
+                    "-config", folder.relativize(model.config().file(work)).toString(), model.module().toString()));
+            Matcher states = TLC_STATES.matcher(printed);
+            if (!states.find()) {
+                throw new UnusableInputException(model.name(), "a model that stock TLC does not find to hold", "one that holds",
+                        "check it with synod check, and put the modules that it needs beside it; or leave it out");
+            }
+            return Long.parseLong(states.group(1));
         } finally {
             Folders.delete(work);
         }
     }
 
-    /** Returns the time. The process has the tuning of this one, as the search of {@code synod check} would. */
+    /** Returns the time of a whole {@code synod check}. The process has the tuning and the class archive of this one. */
     private double byEngine(Model model, int workers, long states) throws IOException, InterruptedException {
-        long start = System.nanoTime();
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option.startsWith("-XX:")).forEach(command::add);
-        command.addAll(List.of("-Xmx" + heap + "m", "-cp", System.getProperty("java.class.path"), SearchProcess.class.getName(),
-                model.module().toString(), Integer.toString(workers)));
-        Process process = ChildProcesses.start(new ProcessBuilder(command).redirectErrorStream(true));
+        Path work = TemporaryFiles.directory("synod-bench-");
         try {
-            try (OutputStream input = process.getOutputStream()) {
-                input.write(model.config().text().getBytes(StandardCharsets.UTF_8));
-            }
-            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            process.waitFor();
-            if (!printed.lines().toList().contains(Long.toString(states))) {
-                throw new UnusableInputException(model.name(), "the engine's answer \"" + printed + '"', "TLC's count of " + states
+            List<String> arguments = new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+            arguments.removeIf(option -> !option.startsWith("-XX:") && !option.startsWith("-Xlog:cds"));
+            String classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                    .map(entry -> Path.of(entry).toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
+            arguments.addAll(List.of("-cp", classPath, "dev.synod.cli.Main", "check", model.module().toString(),
+                    "--config", model.config().file(work).toString(), "--engine", "synod", "--workers", Integer.toString(workers),
+                    "--rerun", "--json"));
+            long start = System.nanoTime();
+            String printed = java(work, arguments);
+            double seconds = (System.nanoTime() - start) / 1e9;
+            JsonNode outcome = new ObjectMapper().readTree(printed).findPath("outcome");
+            if (outcome.path("distinct").asLong(-1) != states || !EngineRunner.TOOL.equals(outcome.path("toolVersion").asText())) {
+                throw new UnusableInputException(model.name(), "another result, or none of the engine", "TLC's count of " + states
                         + " states", "check it with synod check --second-opinion, or leave it out");
             }
-            return (System.nanoTime() - start) / 1e9;
+            return seconds;
+        } finally {
+            Folders.delete(work);
+        }
+    }
+
+    /** Runs Java in a folder, and returns its output; nothing if it fails. */
+    private String java(Path folder, List<String> arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.add("-Xmx" + heap + "m");
+        command.addAll(arguments);
+        Process process = ChildProcesses.start(new ProcessBuilder(command).directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD));
+        try {
+            String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return process.waitFor() == 0 ? printed : "";
         } finally {
             process.destroyForcibly();
         }

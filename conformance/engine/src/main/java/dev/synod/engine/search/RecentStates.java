@@ -14,8 +14,8 @@ final class RecentStates {
     private int width;
     private int mask;
 
-    /** Enters a state of the present width, and returns whether it was there. The state that is all zeros never is. */
-    boolean repeats(long[] words, int presentWidth) {
+    /** Enters a state of the present width, and returns 0 if it was there, and else 1. The state that is all zeros never is. */
+    int enter(long[] words, int presentWidth) {
         if (width != presentWidth) {
             width = presentWidth;
             mask = Integer.highestOneBit(WORDS / Math.min(width, 4)) - 1;
@@ -32,6 +32,7 @@ final class RecentStates {
             difference |= table[at + i] ^ words[i];
             table[at + i] = words[i];
         }
-        return difference == 0 && hash != 0;
+        // Without a branch on the result, the loads for successive states overlap.
+        return hash == 0 ? 1 : (int) ((difference | -difference) >>> 63);
     }
 }

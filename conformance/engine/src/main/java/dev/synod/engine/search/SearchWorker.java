@@ -44,8 +44,9 @@ final class SearchWorker implements Successors {
 
     private final Pending[] pending = new Pending[PENDING];
     private int pendingCount;
+    /** The indices of the pending states that repeat no recent one, and their fingerprints. */
+    private final int[] fresh = new int[PENDING];
     private final long[] lookups = new long[PENDING];
-    private int lookupCount;
 
     private Batch found = new Batch();
     private final long[] predecessors = new long[Rows.CAPACITY];
@@ -60,8 +61,6 @@ final class SearchWorker implements Successors {
         int parent;
         int action;
         boolean excluded;
-        /** Whether the same state is settled before it. */
-        boolean repeated;
     }
 
     SearchWorker(SearchState search, StateStore store, int number) {
@@ -135,7 +134,7 @@ final class SearchWorker implements Successors {
         space.level(depth);
         load(batch, batch.expanded++, from);
         // Many steps change nothing.
-        repeats(from);
+        isFresh(from);
         hasSuccessor = false;
         try {
             space.successors(from, this);
@@ -173,31 +172,14 @@ final class SearchWorker implements Successors {
         step.parent = parent;
         step.action = action;
         hasSuccessor = true;
-        step.repeated = repeats(step.state);
-        if (!step.repeated) {
-            identify(step);
-        }
         if (++pendingCount == PENDING) {
             settle();
         }
     }
 
-    private boolean repeats(PackedState state) {
-        return recent != null && state.isPacked && recent.repeats(state.words, space.width());
-    }
-
-    private void identify(Pending step) {
-        try {
-            if (constraintsFirst) {
-                classify(step);
-            } else {
-                step.state.fingerprint = space.ownFingerprint(step.state);
-            }
-            lookups[lookupCount++] = step.state.fingerprint;
-        } catch (EvalException | LimitException e) {
-            settle();
-            throw Stop.of(e, last(step));
-        }
+    /** Returns 0 for a state that is settled before, and else 1. */
+    private int isFresh(PackedState state) {
+        return recent != null && state.isPacked ? recent.enter(state.words, space.width()) : 1;
     }
 
     private void classify(Pending step) {
@@ -237,35 +219,82 @@ final class SearchWorker implements Successors {
     private void settle() {
         int count = pendingCount;
         pendingCount = 0;
-        store.seen.prefetch(lookups, lookupCount);
-        lookupCount = 0;
-        for (int i = 0; i < count; i++) {
+        int freshCount = selectFresh(count);
+        for (int i = 0; i < freshCount; i++) {
+            Pending step = pending[fresh[i]];
             try {
-                settle(pending[i]);
+                lookups[i] = identify(step);
             } catch (EvalException | LimitException e) {
-                throw Stop.of(e, last(pending[i]));
+                settle(i, fresh[i]);
+                throw Stop.of(e, last(step));
             }
         }
+        store.seen.prefetch(lookups, freshCount);
+        settle(freshCount, count);
         publish();
         if (store.isPackingDue()) {
             search.pauseWanted = true;
         }
     }
 
-    private void settle(Pending step) {
-        advanceTo(step.parent);
-        generated++;
-        if (coverage.length > 0 && depth > 0) {
-            coverage[step.action][0]++;
-        }
-        if (!step.repeated) {
-            boolean inModel = !step.excluded && store.seen.contains(step.state, space.width()) || settleUnseen(step);
-            if (store.keepsGraph && inModel && depth > 0) {
-                graph.addSuccessor(step.state.number);
+    /** Settles the pending steps before an index, of which so many lead to fresh states. */
+    private void settle(int freshCount, int end) {
+        int at = 0;
+        try {
+            for (int i = 0; i <= freshCount; i++) {
+                int next = i < freshCount ? fresh[i] : end;
+                for (; checksSteps && at < next; at++) {
+                    checkStep(pending[at]);
+                }
+                at = next;
+                if (i < freshCount) {
+                    settleState(pending[at]);
+                }
             }
+        } catch (EvalException | LimitException e) {
+            throw Stop.of(e, last(pending[at]));
+        } finally {
+            countSteps(Math.min(at + 1, end));
         }
-        if (checksSteps && depth > 0) {
+    }
+
+    private int selectFresh(int count) {
+        int selected = 0;
+        for (int i = 0; i < count; i++) {
+            fresh[selected] = i;
+            selected += isFresh(pending[i].state);
+        }
+        return selected;
+    }
+
+    private long identify(Pending step) {
+        if (constraintsFirst) {
+            classify(step);
+        } else {
+            step.state.fingerprint = space.ownFingerprint(step.state);
+        }
+        return step.state.fingerprint;
+    }
+
+    private void countSteps(int end) {
+        generated += end;
+        advanceTo(end == 0 ? -1 : pending[end - 1].parent);
+        for (int i = 0; coverage.length > 0 && depth > 0 && i < end; i++) {
+            coverage[pending[i].action][0]++;
+        }
+    }
+
+    private void checkStep(Pending step) {
+        if (depth > 0) {
             fail(Verdict.STEP, space.stepProperties.violatedOn(parents[step.parent], step.state), step);
+        }
+    }
+
+    private void settleState(Pending step) {
+        boolean inModel = !step.excluded && store.seen.contains(step.state, space.width()) || settleUnseen(step);
+        if (store.keepsGraph && inModel && depth > 0) {
+            advanceTo(step.parent);
+            graph.addSuccessor(step.state.number);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.synod.engine.search;
 
 import dev.synod.engine.Evaluator;
 import dev.synod.engine.State;
+import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.liveness.StateGraph;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.Plan;
@@ -23,7 +24,7 @@ final class StateStore implements AutoCloseable {
     /** The fingerprints may take this share of the memory, and each of the two levels that exist at a time that share. */
     private static final double FOR_FINGERPRINTS = 0.62;
     private static final double FOR_A_LEVEL = 0.04;
-    /** Packing also starts once so many times as many states were generated as it needs distinct ones. */
+    /** For the start of packing, so many generated states count as a distinct one, unless every step is checked. */
     private static final int GENERATED_PER_STATE = 5;
     /** A model of which less than this part is on the queue may be nearly finished, and must be so many times as large. */
     private static final int SHORT_QUEUE = 4;
@@ -44,6 +45,7 @@ final class StateStore implements AutoCloseable {
     private final SearchState search;
     private final Budgets budgets;
     private final boolean canPack;
+    private final boolean checksSteps;
     /** The states that were found before packing, in the order of the path log. */
     private final List<State> early = new ArrayList<>();
 
@@ -55,6 +57,7 @@ final class StateStore implements AutoCloseable {
         coverage = new long[plans.size()][2];
         keepsGraph = search.options.liveness() && !model.liveness().isEmpty();
         canPack = model.behaviour().next().size() == 1 && !model.engine().variables().isEmpty();
+        checksSteps = model.checks().stream().anyMatch(check -> check.part().when() == TemporalFormula.When.STEP);
         seen = emptySet();
         paths = new PathLog(search.options);
         current = newLevel();
@@ -108,7 +111,7 @@ final class StateStore implements AutoCloseable {
             return false;
         }
         SearchResult.Counts counts = search.counts();
-        long size = Math.max(counts.distinct(), counts.generated() / GENERATED_PER_STATE);
+        long size = Math.max(counts.distinct(), counts.generated() / (checksSteps ? 1 : GENERATED_PER_STATE));
         return (counts.queued() * SHORT_QUEUE < counts.distinct() ? size / SHORT_QUEUE : size) >= budgets.packAfter();
     }
 

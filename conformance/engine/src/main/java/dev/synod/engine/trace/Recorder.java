@@ -24,8 +24,8 @@ public final class Recorder extends Forks {
     private static final int DEEPEST_CALL = 8;
     /** A node has a table of children up to these masks: anywhere, while the tree has few cells, and at the root. */
     private static final int NARROW = 15;
-    private static final int MEDIUM = 127;
-    private static final int FEW_CELLS = 4096;
+    private static final int MEDIUM = 255;
+    private static final int FEW_CELLS = 16_384;
     private static final int WIDE = 1023;
 
     private final Walker walker = new Walker();

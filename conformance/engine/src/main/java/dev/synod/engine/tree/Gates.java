@@ -1,6 +1,7 @@
 package dev.synod.engine.tree;
 
 import dev.synod.engine.packed.Chunk;
+import dev.synod.engine.packed.Tables;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 
@@ -8,9 +9,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Gates {
     private final long all;
-    private Chunk[] chunks = {};
+    /** The first has no bits, and rules out nothing. */
+    private Chunk[] chunks = {new Chunk(0, 0)};
     /** For each chunk and each of its values, the trees that have no result. */
-    private long[][] closed = {};
+    private long[][] closed = {{0}};
+    /** For each position in a state, the index of a chunk that has it, or 0. */
+    private final short[] gateAt = new short[Tables.MOST_WORDS * Long.SIZE];
 
     Gates(int trees) {
         all = -1L >>> Long.SIZE - trees;
@@ -23,10 +27,16 @@ final class Gates {
     /** Returns the trees that may have a result for a state. */
     long open(long[] words) {
         long open = all;
-        for (int i = 0; i < chunks.length; i++) {
+        for (int i = 1; i < chunks.length; i++) {
             open &= ~closed[i][chunks[i].of(words)];
         }
         return open;
+    }
+
+    /** Returns some trees that the bits around a position rule out. */
+    long closedAt(int position, long[] words) {
+        int gate = gateAt[position];
+        return closed[gate][chunks[gate].of(words)];
     }
 
     /** Notes that a tree has no result for any state that agrees with a given one on some bits. */
@@ -40,6 +50,9 @@ final class Gates {
             closed = Arrays.copyOf(closed, gate + 1);
             chunks[gate] = bits;
             closed[gate] = new long[bits.mask() + 1];
+            for (int left = bits.mask(); left != 0 && bits.position() < gateAt.length; left &= left - 1) {
+                gateAt[bits.position() + Integer.numberOfTrailingZeros(left)] = (short) gate;
+            }
         }
         closed[gate][bits.of(words)] |= 1L << tree;
     }

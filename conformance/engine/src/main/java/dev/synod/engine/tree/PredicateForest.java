@@ -53,13 +53,16 @@ public final class PredicateForest extends Forest {
 
     private long affected(int group, PackedState state, PackedState passed) {
         long[] readers = roots.readers(group);
+        long closed = 0;
         long affected = passed.unsure & gates[group].all();
         for (int word = 0; word < tables.width(); word++) {
             for (long left = state.words[word] ^ passed.words[word]; left != 0; left &= left - 1) {
-                affected |= readers[tables.placeAt(word * Long.SIZE + Long.numberOfTrailingZeros(left))];
+                int position = word * Long.SIZE + Long.numberOfTrailingZeros(left);
+                affected |= readers[tables.placeAt(position)];
+                closed |= gates[group].closedAt(position, state.words);
             }
         }
-        return affected;
+        return affected & ~closed;
     }
 
     private int first(int group, long open, long[] words, PackedState from, @Nullable PackedState to) {

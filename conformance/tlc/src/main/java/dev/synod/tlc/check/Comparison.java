@@ -100,6 +100,9 @@ final class Comparison {
     private Finding compare() {
         if (byEngine()) {
             notes.add("checked by " + EngineRunner.TOOL);
+            if (outcome.kind() == ResultKind.SUCCESS && Double.valueOf(0).equals(outcome.collision())) {
+                notes.add("states were stored exactly: no collision is possible");
+            }
         }
         Remarks warnings = Remarks.copyOf(outcome.warnings());
         warnings.findings().stream().filter(each -> each.kind() == FindingKind.PARSER_WARNING || each.kind() == FindingKind.CHECKER_NOTE)
