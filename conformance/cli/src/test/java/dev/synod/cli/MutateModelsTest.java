@@ -149,8 +149,12 @@ class MutateModelsTest {
         Files.writeString(folder.resolve("mutants.json"), """
                 {"Spec: weakly SF_vars(Leave)": {"kind": "explained", "why": "Leave stays enabled"}}""");
         CommandRun run = mutate("--only", "SF_");
-        assertThat(run.out()).contains("Leave stays enabled", "ok: 1 of 1 mutant killed");
+        assertThat(run.out()).contains("Leave stays enabled", "ok: 1 of 1 mutant killed").doesNotContain("no mutant of");
         assertThat(run.status()).isZero();
+        Files.writeString(folder.resolve("mutants.json"), """
+                {"M!Spec: weakly SF_vars(Leave)": {"kind": "explained", "why": "Leave stays enabled"},
+                 "Gone: keep x": {"kind": "explained", "why": "It was renamed"}}""");
+        assertThat(mutate("--only", "SF_").ending(0)).containsOnlyOnce("no mutant of these models matches \"Gone: keep x\" in");
     }
 
     @ParameterizedTest

@@ -4,12 +4,16 @@ import dev.synod.engine.search.ModelSearch;
 import dev.synod.explore.mutation.Explanation;
 import dev.synod.explore.mutation.ModelMutant;
 import dev.synod.explore.strength.Baseline.Subject;
+import dev.synod.explore.strength.StrengthReport.ModelRow;
 import dev.synod.explore.strength.StrengthReport.MutantRow;
 import dev.synod.explore.strength.StrengthReport.PropertyRow;
 import dev.synod.explore.strength.Trial.Status;
 import dev.synod.files.TemporaryFiles;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.UnusableInputException;
+import dev.synod.tlc.Words;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +29,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -124,8 +130,34 @@ public final class ModelMutation {
         List<PropertyRow> caught = new ArrayList<>();
         properties.forEach((property, known) ->
                 caught.add(new PropertyRow(property, known.first, known.hidden, known.none() ? known.undecided.size() : 0)));
-        return new StrengthReport(baselines.stream().map(Baseline::row).toList(), selected.stream().map(rows::get).toList(), caught,
+        return new StrengthReport(modelRows(baselines, all.values()), selected.stream().map(rows::get).toList(), caught,
                 all.size(), unmatched, sources, settings.threshold(), Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    /** Returns the rows of the models. The first that uses a {@code mutants.json} reports its entries that have no effect. */
+    private List<ModelRow> modelRows(List<Baseline> baselines, Collection<ModelMutant> all) {
+        Set<Path> folders = new HashSet<>();
+        List<ModelRow> models = new ArrayList<>();
+        for (Baseline baseline : baselines) {
+            ModelRow row = baseline.row();
+            List<Finding> findings = new ArrayList<>(row.findings());
+            for (ModelMutant mutant : baseline.subject() == null ? List.<ModelMutant>of() : baseline.subject().mutants()) {
+                if (folders.add(mutant.file().resolveSibling(""))) {
+                    unusedExplanations(mutant.file(), all).ifPresent(findings::add);
+                }
+            }
+            models.add(new ModelRow(row.model(), row.verdict(), row.detail(), findings));
+        }
+        return models;
+    }
+
+    private Optional<Finding> unusedExplanations(Path module, Collection<ModelMutant> all) {
+        Set<String> unused = new TreeSet<>(explanations.getOrDefault(module, Map.of()).keySet());
+        all.stream().filter(mutant -> Objects.equals(mutant.file().getParent(), module.getParent()))
+                .flatMap(mutant -> Stream.of(mutant.key(), mutant.qualifiedKey())).forEach(unused::remove);
+        return unused.stream().findFirst().map(first -> Finding.of(FindingKind.NOT_HONOURED, "no mutant of these models matches \""
+                + first + '"' + (unused.size() == 1 ? "" : " and " + (unused.size() - 1) + " more") + " in "
+                + Words.path(module.resolveSibling(Explanation.FILE_NAME))));
     }
 
     private List<ModelMutant> selected(Collection<ModelMutant> all) {
@@ -151,7 +183,8 @@ public final class ModelMutation {
         List<Catches> checked = subject.loader().properties().stream().map(this::catches).toList();
         List<ModelMutant> alive = mutants.stream().filter(mutant -> !isKilled(mutant)).toList();
         inParallel("mutants of " + subject.model().name(), alive, subject.judge()::judge, (mutant, trial) -> {
-            Explanation explanation = explanations.getOrDefault(mutant.file(), Map.of()).get(mutant.key());
+            Map<String, Explanation> written = explanations.getOrDefault(mutant.file(), Map.of());
+            Explanation explanation = written.get(written.containsKey(mutant.qualifiedKey()) ? mutant.qualifiedKey() : mutant.key());
             rows.merge(new Id(mutant), new MutantRow(mutant, subject.model(), trial, explanation),
                     (old, now) -> prevails(now.trial(), old.trial(), subject) ? now : old);
             trial.property().ifPresent(name -> catches(subject.loader().property(name)).first++);
