@@ -54,7 +54,8 @@ class AdoptCommandTest {
         write("area/trace.cfg", "SPECIFICATION Generated");
         Path manifest = folder.resolve("area/manifest.json");
 
-        assertThat(synod(1, "adopt", "", "--no-deadlock")).contains("these fail", "safety failure of Low", "MCTank.tla lacks Generated");
+        assertThat(synod(1, "adopt", "", "--no-deadlock", "--accept", "area/smoke"))
+                .contains("it does NOT fail", "these fail", "safety failure of Low", "MCTank.tla lacks Generated");
         assertThat(manifest).content().contains("\"distinctStates\": 3", "\"../common\"").doesNotContain("failure");
         assertThat(synod(0, "adopt", "", "--no-deadlock", "--accept", "negative/*", "--exclude", "trace=it is generated"))
                 .contains("1 expected failure, 1 excluded, 1 kept");

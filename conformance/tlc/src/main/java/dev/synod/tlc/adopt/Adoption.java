@@ -208,6 +208,10 @@ public final class Adoption {
         String detail = result.get().label() + (outcome.properties().isEmpty() ? "" : " of " + String.join(" or ", outcome.properties()))
                 + (outcome.distinct() == null ? "" : ", " + Words.of(outcome.distinct(), "state"))
                 + (ModelExtras.checkedBy(report.model()).values().stream().allMatch(List::isEmpty) ? "; it names no property" : "");
+        if (result.get() == ExpectedResult.SUCCESS && request.accepted().contains(pair.config())
+                && !ModelEntry.isDoubtful(report, result.get())) {
+            detail += "; --accept names it, but it does NOT fail";
+        }
         return new Row(pair.config(), status, detail, Optional.of(report));
     }
 

@@ -198,13 +198,14 @@ public final class ModulePairing {
                 "name the module too");
     }
 
-    private static UnusableInputException none(Path config, List<Fit> tried) {
+    private UnusableInputException none(Path config, List<Fit> tried) {
         String closest = tried.stream().min(Comparator.comparingLong(fit -> fit.faults() + fit.superfluous()))
                 .filter(fit -> fit.faults() > 0).map(fit -> " (" + fit.module().getFileName() + (fit.undefined().isEmpty()
                         ? " needs a value for " + String.join(", ", fit.unassigned())
                         : " lacks " + String.join(", ", fit.undefined())) + ")").orElse("");
         return new UnusableInputException(Words.path(config), "no module beside it or nearby that has its names" + closest,
-                "one such module", "name the module too, or exclude the configuration");
+                "one such module", "name the module too, or exclude the configuration"
+                        + (elsewhere.isEmpty() ? "; synod adopt also looks in the other directories of a suite" : ""));
     }
 
     /** Returns whether a module that does not parse could be meant: the configuration's names occur in it or in what it uses. */
