@@ -107,6 +107,32 @@ class VacuityCommandTest {
     }
 
     @Test
+    void onlyAFileThatSeesAnActionCanUseIt() throws IOException {
+        module("Leak == level' = 9\n" + ACCEPT);
+        Files.writeString(folder.resolve("Pipe.tla"), "---- MODULE Pipe ----\nCONSTANT Leak\nASSUME Leak\n====\n");
+        Files.writeString(folder.resolve("Pipe.cfg"), "NEXT Leak");
+        Files.writeString(folder.resolve("PipeSmall.cfg"), "CONSTANT Leak = TRUE");
+        assertThat(check("--model", "Tank", "--strict").ending(1)).contains("[unused-action]");
+        Files.writeString(folder.resolve("Faulty.tla"), "---- MODULE Faulty ----\nEXTENDS Tank\nAll == Next \\/ Leak\n====\n");
+        check("--model", "Tank", "--strict").ending(0);
+    }
+
+    @Test
+    void aModelThatMustFailExercisesActionsButNotProperties() throws IOException {
+        module("Rises == [][Spill => level' > level]_level\nHigh == level = 3 => Fits");
+        config("Tank.cfg", 2, "INVARIANT High");
+        config("spills.cfg", 5, "INVARIANT High PROPERTY Rises");
+        Files.writeString(folder.resolve("manifest.json"), """
+                {"sources": [], "authors": [], "tags": [], "modules": [{"path": "Tank.tla", "features": [], "models": [
+                  {"path": "Tank.cfg", "runtime": "00:00:01", "mode": "exhaustive search", "result": "success"},
+                  {"path": "spills.cfg", "runtime": "00:00:01", "mode": "exhaustive search", "result": "safety failure"}]}]}""");
+        assertThat(check().ending(0)).contains("`level = 3` is never true").doesNotContain("dead-action");
+        assertThat(check("--strict").ending(1)).contains("up to date").doesNotContain("dead-action");
+        config("Tank.cfg", 2, ACCEPT);
+        check("--strict").ending(0);
+    }
+
+    @Test
     void anAcceptanceHoldsUntilItIsObsolete() throws IOException {
         Path config = config("Tank.cfg", 2, ACCEPT);
         assertThat(check("--strict").ending(0)).contains("1 vacuity finding accepted").doesNotContain("warning");

@@ -7,6 +7,7 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula.Binder;
+import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class ActionPoints {
 
-    private static final String ACTION = "action";
     private static final Duration FOR_SWITCHES = Duration.ofSeconds(1);
 
     private final Source source;
@@ -96,7 +96,7 @@ final class ActionPoints {
             enclose(first, own);
         }
         for (Definition definition : applied) {
-            Point point = new Point(FindingKind.DEAD_ACTION, definition.position(), ACTION, taken,
+            Point point = new Point(FindingKind.DEAD_ACTION, definition.position(), Exercise.ACTION, taken,
                     wording -> "the action " + definition.source().name() + wording.isNever("taken"));
             // Any other action only lends its witness to the places where it is an alternative.
             point.enclosing = reported && definition.equals(named) ? null : own;
@@ -109,7 +109,7 @@ final class ActionPoints {
     }
 
     private Point branchPoint(Expr branch, Probe taken) {
-        return new Point(FindingKind.DEAD_BRANCH, branch.position(), "branch", taken,
+        return new Point(FindingKind.DEAD_BRANCH, branch.position(), Exercise.BRANCH, taken,
                 wording -> "the branch " + source.quote(branch) + " of " + source.owner(branch.position()) + wording.isNever("taken"));
     }
 

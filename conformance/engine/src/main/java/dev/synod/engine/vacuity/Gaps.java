@@ -72,7 +72,7 @@ final class Gaps {
     }
 
     private String ofProperty(Point point, String owner, Wording wording) {
-        String where = point.usage.equals(owner) ? owner : owner + " (used by " + point.usage + ")";
+        String where = (point.usage + ",").startsWith(owner + ",") ? point.usage : owner + " (used by " + point.usage + ")";
         Optional<Point> detail = point.parts.stream().filter(part -> isMissed(part) && part.probe.obstacle().equals(part.probe))
                 .filter(part -> !part.position.equals(point.position) && (!wording.complete() || !part.isPending())).findFirst();
         String hint = Stream.concat(Stream.of(point), point.parts.stream()).filter(part -> !part.probe.witnessed).map(part -> part.hint)

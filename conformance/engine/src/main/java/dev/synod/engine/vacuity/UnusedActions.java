@@ -56,7 +56,10 @@ final class UnusedActions {
         return gaps;
     }
 
-    /** Returns whether an action assigns all variables, or as many as a relation of its module that the model extends by others. */
+    /**
+     * Returns whether an action assigns all variables, or as many as a relation of its module that the model extends by others, or has the
+     * form of a whole action. No checker notices a missing variable in an action that is never run.
+     */
     private static boolean isWhole(Definition action, ResolvedSpec plain, Expr next) {
         Set<Position> assigned = assigned(action.body());
         List<Definition> beside = NextRelation.actions(next).stream()
@@ -64,8 +67,17 @@ final class UnusedActions {
         if (beside.isEmpty() && !action.position().module().equals(plain.name())) {
             return false;
         }
+        // A module without a relation of its own is a library, whose partial actions are helpers.
+        boolean hasRelation = action.position().module().equals(next.position().module())
+                || beside.stream().anyMatch(other -> other.source().name().equals("Next"));
         return assigned.containsAll(plain.variables().stream().map(Symbol::position).toList())
+                || hasRelation && !assigned.isEmpty() && hasGuardOrFrame(action)
                 || beside.stream().anyMatch(other -> other.source().name().equals("Next") && assigned.containsAll(assigned(other.body())));
+    }
+
+    private static boolean hasGuardOrFrame(Definition action) {
+        Expr body = action.body() instanceof Expr.Bind bind ? bind.body() : action.body();
+        return Logic.operands(body, Builtin.AND).stream().anyMatch(part -> part.level() == Level.STATE || part.is(Builtin.UNCHANGED));
     }
 
     /** Returns where the variables are declared that an action assigns or leaves unchanged. */

@@ -51,6 +51,7 @@ class ModelVacuityTest {
             A == x = 3 /\\ x' = 0 /\\ s' = s | Next == Step \\/ A | C == TLCGet("level") < 3 ; CONSTRAINT C ; the action A is never
             A == x' = 0 /\\ s' = s | Next == Step \\/ A | C == ~A ; ACTION_CONSTRAINT C ;
             Crash == x' = 0 /\\ UNCHANGED s | Next == Step ; ; the action Crash is defined, but nothing uses it
+            Crash == s = "busy" /\\ x' = 0 | Next == Step ; ; the action Crash is defined, but nothing uses it
             Grows == x' > x | Reset == x' = 0 | Next == Step ; ;
             Crash == x' = 0 /\\ UNCHANGED s | Next == Step | THEOREM Crash => x' = 0 ; ;
             I == INSTANCE Lib WITH N <- 9, v <- x | Next == Step \\/ (I!Back /\\ s' = s) ; ; `N < 5` of Lib is false & action Back is never

@@ -19,6 +19,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pending, Set<String> unexamined) {
 
+    /** The last word of an action's key. */
+    public static final String ACTION = "action";
+    /** The last word of a branch's key. */
+    public static final String BRANCH = "branch";
+
     /**
      * A finding of the vacuity analysis.
      *
@@ -51,6 +56,11 @@ public record Exercise(List<Gap> gaps, Set<String> exercised, Set<String> pendin
         exercised = Set.copyOf(exercised);
         pending = Set.copyOf(pending);
         unexamined = Set.copyOf(unexamined);
+    }
+
+    /** Returns whether a key names an action or a branch. */
+    public static boolean isOfStep(String key) {
+        return key.endsWith(" " + ACTION) || key.endsWith(" " + BRANCH);
     }
 
     /** Returns the result for a model that cannot be analyzed. */

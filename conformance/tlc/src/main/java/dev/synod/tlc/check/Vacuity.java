@@ -46,6 +46,9 @@ public final class Vacuity {
     private final Map<Model, Started> started = new ConcurrentHashMap<>();
     /** The reports of the models that have passed, without vacuity findings. */
     private final Map<VacuityRun, ModelReport> passed = new LinkedHashMap<>();
+    /** The models that are expected to fail, by the same keys as the started ones. They are analyzed only on demand. */
+    private final Map<Model, VacuityRun> negatives = new ConcurrentHashMap<>();
+    private final Map<VacuityRun, ModelReport> failedAsExpected = new LinkedHashMap<>();
     private final Set<Future<?>> tasks = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
 
@@ -75,7 +78,16 @@ public final class Vacuity {
             }));
             started.put(model.given(), task);
             started.put(model.model(), task);
+        } else if (enabled && isNegative(model.given())) {
+            negatives.put(model.given(), run);
+            negatives.put(model.model(), run);
         }
+    }
+
+    /** Returns whether a model has a configuration file of its own, and must fail in its search. */
+    private static boolean isNegative(Model model) {
+        return model.refusal().isEmpty() && model.config().line().isEmpty() && !isAnalyzed(model)
+                && model.expectation().result() != ExpectedResult.ASSUMPTION_FAILURE;
     }
 
     private static boolean isAnalyzed(Model model) {
@@ -109,7 +121,7 @@ public final class Vacuity {
                 collect(model);
             }
             resume();
-            Union union = new Union(passed.keySet().stream().map(this::member).toList());
+            Union union = union();
             for (ModelReport model : report.models()) {
                 Started task = started.get(model.model());
                 judged.add(task != null && passed.containsKey(task.run()) ? judge(task.run(), union).of(model.model()) : model);
@@ -120,6 +132,22 @@ public final class Vacuity {
             tasks.forEach(task -> task.cancel(true));
         }
         return new CheckReport(judged, report.duration().plusNanos(System.nanoTime() - start));
+    }
+
+    /** Combines the models. Suites keep faulty actions behind a constant that only a failing configuration sets; these are not dead. */
+    private Union union() throws IOException, InterruptedException {
+        Union union = new Union(passed.keySet().stream().map(this::member).toList());
+        for (Map.Entry<VacuityRun, ModelReport> failed : failedAsExpected.entrySet()) {
+            VacuityRun run = failed.getKey();
+            if (union.lacksStepsIn(run.readFiles())) {
+                await(submit(() -> {
+                    run.analyzeOnce();
+                    return run;
+                }));
+                union.includeSteps(run.member(failed.getValue().outcome().orElseThrow()));
+            }
+        }
+        return union;
     }
 
     private ModelReport judge(VacuityRun run, Union union) throws IOException {
@@ -134,7 +162,8 @@ public final class Vacuity {
         Started task = started.get(report.model());
         List<Finding> findings = report.findings().stream().filter(finding -> Acceptance.OF_ANALYSIS.contains(finding.kind())
                 || finding.kind() == FindingKind.OBSOLETE_ACCEPTANCE).toList();
-        return task != null && passed.containsKey(task.run()) && !findings.isEmpty() && isAnalyzed(other)
+        boolean counts = isAnalyzed(other) || isNegative(other) && findings.stream().anyMatch(Union::isAboutStep);
+        return task != null && passed.containsKey(task.run()) && !findings.isEmpty() && counts
                 && Files.isReadable(other.module()) && Files.isReadable(other.config().source()) && task.run().shares(findings, other);
     }
 
@@ -149,11 +178,15 @@ public final class Vacuity {
             await(task.task());
             passed.putIfAbsent(task.run(), report);
         }
+        VacuityRun negative = negatives.get(report.model());
+        if (negative != null && report.verdict() == ModelVerdict.AS_EXPECTED && report.outcome().isPresent()) {
+            failedAsExpected.putIfAbsent(negative, report);
+        }
     }
 
     /** Searches on where that may change a finding. Small models come first, because their witnesses are the cheapest. */
     private void resume() throws IOException, InterruptedException {
-        Union union = new Union(passed.keySet().stream().map(this::member).toList());
+        Union union = union();
         for (VacuityRun run : passed.keySet().stream().sorted(Comparator.comparingLong(each -> outcome(each).millis())).toList()) {
             Set<String> keys = union.pending(member(run));
             if (strict ? !keys.isEmpty() : union.awaits(member(run))) {

@@ -8,6 +8,7 @@ import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
+import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.vacuity.Acceptance;
 import dev.synod.tlc.vacuity.ExerciseCache;
@@ -35,6 +36,10 @@ final class VacuityRun {
     private static final double SHARE = 0.06;
     /** The engine's own search is faster than the exploration, but begins again and has to warm up. */
     private static final Duration WORTH_A_SEARCH = Duration.ofMillis(700);
+    /** A search of the engine within these limits is repeated for the missing witnesses, with some margin for the probes. */
+    private static final Duration REPEATABLE = Duration.ofSeconds(10);
+    private static final long REPEATABLE_STATES = 500_000;
+    private static final int REPEAT_FACTOR = 2;
     /** A strict analysis may have to search without the model's symmetry. */
     private static final int STRICT_FACTOR = 20;
     private static final int GENERATED_BEHAVIOURS = 100;
@@ -61,7 +66,7 @@ final class VacuityRun {
 
     /** Analyzes the model briefly, or recalls its analysis if the model is up to date. */
     void begin(Optional<Review> running) throws IOException {
-        files = new ModelFiles(given, settings.library());
+        readFiles();
         exercise = running.isPresent() ? null : cache.find(ResultCache.Mapper.JSON).orElse(null);
         recalled = exercise != null;
         if (!recalled) {
@@ -88,10 +93,8 @@ final class VacuityRun {
 
     /** Searches on for the witnesses of some keys, once, after the check has passed. */
     void resume(Set<String> keys, Outcome outcome, boolean strict) throws IOException {
-        // The search takes all cores, of which the check may have had only some.
-        double cores = Math.min(1, (double) outcome.workers() / settings.cores());
         Duration time = strict ? settings.timeLimit().orElse(Duration.ofMillis(outcome.millis() * STRICT_FACTOR).plusMinutes(1))
-                : Duration.ofMillis(Math.round(outcome.millis() * SHARE * cores)).minus(BESIDE);
+                : allowance(outcome);
         if (searched || !strict && (recalled || time.isNegative())) {
             return;
         }
@@ -112,6 +115,25 @@ final class VacuityRun {
             attempt(() -> loaded.search(keys::contains, valid, resources));
         }
         analysis = null;
+    }
+
+    /** Returns the time that is left after a check that is not strict. It may be negative. */
+    private Duration allowance(Outcome outcome) {
+        if (EngineRunner.TOOL.equals(outcome.toolVersion()) && run.search() instanceof Search.Exhaustive
+                && outcome.millis() <= REPEATABLE.toMillis() && outcome.distinct() != null && outcome.distinct() <= REPEATABLE_STATES) {
+            return Duration.ofMillis(outcome.millis() * REPEAT_FACTOR).plusSeconds(1);
+        }
+        // The search takes all cores, of which the check may have had only some.
+        double cores = Math.min(1, (double) outcome.workers() / settings.cores());
+        return Duration.ofMillis(Math.round(outcome.millis() * SHARE * cores)).minus(BESIDE);
+    }
+
+    /** Recalls or makes a brief analysis that will not be continued, unless there is one. */
+    void analyzeOnce() throws IOException {
+        if (exercise == null) {
+            begin(Optional.empty());
+            analysis = null;
+        }
     }
 
     private long memory() {
@@ -149,6 +171,14 @@ final class VacuityRun {
         Remarks.copyOf(outcome.warnings()).findings().stream().filter(finding -> Acceptance.OF_CHECKS.contains(finding.kind()))
                 .forEach(finding -> gaps.add(Exercise.Gap.of(given.moduleName(), finding)));
         return new Union.Member(files(), new Exercise(gaps, known.exercised(), known.pending(), known.unexamined()));
+    }
+
+    /** Returns the model's files, which are read at the first call. */
+    ModelFiles readFiles() throws IOException {
+        if (files == null) {
+            files = new ModelFiles(given, settings.library());
+        }
+        return files;
     }
 
     ModelFiles files() {

@@ -22,7 +22,7 @@ final class VacuityVerdict {
     /** Returns a report with the findings as warnings. */
     static ModelReport warning(ModelReport report, Union.Member member, Union.Findings findings) {
         List<Finding> warnings = new ArrayList<>(findings.faulty());
-        findings.open().stream().filter(gap -> !gap.tentative()).forEach(gap -> warnings.add(gap.finding()));
+        findings.open().stream().filter(gap -> !gap.tentative()).forEach(gap -> warnings.add(advised(gap, report)));
         List<Finding> tentative = findings.open().stream().filter(Exercise.Gap::tentative).map(Exercise.Gap::finding).toList();
         if (!tentative.isEmpty()) {
             warnings.add(Finding.of(FindingKind.VACUITY_UNDECIDED, tentative.get(0).place(), "the vacuity analysis ran out of time with "
@@ -31,6 +31,13 @@ final class VacuityVerdict {
         }
         warnings.addAll(findings.accepted());
         return with(report, member, report.verdict(), List.of(), warnings);
+    }
+
+    /** Says how to settle a finding from a sample, where the check itself was complete. */
+    private static Finding advised(Exercise.Gap gap, ModelReport report) {
+        Finding found = gap.finding();
+        return gap.certain() || gap.key().isEmpty() || report.outcome().orElseThrow().kind() != ResultKind.SUCCESS ? found
+                : new Finding(found.kind(), found.severity(), found.place(), found.message(), "A strict check searches all states");
     }
 
     /** Returns a report that fails if there is a finding. It is undecided if the findings all come from an incomplete analysis. */

@@ -1,6 +1,10 @@
 package dev.synod.tlc.vacuity;
 
+import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.SourceText;
+import dev.synod.spec.config.Statements;
+import dev.synod.spec.config.Token;
+import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +25,7 @@ final class Mentions {
         for (Path folder : folders) {
             try (Stream<Path> files = Files.list(folder)) {
                 for (Path file : files.filter(Files::isRegularFile).filter(Files::isReadable).toList()) {
-                    if (uses(file, Pattern.quote(name), moduleFile)) {
+                    if (uses(file, name, moduleFile, folders)) {
                         return true;
                     }
                 }
@@ -30,19 +34,33 @@ final class Mentions {
         return false;
     }
 
-    private static boolean uses(Path file, String name, String moduleFile) throws IOException {
+    private static boolean uses(Path file, String word, String moduleFile, List<Path> folders) throws IOException {
+        String name = Pattern.quote(word);
         String fileName = file.getFileName().toString();
         if (fileName.endsWith(".cfg")) {
-            return has(TlaSource.withoutComments(SourceText.read(file)), name);
+            Path namesake = file.resolveSibling(fileName.replaceFirst("cfg$", "tla"));
+            return formulas(ConfigParser.parse(SourceText.read(file))).anyMatch(word::equals)
+                    && (!Files.isReadable(namesake) || sees(namesake, moduleFile, folders));
         } else if (fileName.equals("siblings.json")) {
             return has(SourceText.read(file), "\"" + name + "\"");
         } else if (fileName.endsWith(".tla") && !fileName.equals(moduleFile)) {
             String code = TlaSource.ofModule(SourceText.read(file));
             // A module that defines the name means its own definition by it, unless it names an instance.
-            boolean defines = has(code, name + "(?=\\s*(?:\\([^()]*\\))?\\s*==)");
-            return has(code, (defines ? "(?<=!)" : "") + name);
+            boolean defines = has(code, name + "(?=\\s*(?:\\([^()]*\\))?\\s*==(?!=))");
+            return has(code, (defines ? "(?<=!)" : "") + name) && sees(file, moduleFile, folders);
         }
         return false;
+    }
+
+    /** Returns the definitions that a configuration uses, as opposed to its constants and model values. */
+    private static Stream<String> formulas(Statements config) {
+        return Stream.concat(config.sections().stream().flatMap(section -> section.names().stream()).map(Token::text),
+                config.constants().stream().filter(Statements.Assignment::replaces).map(Statements.Assignment::valueText));
+    }
+
+    /** Returns whether a module is, extends or instantiates another. If not, it means something else by the same name. */
+    private static boolean sees(Path module, String moduleFile, List<Path> folders) throws IOException {
+        return ModuleScan.files(module, folders).stream().anyMatch(used -> used.endsWith(moduleFile));
     }
 
     private static boolean has(String text, String word) {

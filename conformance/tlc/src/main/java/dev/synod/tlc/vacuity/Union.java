@@ -44,6 +44,23 @@ public final class Union {
         member.exercise().exercised().forEach(key -> exercised.add(member.files().qualified(key)));
     }
 
+    /** Adds the actions and branches that a failing model takes. Its bug does not make a property of another model less vacuous. */
+    public void includeSteps(Member failing) {
+        failing.exercise().exercised().stream().filter(Exercise::isOfStep).forEach(key -> exercised.add(failing.files().qualified(key)));
+    }
+
+    /** Returns whether one of some files has an action or branch that no model takes, and that is not accepted. */
+    public boolean lacksStepsIn(ModelFiles files) {
+        return members.stream().anyMatch(member -> member.exercise().gaps().stream()
+                .filter(gap -> isAboutStep(gap.finding()) && files.shares(gap.finding(), member.files()))
+                .anyMatch(gap -> !exercised.contains(member.files().qualified(gap.key())) && acceptance(member, gap).isEmpty()));
+    }
+
+    /** Returns whether a finding is about an action or branch that is not taken. */
+    public static boolean isAboutStep(Finding finding) {
+        return finding.kind() == FindingKind.DEAD_ACTION || finding.kind() == FindingKind.DEAD_BRANCH;
+    }
+
     /** Returns the keys that no model has exercised, and that a longer search of one may. */
     public Set<String> pending(Member member) {
         return member.exercise().pending().stream().filter(key -> !exercised.contains(member.files().qualified(key)))
