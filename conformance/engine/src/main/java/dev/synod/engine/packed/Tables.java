@@ -6,6 +6,7 @@ import dev.synod.engine.value.TupleValue;
 import dev.synod.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -92,12 +93,12 @@ public final class Tables {
         add(fields.get(entry.field()), entry.value());
     }
 
-    /** Returns the bits of the places with numbers in a range. */
-    synchronized long[] bitsOf(int first, int end) {
+    /** Returns the bits of the places with some numbers. */
+    public synchronized long[] bitsOf(BitSet places) {
         long[] bits = new long[width];
         for (int position = 0; position < bits.length * Long.SIZE; position++) {
             Field field = fieldAt[position];
-            if (field != null && field.place() >= first && field.place() < end) {
+            if (field != null && places.get(field.place())) {
                 bits[position >>> 6] |= 1L << position;
             }
         }

@@ -4,6 +4,7 @@ import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.Sets;
 import dev.synod.engine.value.Value;
 import java.util.Arrays;
+import java.util.BitSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,9 @@ public final class Unpacker {
                 values[i] = read(place, words);
                 continue;
             } else if (growth != present) {
-                bitsOfVariable[i] = layout.tables().bitsOf(place.number(), place.end());
+                BitSet parts = new BitSet();
+                parts.set(place.number(), place.end());
+                bitsOfVariable[i] = layout.tables().bitsOf(parts);
             }
             values[i] = recalled(i, place, words);
         }

@@ -32,6 +32,13 @@ final class Batch {
         rows.add(state, width);
     }
 
+    /** Empties a batch that has been expanded, so that it can be filled again. */
+    void clear() {
+        rows.clear();
+        unsure = 0;
+        expanded = 0;
+    }
+
     ByteBuffer encode() {
         Value[] unpacked = new Value[rows.values.length == 0 ? 0 : size()];
         for (int row = 0; row < unpacked.length; row++) {

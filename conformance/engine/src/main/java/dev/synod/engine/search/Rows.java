@@ -2,6 +2,7 @@ package dev.synod.engine.search;
 
 import dev.synod.engine.State;
 import dev.synod.engine.tree.PackedState;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,15 @@ final class Rows {
             widen(width);
         }
         System.arraycopy(state.words, 0, words, width * size++, width);
+    }
+
+    void clear() {
+        if (values(0) != null) {
+            Arrays.fill(values, 0, size, null);
+        } else if (values.length > 0) {
+            values = new State[0];
+        }
+        size = 0;
     }
 
     private void widen(int width) {

@@ -49,6 +49,7 @@ final class SearchWorker implements Successors {
     private final long[] lookups = new long[PENDING];
 
     private Batch found = new Batch();
+    private @Nullable Batch spare;
     private final long[] predecessors = new long[Rows.CAPACITY];
     /** The counts that have not been published. */
     private int generated;
@@ -121,6 +122,8 @@ final class SearchWorker implements Successors {
                     store.current.putBack(batch);
                     break;
                 }
+                batch.clear();
+                spare = batch;
             }
             settleParents();
             flush();
@@ -352,7 +355,8 @@ final class SearchWorker implements Successors {
         search.throwIfStopped();
         if (found.size() > 0) {
             store.add(found, predecessors);
-            found = new Batch();
+            found = spare == null ? new Batch() : spare;
+            spare = null;
         }
     }
 
@@ -367,7 +371,9 @@ final class SearchWorker implements Successors {
 
     /** Moves its steps and its coverage to the store, while all workers pause. */
     void handOver() {
-        graph.moveTo(store.graph);
+        if (store.keepsGraph) {
+            graph.moveTo(store.graph);
+        }
         for (int action = 0; action < coverage.length; action++) {
             store.coverage[action][0] += coverage[action][0];
             store.coverage[action][1] += coverage[action][1];

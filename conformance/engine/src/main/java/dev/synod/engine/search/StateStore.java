@@ -28,8 +28,10 @@ final class StateStore implements AutoCloseable {
     private static final int GENERATED_PER_STATE = 5;
     /** A model of which less than this part is on the queue may be nearly finished, and must be so many times as large. */
     private static final int SHORT_QUEUE = 4;
-    /** Tables that have more values are frozen if most states bring a new one, as with a history. */
-    private static final int MANY_VALUES = 50_000;
+    /** Tables that have gained more values are frozen if most states bring a new one, as with a history. */
+    private static final int MANY_VALUES = 6_000;
+    /** Once the tables are frozen, states are kept as values, and keeping more than about these bytes slows the collector. */
+    private static final long EXACT_VALUES = 100L << 20;
 
     /** The disjuncts, if coverage is asked for, and for each how many states it generated and how many of them were new. */
     final List<Plan> plans;
@@ -48,6 +50,7 @@ final class StateStore implements AutoCloseable {
     private final boolean checksSteps;
     /** The states that were found before packing, in the order of the path log. */
     private final List<State> early = new ArrayList<>();
+    private int sampledValues;
 
     StateStore(SearchState search) {
         this.search = search;
@@ -91,7 +94,7 @@ final class StateStore implements AutoCloseable {
         }
         paths.add(batch.fingerprints, predecessors, batch.size());
         next.add(batch);
-        if (packing != null && packing.layout.tables().size() > Math.max(MANY_VALUES, search.distinct.sum() / 2)) {
+        if (packing != null && packing.layout.tables().size() - sampledValues > Math.max(MANY_VALUES, search.distinct.sum() / 2)) {
             packing.layout.tables().freeze();
         }
         if (seen.bytes() > search.options.memoryBytes() * FOR_FINGERPRINTS) {
@@ -102,7 +105,9 @@ final class StateStore implements AutoCloseable {
     }
 
     private boolean hasTooManyExact() {
-        return !keepsGraph && seen.exact != null && seen.exact.exceeds(budgets.exactBytes());
+        boolean frozen = packing != null && packing.layout.tables().isFrozen();
+        long budget = frozen ? Math.min(EXACT_VALUES, budgets.exactBytes()) : budgets.exactBytes();
+        return !keepsGraph && seen.exact != null && seen.exact.exceeds(budget);
     }
 
     /** Returns whether the model has proved large enough for packing to start. */
@@ -152,6 +157,7 @@ final class StateStore implements AutoCloseable {
             });
         }
         early.clear();
+        sampledValues = Objects.requireNonNull(packing).layout.tables().size();
         return space;
     }
 

@@ -65,8 +65,9 @@ public final class SetProxy extends Proxy {
     }
 
     boolean containsAll(ArraySet some) {
-        boolean comparable = added.isEmpty() && slotsOf(some) != null;
-        return comparable ? some.allMatch(this::contains) : some.filter(this::contains).size() == some.size();
+        ArraySet rest = some.filter(element -> !isIn(element, added));
+        // An element without a slot may be incomparable with a member, so it is tested even if another is missing.
+        return slotsOf(rest) != null ? rest.allMatch(this::contains) : rest.filter(this::contains).size() == rest.size();
     }
 
     boolean isEmpty() {

@@ -79,8 +79,13 @@ abstract class Forest {
         if (deciding != null) {
             learnt.gates.close(learnt.number, deciding, words);
         }
+        extended(learnt);
         learnt.payoff.learnt(System.nanoTime() - start);
         return complete;
+    }
+
+    /** Is called after a tree has learnt. */
+    void extended(LearntTree learnt) {
     }
 
     /** Evaluates the alternative of a tree on ordinary values. The results up to an error are kept. */

@@ -70,7 +70,7 @@ public final class Learner {
         Value[] present = null;
         if (similar != null && similar.isPacked) {
             present = values(similar).toArray();
-            into.set(similar.words, 0, width, width);
+            into.set(similar, width);
         } else {
             into.set(into.words, 0, 0, width);
         }

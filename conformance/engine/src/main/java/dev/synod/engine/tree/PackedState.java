@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** A reusable buffer for one state. A state that has no packed form is kept as values. */
 @NullMarked
 public final class PackedState {
+    /** So many words are handled without a loop, which would cost more than the work that it does. */
+    public static final int NARROW = 2;
+
     /** The bits, with room for the greatest width. */
     public final long[] words = new long[Tables.MOST_WORDS];
     public boolean isPacked;
@@ -23,6 +26,19 @@ public final class PackedState {
     public void set(State state) {
         isPacked = false;
         values = state;
+        unsure = 0;
+    }
+
+    /** Makes this a copy of the bits of another state. */
+    public void set(PackedState other, int width) {
+        if (width <= NARROW) {
+            words[0] = other.words[0];
+            words[1] = other.words[1];
+        } else {
+            System.arraycopy(other.words, 0, words, 0, width);
+        }
+        isPacked = true;
+        values = null;
         unsure = 0;
     }
 

@@ -12,7 +12,7 @@ final class Payoff {
     private static final int TRIAL = 16;
     private static final int LEAST_MISSES = 24;
     /** A pause takes at most so many times as long as the period before it. */
-    private static final int LONGEST_PAUSE = 16;
+    private static final int LONGEST_PAUSE = 24;
 
     /** How often the tree was needed. */
     long walks;
@@ -65,7 +65,7 @@ final class Payoff {
         long served = walks - walksBefore - TRIAL;
         // Tracing gets faster as it is compiled, so a tree that seldom misses is given some credit.
         if (learningNanos > served * plainNanos * (served > 4 * misses ? 2 : 1)) {
-            pause = Math.min(LONGEST_PAUSE, Math.max(1, 2 * pause));
+            pause = Math.min(LONGEST_PAUSE, served < misses + misses / 8 ? 4 * pause + 2 : 2 * pause + 1);
             pausedMisses = (long) (pause * Math.min(learningNanos / plainNanos * misses / served, 4.0 * misses));
         } else {
             pause /= 2;
