@@ -59,7 +59,7 @@ class GeneratedLivenessTest {
             new Bug("an instance is ignored", "LtlReader", "atom(new Expr.Op(Builtin.ENABLED, List.of(step), op.position()), scope).not()",
                     "scope.around().apply(step) == step ? atom(new Expr.Op(Builtin.ENABLED, List.of(step), op.position()), scope).not()"
                             + " : Ltl.Junction.TRUE"),
-            new Bug("no state stutters", "StateGraph", "targets.add(from);", ""),
+            new Bug("no state stutters", "StateGraph", "if (to >= 0 &&", "if (to >= 0 && to != firstEdge.size() - 1 &&"),
             new Bug("only the first initial state counts", "Product", "state < graph.initial()", "state < 1"),
             new Bug("an eventuality may wait for ever", "Automaton", "branch.postponed() | bit", "branch.postponed()"),
             new Bug("always is forgotten", "Automaton", "branch.next().add(modal);", ""),

@@ -29,7 +29,7 @@ final class BlockFile {
             try {
                 out.writeInt(block.remaining());
                 out.writeInt(checksum(block));
-                out.write(block.array(), block.position(), block.remaining());
+                out.write(block.array(), block.arrayOffset() + block.position(), block.remaining());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -7,8 +7,6 @@ import org.jspecify.annotations.NullMarked;
 /** Whole states by number. Each worker fills pages of its own, and any may read them. */
 @NullMarked
 final class ExactStates {
-    /** About what a state takes that is kept as values. */
-    private static final int BYTES_OF_VALUES = 2_048;
     private static final int MOST_PAGES = 1 << Integer.SIZE - 2 - Rows.BITS;
 
     /** The page that each worker fills. */
@@ -25,7 +23,7 @@ final class ExactStates {
     /** Returns the state's number. Those of a single worker are consecutive. */
     int add(int worker, PackedState state, int width) {
         if (open[worker] < 0 || pages[open[worker]].size == Rows.CAPACITY) {
-            open[worker] = newPage(state.isPacked ? width * Long.BYTES : BYTES_OF_VALUES);
+            open[worker] = newPage((long) width * Long.BYTES);
         }
         Rows page = pages[open[worker]];
         page.add(state, width);

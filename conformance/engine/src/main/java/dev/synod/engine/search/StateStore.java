@@ -6,6 +6,7 @@ import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.liveness.StateGraph;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.Plan;
+import dev.synod.engine.packed.Tables;
 import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.engine.tree.Budgets;
 import dev.synod.engine.tree.PackedState;
@@ -48,6 +49,7 @@ final class StateStore implements AutoCloseable {
     private final Budgets budgets;
     private final boolean canPack;
     private final boolean checksSteps;
+    private final ValueBytes unpacked = new ValueBytes();
     /** The states that were found before packing, in the order of the path log. */
     private final List<State> early = new ArrayList<>();
     private int sampledValues;
@@ -92,6 +94,9 @@ final class StateStore implements AutoCloseable {
         for (int row = 0; batch.early && canPack && row < batch.size(); row++) {
             early.add(Objects.requireNonNull(batch.rows.values(row)));
         }
+        if (batch.early || seen.exact != null) {
+            unpacked.add(batch.rows);
+        }
         paths.add(batch.fingerprints, predecessors, batch.size());
         next.add(batch);
         if (packing != null && packing.layout.tables().size() - sampledValues > Math.max(MANY_VALUES, search.distinct.sum() / 2)) {
@@ -107,13 +112,15 @@ final class StateStore implements AutoCloseable {
     private boolean hasTooManyExact() {
         boolean frozen = packing != null && packing.layout.tables().isFrozen();
         long budget = frozen ? Math.min(EXACT_VALUES, budgets.exactBytes()) : budgets.exactBytes();
-        return !keepsGraph && seen.exact != null && seen.exact.exceeds(budget);
+        return !keepsGraph && seen.exact != null && seen.exact.exceeds(budget - unpacked.total());
     }
 
     /** Returns whether the model has proved large enough for packing to start. */
     boolean isPackingDue() {
         if (packing != null || !canPack) {
             return false;
+        } else if (unpacked.total() > budgets.exactBytes() / 2) {
+            return true;
         }
         SearchResult.Counts counts = search.counts();
         long size = Math.max(counts.distinct(), counts.generated() / (checksSteps ? 1 : GENERATED_PER_STATE));
@@ -157,7 +164,11 @@ final class StateStore implements AutoCloseable {
             });
         }
         early.clear();
-        sampledValues = Objects.requireNonNull(packing).layout.tables().size();
+        Tables tables = Objects.requireNonNull(packing).layout.tables();
+        sampledValues = tables.size();
+        if (!tables.isFrozen()) {
+            unpacked.clear();
+        }
         return space;
     }
 

@@ -20,7 +20,7 @@ final class KnownBits {
         if (size == trail.length) {
             trail = Arrays.copyOf(trail, 2 * size);
         }
-        trail[size++] = position >>> 6;
+        trail[size++] = (long) position >>> 6;
         trail[size++] = known[position >>> 6];
         known[position >>> 6] |= Integer.toUnsignedLong(mask) << position;
     }

@@ -59,8 +59,7 @@ public final class Recorder extends Forks {
         tree.noteMiss(part);
         enter(Nodes.ROOT);
         try {
-            evaluation.getAsBoolean();
-            finish();
+            finish(evaluation.getAsBoolean());
         } finally {
             known.undo(0);
         }
@@ -99,8 +98,10 @@ public final class Recorder extends Forks {
         branch = Objects.requireNonNull(branch.outer);
     }
 
-    private void finish() {
-        if (cell != NO_CELL) {
+    private void finish(boolean stopped) {
+        if (stopped) {
+            throw new IllegalStateException("a traced enumeration was stopped");
+        } else if (cell != NO_CELL) {
             nodes.cells[cell] = Nodes.NOTHING;
         }
         leave();
@@ -269,8 +270,7 @@ public final class Recorder extends Forks {
         for (int i = 0; i < count; i++) {
             if (!walker.walk(nodes, node + Nodes.CHILDREN + i, words)) {
                 enter(node + Nodes.CHILDREN + i);
-                alternative.test(i);
-                finish();
+                finish(alternative.test(i));
                 if (branch.hasLazyValue) {
                     break;
                 }
@@ -301,8 +301,7 @@ public final class Recorder extends Forks {
                 if (!walker.walk(nodes, child, words)) {
                     enter(child);
                     known.add(members.base + members.field.position(slot), 1);
-                    alternative.test(members.field.value(slot));
-                    finish();
+                    finish(alternative.test(members.field.value(slot)));
                     members.passing = members.passing.with(slot, nodes.cells[child] != Nodes.NOTHING);
                     more = !branch.hasLazyValue;
                 }

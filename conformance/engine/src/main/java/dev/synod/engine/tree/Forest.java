@@ -89,7 +89,7 @@ abstract class Forest {
     }
 
     /** Evaluates the alternative of a tree on ordinary values. The results up to an error are kept. */
-    @SuppressWarnings("ReferenceEquality")
+    @SuppressWarnings({"ReferenceEquality", "ReturnValueIgnored"})
     final void evaluate(LearntTree learnt, State from, State to) {
         boolean timed = learnt.payoff.trial > 0;
         long start = timed ? System.nanoTime() : 0;
