@@ -227,6 +227,7 @@ class EngineCheckerTest {
 
         assertThat(first.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
         assertThat(TextReport.repairs(TlaTools.bundled(), new CheckReport(List.of(first), Duration.ZERO))).isEmpty();
+        assertThat(TextReport.repairs(TlaTools.bundled(), new CheckReport(List.of(), Duration.ZERO))).isEmpty();
         assertThat(first.notes()).contains("checked by Synod's engine", "Print and PrintT print nothing with Synod's engine",
                 "states were stored exactly: no collision is possible");
         assertThat(check("INVARIANT Printing", nine, ModelChecker.SYNOD).upToDate()).isTrue();

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -35,15 +34,6 @@ public final class OutputFile implements AutoCloseable {
     private static final int BUFFER = 1 << 16;
     private static final Pattern SOURCE = Pattern.compile("(?i).*\\.(tla|cfg|java)|(manifest|siblings|mutants|lab)\\.json|pom\\.xml");
     private static final AtomicLong NUMBERS = new AtomicLong(System.nanoTime());
-    private static final Set<Path> UNFINISHED = ConcurrentHashMap.newKeySet();
-
-    static {
-        try {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> UNFINISHED.forEach(OutputFile::discard), "discard unfinished files"));
-        } catch (IllegalStateException shuttingDown) {
-            // The first file is written by another shutdown hook, which runs to its end.
-        }
-    }
 
     private final Path name;
     private final Path destination;
@@ -81,11 +71,11 @@ public final class OutputFile implements AutoCloseable {
             prepare(file, destination);
             String unique = ProcessHandle.current().pid() + "-" + Long.toHexString(NUMBERS.incrementAndGet());
             temporary = Files.createFile(destination.resolveSibling(".synod-" + unique + ".tmp"));
-            UNFINISHED.add(temporary);
+            UnfinishedFiles.add(temporary);
             Replacement.copyAttributes(destination, temporary);
             return new OutputFile(file, destination, temporary, Files.newOutputStream(temporary));
         } catch (IOException e) {
-            discard(temporary);
+            UnfinishedFiles.discard(temporary);
             throw OutputException.of(file, e);
         }
     }
@@ -151,18 +141,7 @@ public final class OutputFile implements AutoCloseable {
         } catch (OutputException discarded) {
             // After a commit the stream is closed already; without one its content is not wanted.
         }
-        discard(temporary);
-    }
-
-    private static void discard(@Nullable Path temporary) {
-        if (temporary != null) {
-            UNFINISHED.remove(temporary);
-            try {
-                Files.deleteIfExists(temporary);
-            } catch (IOException e) {
-                // A leftover temporary file harms nothing, and must not hide the failure that is being reported.
-            }
-        }
+        UnfinishedFiles.discard(temporary);
     }
 
     /** Writes a file, and returns it. */

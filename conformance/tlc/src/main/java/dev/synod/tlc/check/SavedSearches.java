@@ -5,6 +5,7 @@ import dev.synod.tlc.Checkpoints;
 import dev.synod.tlc.ContentHash;
 import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.ModelRun;
+import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.cache.CheckpointFolder;
@@ -86,8 +87,16 @@ final class SavedSearches {
         OutputFile.write(folder.resolve(name).resolve(DESCRIPTION), out -> description.store(out, null));
         Checkpoints checkpoints = new Checkpoints(folder, name, options.checkpointMinutes().orElseThrow(), resumed.isPresent());
         String kept = workers == run.workers() ? "" : ", with its " + Words.of(workers, "worker") + ": TLC cannot change their number";
+        String assumed = resumed.isPresent() ? assumptions(run) : "";
         return new Start(MachineShares.changed(run, workers, run.heapMegabytes(), Optional.of(checkpoints)),
-                resumed.map(saved -> "resumed from " + saved + kept).or(() -> whyNotResumed(closest, inputs)));
+                resumed.map(saved -> "resumed from " + saved + kept + assumed).or(() -> whyNotResumed(closest, inputs)));
+    }
+
+    /** Names what a search may depend on that its checkpoint neither holds nor can compare. */
+    private static String assumptions(ModelRun run) throws IOException {
+        boolean registers = ModuleScan.texts(run.module(), run.library()).values().stream().anyMatch(text -> text.contains("TLCSet"));
+        return (run.folder().isPresent() ? "; the result assumes that any data files and random constants are unchanged" : "")
+                + (registers ? "; what TLCSet stored before the checkpoint is lost" : "");
     }
 
     private Optional<String> whyNotResumed(Optional<Saved> closest, Map<String, String> inputs) {

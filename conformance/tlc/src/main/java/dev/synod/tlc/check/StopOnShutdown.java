@@ -1,5 +1,6 @@
 package dev.synod.tlc.check;
 
+import dev.synod.files.UnfinishedFiles;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -13,17 +14,28 @@ public final class StopOnShutdown implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final CountDownLatch reported = new CountDownLatch(1);
+    private final Runnable releaseFiles = UnfinishedFiles.hold();
     private final Thread hook;
 
     private StopOnShutdown(Checker checker) {
         this.hook = new Thread(() -> {
-            checker.stop();
             try {
-                reported.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                checker.stop();
+                awaitReport();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
+            } finally {
+                releaseFiles.run();
             }
         }, "synod-stop");
+    }
+
+    /** Waits longer while a file still grows, since a large checkpoint takes minutes. */
+    private void awaitReport() throws InterruptedException {
+        long written = 0;
+        while (!reported.await(PATIENCE.toSeconds(), TimeUnit.SECONDS) && UnfinishedFiles.bytes() != written) {
+            written = UnfinishedFiles.bytes();
+        }
     }
 
     /**
@@ -34,13 +46,19 @@ public final class StopOnShutdown implements AutoCloseable {
      */
     public static StopOnShutdown of(Checker checker) {
         StopOnShutdown watch = new StopOnShutdown(checker);
-        Runtime.getRuntime().addShutdownHook(watch.hook);
+        try {
+            Runtime.getRuntime().addShutdownHook(watch.hook);
+        } catch (IllegalStateException shuttingDown) {
+            watch.close();
+            throw shuttingDown;
+        }
         return watch;
     }
 
     @Override
     public void close() {
         reported.countDown();
+        releaseFiles.run();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {

@@ -92,10 +92,10 @@ public final class TextReport {
                 : Optional.of("TLC ran with " + Words.of(count, "fault") + " repaired (-Dsynod.tlc=stock leaves them)");
     }
 
-    /** Says the same for a check; empty also where Synod's engine gave all of its results. */
+    /** Says the same for a check; empty also where TLC gave none of its results. */
     public static Optional<String> repairs(TlaTools tools, CheckReport report) {
         List<Outcome> outcomes = report.models().stream().flatMap(model -> model.outcome().stream()).toList();
-        boolean byEngine = !outcomes.isEmpty() && outcomes.stream().allMatch(outcome -> EngineRunner.TOOL.equals(outcome.toolVersion()));
+        boolean byEngine = outcomes.stream().allMatch(outcome -> EngineRunner.TOOL.equals(outcome.toolVersion()));
         return byEngine ? Optional.empty() : repairs(tools);
     }
 

@@ -29,8 +29,11 @@ class SavedSearchesTest {
     }
 
     private Start start(int workers, boolean resume) throws IOException {
+        return start(ModelRun.of(model.module(), model.config().source()).workers(workers).build(), resume);
+    }
+
+    private Start start(ModelRun run, boolean resume) throws IOException {
         CheckSettings settings = CheckSettings.defaults(folder.resolve("work")).with(RunOptions.DEFAULTS.withCheckpoints(1, resume));
-        ModelRun run = ModelRun.of(model.module(), model.config().source()).workers(workers).build();
         return new SavedSearches(model, settings).start(run, SavedSearches.inputs(model, run, settings.tools(), Optional.empty()), true);
     }
 
@@ -63,6 +66,17 @@ class SavedSearchesTest {
 
         Files.writeString(model.module(), "---- MODULE M ----\nVARIABLE x\n====\n");
         assertThat(start(1, true).note().orElseThrow()).contains("differs in the modules, and");
+    }
+
+    @Test
+    void aResumedSearchSaysWhatItsCheckpointDoesNotCover() throws IOException {
+        Files.writeString(model.module(), "---- MODULE M ----\nEXTENDS TLC\n====\n");
+        save(start(1, false));
+        assertThat(start(1, true).note().orElseThrow()).doesNotContain("TLCSet", "data files");
+        Files.writeString(model.module(), "---- MODULE M ----\nEXTENDS TLC\nASSUME TLCSet(1, 0)\n====\n");
+        save(start(1, false));
+        ModelRun readsFiles = ModelRun.of(model.module(), model.config().source()).build().in(folder);
+        assertThat(start(readsFiles, true).note().orElseThrow()).contains("resumed from", "data files", "what TLCSet stored");
     }
 
     @Test
