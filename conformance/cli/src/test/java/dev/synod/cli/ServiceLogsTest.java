@@ -114,6 +114,26 @@ class ServiceLogsTest {
     }
 
     @Test
+    void skippedTextWithBrokenJsonSwallowsNoStep() throws IOException {
+        String keys = "'prefix':' INFO ','text':'skip'";
+        replay(keys, " INFO {'e':'Start'}|ERROR bad request {'a': 1| INFO {'e':'Start'}|", "--incomplete").ending(1);
+        replay("'text':'skip'", "{'e':'Start'}|ERROR bad request {'a': 1| {'e':'Start'}|", "--incomplete").ending(1);
+        replay(keys, " INFO {'e':'Start'}|DEBUG {|DEBUG   'a': 1|DEBUG }|", "--incomplete").ending(0);
+    }
+
+    @Test
+    void anInterruptedRecordIsNoText() throws IOException {
+        String keys = "'prefix':true,'text':'skip'";
+        for (String mapping : List.of(keys, keys + ",'multiline':'^[0-9]'")) {
+            for (String other : List.of("other thread", "3 other thread", "3 {'e':'Finish'}")) {
+                assertThat(replay(mapping, "1 {'e':'Start'}|2 {|" + other + "|  'e': 'Start'|}|", "--incomplete").ending(2))
+                        .contains("that line 2 opens");
+            }
+            replay(mapping, "1 {'e':'Start'}|2 settings {|  # defaults|  'port' : 1|}|", "--incomplete").ending(0);
+        }
+    }
+
+    @Test
     void aMisspeltCheckIsAnErrorOfTheMapping() throws IOException {
         assertThat(replay("|'checks':['fase > 0']", "{'e':'Start'}").ending(2)).contains("m.json:2", "/checks/0").doesNotContain("again");
     }

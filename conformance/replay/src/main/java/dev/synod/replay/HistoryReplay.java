@@ -48,6 +48,8 @@ final class HistoryReplay {
     /** The last event of each call, with its line. */
     private final List<Call> calls = new ArrayList<>();
     private final List<History.Interval> intervals = new ArrayList<>();
+    /** The same with the times of a coarse clock, which may leave the order of some events open. */
+    private final List<History.Interval> ticks = new ArrayList<>();
 
     private record Call(TraceEvent event, long line) {
         String key() {
@@ -100,10 +102,12 @@ final class HistoryReplay {
                 int call = Objects.requireNonNull(open.remove(event.node()));
                 calls.set(call, new Call(event, reader.line()));
                 intervals.set(call, new History.Interval(event.node(), intervals.get(call).start(), event.n()));
+                ticks.set(call, new History.Interval(event.node(), ticks.get(call).start(), LogFiles.tick(reader)));
             } else if (!"Fail".equals(event.action())) {
                 open.put(event.node(), calls.size());
                 calls.add(new Call(event, reader.line()));
                 intervals.add(new History.Interval(event.node(), event.n(), History.PENDING));
+                ticks.add(new History.Interval(event.node(), LogFiles.tick(reader), History.PENDING));
             }
         }
     }
@@ -111,19 +115,36 @@ final class HistoryReplay {
     private ReplayResult result(Runnable nextKey) {
         long start = System.nanoTime();
         read();
-        Parts.Part<Object> failure = new Parts<>(History.of(intervals, 0), call -> calls.get(call).key(), (part, history) -> {
+        Parts<Object> parts = new Parts<>(History.of(intervals, 0), call -> calls.get(call).key(), (part, history) -> {
             nextKey.run();
             return decide(part, history);
-        }).failure().orElse(null);
+        });
+        if (parts.failure().isPresent() && History.of(ticks, 0).hasTies()) {
+            parts.retry(part -> {
+                nextKey.run();
+                return decideByTicks(part.calls());
+            });
+        }
+        Parts.Part<Object> failure = parts.failure().orElse(null);
         long explained = failure == null ? events.size() : calls.get(failure.lastCall()).event().n() - 1;
         Map<String, Long> actions = new LinkedHashMap<>();
         trace.spec().engine().specification().actions().forEach(action -> actions.put(action, 0L));
         events.stream().limit(explained).forEach(event -> actions.merge(event.action(), 1L, Long::sum));
         Remarks warnings = Remarks.copyOf(trace.spec().engine().notes()).plus(reader.notes())
+                .plus(failure == null && actions.getOrDefault("Return", 0L) == 0
+                        ? List.of("no call has succeeded, so no result was checked") : List.of())
                 .plus(reader.cutShort() ? List.of("the last line is cut short and was left out") : List.of());
         return new ReplayResult(reader.name(), trace.header(), failure == null ? new Verdict.Ok() : verdict(failure),
                 failure == null && reader.complete(), explained, actions, warnings, Duration.ofNanos(System.nanoTime() - start), null,
                 trace.spec().engine().steps()).leaving(Unlogged.NOTHING, reader.skipped());
+    }
+
+    private Parts.Part<Object> decideByTicks(List<Integer> part) {
+        History exact = History.of(part.stream().map(ticks::get).toList(), 0);
+        History relaxed = exact.withoutTies();
+        Linearizability<Object> verdict = decide(part, relaxed);
+        return verdict instanceof Linearizability.No || !exact.hasTies() ? new Parts.Part<>(part, relaxed, verdict)
+                : new Parts.Part<>(part, exact, decide(part, exact));
     }
 
     private Linearizability<Object> decide(List<Integer> part, History history) {

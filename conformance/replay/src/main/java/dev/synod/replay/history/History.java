@@ -76,10 +76,15 @@ public final class History {
                 Arrays.stream(ends).mapToLong(end -> end < event ? end : PENDING).toArray(), before);
     }
 
-    /** Returns the history of some calls, which are numbered anew. This one must not have {@linkplain #hasTies ties}. */
+    /** Returns the history of some calls, which are numbered anew. Their {@linkplain #hasTies ties} are dropped. */
     public History of(List<Integer> calls) {
         return new History(calls.stream().mapToLong(this::start).toArray(),
                 calls.stream().mapToLong(call -> isPending(call) ? PENDING : end(call)).toArray(), new int[calls.size()][0]);
+    }
+
+    /** Returns the history in which all overlapping calls may have either order. It allows more, and is searched faster. */
+    public History withoutTies() {
+        return of(IntStream.range(0, size()).boxed().toList());
     }
 
     /** Returns whether some call must precede another one with which it overlaps, because both are of one thread. */

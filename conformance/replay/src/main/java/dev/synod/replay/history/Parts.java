@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -45,6 +46,11 @@ public final class Parts<S> {
             History own = byKey.size() == 1 ? whole : whole.of(calls);
             parts.add(new Part<>(calls, own, decide.apply(calls, own)));
         }
+    }
+
+    /** Decides the parts without a linearization again, which may be by other histories of the same calls. */
+    public void retry(UnaryOperator<Part<S>> decide) {
+        parts.replaceAll(part -> part.verdict() instanceof Linearizability.Yes ? part : decide.apply(part));
     }
 
     /** Returns the number of keys. */

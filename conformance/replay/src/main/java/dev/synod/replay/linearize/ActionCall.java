@@ -1,6 +1,7 @@
 package dev.synod.replay.linearize;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import dev.synod.engine.model.Plan;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
@@ -76,6 +77,17 @@ record ActionCall(String action, List<Plan> plans, List<String> parameters, Map<
                     "those of " + action + ", " + parameters, "Correct the names");
         }
         return new ActionCall(action, plans, parameters, arguments, entry.optional());
+    }
+
+    /** Returns the call with nil for the parameters that have no value. If nil stands for nothing, such a call never takes effect. */
+    ActionCall passingNull(ParameterTypes types, long line) {
+        Map<String, Value> all = new LinkedHashMap<>(arguments);
+        try {
+            parameters.forEach(name -> all.computeIfAbsent(name, open -> types.read(NullNode.getInstance(), action, open, line)));
+            return new ActionCall(action, plans, parameters, all, optional);
+        } catch (SpecException | TraceFormatException e) {
+            return new ActionCall(action, List.of(), parameters, Map.of(), optional);
+        }
     }
 
     private static String action(RecordedHistory.Entry entry, String file, LoadedSpecification specification) {

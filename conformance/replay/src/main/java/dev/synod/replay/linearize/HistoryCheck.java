@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -68,11 +69,15 @@ public final class HistoryCheck {
      */
     public record Result(Verdict verdict, int calls, List<String> lines, List<Long> order, @Nullable Timeline timeline) {}
 
+    private record Searched(HistorySearch.Outcome outcome, @Nullable String missed) {}
+
     private final RecordedHistory recorded;
     private final Request request;
     private final LoadedSpecification specification;
     private final TraceHeader header;
     private final List<ActionCall> calls;
+    /** The same, if the nil with which a pending call was invoked is its argument, and not the place of its result. */
+    private final List<ActionCall> passingNull;
     private final History history;
     private final List<String> notes;
 
@@ -105,6 +110,11 @@ public final class HistoryCheck {
         calls = recorded.calls().stream()
                 .map(entry -> ActionCall.of(entry, logged, types, recorded.name(), specification, header))
                 .toList();
+        passingNull = IntStream.range(0, calls.size()).mapToObj(call -> {
+            RecordedHistory.Entry entry = recorded.calls().get(call);
+            return entry.logged() != null && logged.mayPassNull(entry.logged()) ? calls.get(call).passingNull(types, entry.line())
+                    : calls.get(call);
+        }).toList();
         history = History.of(recorded.calls().stream().map(RecordedHistory.Entry::interval).toList(), header.options().skew());
         notes = new ArrayList<>(recorded.notes());
         notes.addAll(specification.notes());
@@ -131,9 +141,18 @@ public final class HistoryCheck {
             return result(Verdict.UNKNOWN, "unknown: no call has returned", List.of(), List.of(), null);
         }
         List<String> invariants = specification.configuration().properties().invariants();
-        HistorySearch search = new HistorySearch(specification, history, calls, initial(), request.candidates());
-        HistorySearch.Outcome outcome = search.run(hidden(),
-                invariants.stream().map(name -> Model.formula(specification.engine(), name)).toList());
+        Searched search = search(calls);
+        Optional<Integer> doubtful = search.outcome().order().stream().filter(call -> !calls.get(call).equals(passingNull.get(call)))
+                .findFirst();
+        if (doubtful.isPresent()) {
+            search = search(passingNull);
+            if (search.outcome().failure() != null) {
+                return result(Verdict.UNKNOWN, "unknown: no linearization was found if the nil in line " + line(doubtful.get())
+                        + " is an argument (see --null). If it stands for an unknown result, leave the value out",
+                        List.of(), List.of(), null);
+            }
+        }
+        HistorySearch.Outcome outcome = search.outcome();
         Parts.Part<State> failure = outcome.failure();
         if (failure == null) {
             long pending = IntStream.range(0, history.size()).filter(history::isPending).count();
@@ -147,6 +166,28 @@ public final class HistoryCheck {
             return result(Verdict.UNKNOWN, "unknown: no linearization was found, but " + search.missed(), List.of(), List.of(), null);
         }
         return refuted(failure, outcome.key(), invariants);
+    }
+
+    /** Tries one order of the events that have equal times. A failure counts only if their other orders fail too. */
+    private Searched search(List<ActionCall> read) {
+        Searched ordered = search(read, history);
+        if (ordered.outcome().failure() == null || recorded.header() != null) {
+            return ordered;
+        }
+        History exact = History.of(recorded.calls().stream().map(RecordedHistory.Entry::ticks).toList(), 0);
+        if (!exact.hasTies()) {
+            return ordered;
+        }
+        Searched relaxed = search(read, exact.withoutTies());
+        Parts.Part<State> failure = relaxed.outcome().failure();
+        return failure != null && failure.verdict() instanceof Linearizability.No ? relaxed : search(read, exact);
+    }
+
+    private Searched search(List<ActionCall> read, History order) {
+        HistorySearch search = new HistorySearch(specification, order, read, initial(), request.candidates());
+        HistorySearch.Outcome outcome = search.run(hidden(), specification.configuration().properties().invariants().stream()
+                .map(name -> Model.formula(specification.engine(), name)).toList());
+        return new Searched(outcome, search.missed());
     }
 
     private List<Plan> hidden() {
@@ -186,6 +227,9 @@ public final class HistoryCheck {
         FailureView<State> view = new FailureView<>(part, this::thread, each -> calls.get(each).toString());
         List<String> explanation = new ArrayList<>();
         view.attempt().map(Linearized::state).ifPresent(state -> {
+            if (recorded.header() == null) {
+                new TypeConfusion(specification, call, state, recorded.name(), line(failed)).refuse();
+            }
             explanation.add("state     " + specification.variables().values().stream()
                     .map(variable -> shown(variable.name(), state.get(variable), key)).collect(Collectors.joining(", ")));
             specification.steps().whyDisabled(state, call.action(), call.arguments(), specification.unknown())

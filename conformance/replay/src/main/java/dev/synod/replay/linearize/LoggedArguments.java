@@ -25,6 +25,7 @@ final class LoggedArguments {
     private final Set<String> filledIn = new HashSet<>();
     /** The functions that are invoked with something else than a list that ends with nil. */
     private final Set<String> withoutPlaceholder = new HashSet<>();
+    private final Set<String> withInputs = new HashSet<>();
 
     LoggedArguments(RecordedHistory history) {
         file = history.name();
@@ -37,6 +38,9 @@ final class LoggedArguments {
             JsonNode output = call.last().value();
             if (call.succeeded() && !output.isNull() && !output.equals(input)) {
                 (input.isContainerNode() && fills(output, input) ? filledIn : withResults).add(entry.function());
+            }
+            if (!input.isNull()) {
+                withInputs.add(entry.function());
             }
             if (!input.path(input.size() - 1).isNull()) {
                 withoutPlaceholder.add(entry.function());
@@ -55,6 +59,13 @@ final class LoggedArguments {
     /** Returns whether an argument of a call has parts that only its missing completion would have given. */
     boolean isIncomplete(Call call, JsonNode argument) {
         return !call.succeeded() && filledIn.contains(call.invocation().function()) && hasNull(argument);
+    }
+
+    /** Returns whether a pending call was invoked with a nil that may be its argument, because other invocations have one there. */
+    boolean mayPassNull(Call call) {
+        String function = call.invocation().function();
+        return !call.succeeded() && call.invocation().json().path("value").isNull() && withInputs.contains(function)
+                && !withResults.contains(function);
     }
 
     private static boolean hasNull(JsonNode json) {

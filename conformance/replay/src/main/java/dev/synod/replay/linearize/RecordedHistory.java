@@ -43,7 +43,12 @@ record RecordedHistory(String name, @Nullable TraceHeader header, List<Entry> ca
      * @param optional whether it may have had no effect although it has ended
      */
     record Entry(long line, History.Interval interval, String function, Map<String, Value> named, @Nullable Call logged,
-            boolean optional) {}
+            boolean optional) {
+        /** Returns its interval by a coarse clock, which may leave the order of some events open. */
+        History.Interval ticks() {
+            return logged == null ? interval : new History.Interval(interval.thread(), logged.startTick(), logged.endTick());
+        }
+    }
 
     static RecordedHistory read(Path file) throws IOException {
         String name = Words.path(file);

@@ -37,7 +37,11 @@ class HistoryInputTest {
             All(f) == f = m /\\ UNCHANGED m
             Used(s) == s = {k \\in Key : m[k] # 0} /\\ UNCHANGED m
             Tick == m' = [m EXCEPT ![0] = @ + 1]
-            Next == \\/ Tick \\/ (\\E f \\in [Key -> Nat] : All(f)) \\/ (\\E s \\in SUBSET Key : Used(s))
+            Keys(s) == UNCHANGED m
+            Peek(v) == UNCHANGED m
+            Fill(v) == m' = [k \\in Key |-> v]
+            Next == \\/ Keys(DOMAIN m) \\/ (\\E v \\in {m[k] : k \\in Key} : Peek(v)) \\/ (\\E v \\in {1, 2, None} : Fill(v))
+                    \\/ Tick \\/ (\\E f \\in [Key -> Nat] : All(f)) \\/ (\\E s \\in SUBSET Key : Used(s))
                     \\/ \\E k \\in Key, v \\in Nat : \\/ Put(k, v) \\/ Get(k, v) \\/ Draw(k, v) \\/ Sum(k, v) \\/ Take(k, v)
                                                  \\/ \\E b \\in Nat, done \\in BOOLEAN : Swap(k, v, b, done)
             OneIsZero == \\E k \\in Key : m[k] = 0
@@ -56,6 +60,10 @@ class HistoryInputTest {
             lines.add(line.formatted("invoke", halves[1]));
             lines.add(halves.length > 2 ? line.formatted("ok", halves[2]) : line.formatted("info", "0.5"));
         }
+        return check(keys, lines, hidden);
+    }
+
+    private Verdict check(String keys, List<String> lines, String... hidden) throws IOException {
         Files.writeString(folder.resolve("M.cfg"), "INIT Init NEXT Next CONSTANT None = None Key = " + keys);
         return HistoryCheck.of(Files.write(folder.resolve("h.edn"), lines), new HistoryCheck.Request(
                 Files.writeString(folder.resolve("M.tla"), MODULE), new SpecFolders(List.of()), null, List.of(), Set.of(), "None",
@@ -85,6 +93,43 @@ class HistoryInputTest {
         assertThatThrownBy(() -> check("{0, 1}", "put [:a 2] > nil")).hasMessageContainingAll("h.edn:2", "for k of Put", "type Int");
         assertThatThrownBy(() -> check("{l, r}", "put [:m 2] > nil")).hasMessageContaining("for k of Put");
         assertThatThrownBy(() -> check("{0, 1}", "get 0 > true")).hasMessageContaining("for v of Get");
+    }
+
+    @Test
+    void aMismatchWithAValueOfTheStateIsAnInputError() throws IOException {
+        assertThatThrownBy(() -> check("{0, 1}", "keys nil > [0 1]")).hasMessageContainingAll("h.edn:2", "Keys", "constant set");
+        assertThatThrownBy(() -> check("{0, 1}", "peek nil > \"0\"")).hasMessageContaining("constant set");
+        assertThat(check("{0, 1}", "peek nil > 1")).isEqualTo(Verdict.NOT_LINEARIZABLE);
+        assertThat(check("{0, 1}", "peek nil > :empty")).isEqualTo(Verdict.NOT_LINEARIZABLE);
+    }
+
+    @Test
+    void aPendingWriteOfNilWritesNothingElse() throws IOException {
+        assertThat(check("{0, 1}", "fill 1 > 1; fill nil; peek nil > nil")).isEqualTo(Verdict.LINEARIZABLE);
+        assertThat(check("{0, 1}", "fill 1 > 1; fill nil; peek nil > 2")).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    /** Each call is logged when it returns. Both processes end one call and start the next at time 5. */
+    @ParameterizedTest
+    @CsvSource({"1, 2, true", "2, 2, true", "1, 1, false", "3, 2, false"})
+    void equalTimesOrderOnlyTheCallsOfOneProcess(int otherReads, int writerReads, boolean linearizable) throws IOException {
+        String call = "{:process %1$d :type :invoke :f :%2$s :value %3$d :time %4$d}%n"
+                + "{:process %1$d :type :ok :f :%2$s :value %3$d :time %5$d}%n";
+        String history = call.formatted(0, "write", 1, 0, 1) + call.formatted(0, "read", 1, 2, 5) + call.formatted(1, "write", 2, 2, 5)
+                + call.formatted(0, "read", otherReads, 5, 6) + call.formatted(1, "read", writerReads, 5, 7);
+        assertThat(check("{0}", history.replace("write", "fill").replace("read", "peek").lines().toList()))
+                .isEqualTo(linearizable ? Verdict.LINEARIZABLE : Verdict.NOT_LINEARIZABLE);
+        try (Replayer replayer = Replayer.of(new SpecFolders(List.of()))) {
+            assertThat(replayer.replay(Files.writeString(folder.resolve("h.edn"), history)).exitCode()).isEqualTo(linearizable ? 0 : 1);
+        }
+    }
+
+    @Test
+    void replaySaysIfNoResultWasChecked() throws IOException {
+        try (Replayer replayer = Replayer.of(new SpecFolders(List.of()))) {
+            assertThat(replayer.replay(Files.writeString(folder.resolve("h.edn"), "{:process 0 :type :invoke :f :write :value 7}\n"))
+                    .warnings()).contains("no call has succeeded, so no result was checked");
+        }
     }
 
     @Test

@@ -46,6 +46,7 @@ final class HistoryReader implements TraceSource {
     private int next;
     private long events;
     private long line = 1;
+    private long tick;
 
     /** The writes of one register so far, in moments. */
     private static final class Writes {
@@ -69,6 +70,8 @@ final class HistoryReader implements TraceSource {
         private String outcome = "info";
         private long completed;
         private boolean started;
+        private long startTick;
+        private long endTick;
         /** The numbers of its moments, from 1. */
         private long start;
         private long end = Long.MAX_VALUE;
@@ -148,10 +151,16 @@ final class HistoryReader implements TraceSource {
         return new HistoryReader(operations, constants);
     }
 
+    long tick() {
+        return tick;
+    }
+
     private void arrange() {
         List<Map.Entry<Long, Call>> timed = new ArrayList<>();
         operations.calls().forEach(read -> {
             Call call = new Call(read.invocation().json(), read.invocation().line());
+            call.startTick = read.startTick();
+            call.endTick = read.endTick();
             calls.add(call);
             timed.add(Map.entry(read.start(), call));
             if (read.completion() != null) {
@@ -257,6 +266,7 @@ final class HistoryReader implements TraceSource {
                     noteWrites(call, returns, operation.fields(), args);
                 }
                 line = returns ? call.completed : call.invoked;
+                tick = returns ? call.endTick : call.startTick;
                 return new TraceEvent(++events, call.process, null, returns ? "Return" : ok ? "Invoke" : "Abandon", args, Map.of());
             }
             if (withoutEffect) {

@@ -159,6 +159,11 @@ public final class LogFiles {
         return ForwardingTrace.origin(trace) instanceof HistoryReader reader ? Optional.of(reader.again()) : Optional.empty();
     }
 
+    /** Returns the time of the last event of a {@link #history}. Events of different processes with one tick have no known order. */
+    public static long tick(TraceSource history) {
+        return ((HistoryReader) history).tick();
+    }
+
     /** Opens the records of a history in one of Jepsen's formats; empty, with the stream closed, if the file has another format. */
     public static Optional<Records> operations(InputStream in, String name) throws IOException {
         Recognised file = recognised(in, name);

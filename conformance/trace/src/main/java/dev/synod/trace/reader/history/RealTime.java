@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Pattern;
@@ -64,11 +65,16 @@ final class RealTime {
         }
         notes.accept("the calls are ordered by their times, which differ from the order of the lines");
         Map<Long, Long> moved = positions(stamps);
+        Map<BigDecimal, Long> first = new TreeMap<>();
+        stamps.forEach(stamp -> first.merge(stamp.time(), Objects.requireNonNull(moved.get(stamp.position())), Math::min));
+        Map<Long, Long> ticks = new HashMap<>();
+        stamps.forEach(stamp -> ticks.put(stamp.position(), Objects.requireNonNull(first.get(stamp.time()))));
         return calls.stream().map(call -> new Call(call.invocation(), call.completion(), moved.getOrDefault(call.start(), call.start()),
-                moved.getOrDefault(call.end(), call.end()))).sorted(Comparator.comparingLong(Call::start)).toList();
+                moved.getOrDefault(call.end(), call.end()), ticks.getOrDefault(call.start(), call.start()),
+                ticks.getOrDefault(call.end(), call.end()))).sorted(Comparator.comparingLong(Call::start)).toList();
     }
 
-    /** Returns the new position for each old one. Calls of two processes overlap if one starts at the time at which the other ends. */
+    /** Returns the new position for each old one. At one time, invocations come first, as far as the order of each process allows. */
     private static Map<Long, Long> positions(List<Stamp> stamps) {
         Map<String, BigDecimal> last = new HashMap<>();
         Set<Long> early = new HashSet<>();

@@ -34,6 +34,7 @@ public final class LineRecords implements Records {
     private static final Pattern JSON_FIELD = Pattern.compile("[^{\"]*+\"[^\"]*+\"\\s*+:");
     /** The start of a line inside an indented object. A line of the log may begin with a number or a bracket too, but not in this way. */
     private static final Pattern JSON_LINE = Pattern.compile("\\s|[\"},\\]]|(?:[\\[{]|-?[\\d.eE+-]++|true|false|null),?\\s*+$");
+    private static final Pattern LONE_FIELD = Pattern.compile("\\s*+\"[^\"]*+\"\\s*+:");
     private static final Pattern TLA_START = Pattern.compile("\\[\\s*+\\w++\\s*+\\|->");
     private static final String SKIP_TEXT = "To skip lines of other text, such as stack traces, add \"text\":\"skip\" to the mapping";
     private static final int SHOWN = 60;
@@ -47,6 +48,8 @@ public final class LineRecords implements Records {
     private long number;
     private boolean cutShort;
     private boolean western;
+    /** The skipped line whose last character may have opened a record; 0 if there is none. */
+    private long opened;
 
     private record Text(String text, long number) {}
 
@@ -141,24 +144,65 @@ public final class LineRecords implements Records {
         int start = startAfterPrefix(line);
         if (start < 0 && line.stripTrailing().endsWith("{")) {
             String next = peek();
-            cutShort |= next == null;
+            cutShort |= next == null && mayBeginRecord(line);
             start = next != null && JSON_FIELD.matcher(next).lookingAt() ? line.lastIndexOf('{') : -1;
-            if (next != null && start >= 0 && !next.stripLeading().startsWith("\"")) {
+            if (next != null && start >= 0 && !next.stripLeading().startsWith("\"") && mayBeginRecord(line)) {
                 throw new Mismatch("a JSON object with other text before each of its lines", "such text only before its first line");
             }
         }
+        return start < 0 ? line : withRestOfObject(line, start);
+    }
+
+    /** Skipped text takes further lines only if they complete its object. It may quote broken JSON, and be followed by steps. */
+    private String withRestOfObject(String line, int start) throws Mismatch {
         Brackets brackets = new Brackets();
-        if (start < 0 || brackets.end(line, start) >= 0) {
+        if (brackets.end(line, start) >= 0) {
             return line;
         }
+        boolean isText = !mayBeginRecord(line);
+        Deque<Text> taken = new ArrayDeque<>();
         StringBuilder text = new StringBuilder(line);
         for (String next = peek(); next != null && text.length() < Lines.MAX_LINE && JSON_LINE.matcher(next).lookingAt(); next = peek()) {
-            text.append('\n').append(pending.removeFirst().text());
+            if (isText && syntax.prefix() != null && mayBeginRecord(next)) {
+                break;
+            }
+            taken.addFirst(pending.removeFirst());
+            text.append('\n').append(next);
             if (brackets.end(next, 0) >= 0) {
                 break;
             }
         }
+        if (isText && recordIn(text.toString(), syntax) == null) {
+            taken.forEach(pending::addFirst);
+            return line;
+        }
         return text.toString();
+    }
+
+    private boolean mayBeginRecord(String line) throws Mismatch {
+        if (syntax.prefix() == null) {
+            return syntax.prefixed() || line.stripLeading().startsWith("{");
+        }
+        NamedGroups.Match match = syntax.prefix().find(line, 0);
+        return match != null && match.start() == 0;
+    }
+
+    /** Refuses to skip the fields of an object whose opening brace another writer's line has separated from them. */
+    private void requireNoTornRecord(String text) throws Mismatch {
+        long at = number;
+        for (String line : text.split("\n", -1)) {
+            if (line.stripLeading().startsWith("}") || at == opened + 1 && line.startsWith("  ")) {
+                // The block has ended, or is indented text of another kind.
+                opened = 0;
+            } else if (opened > 0 && LONE_FIELD.matcher(line).lookingAt()) {
+                String found = "other lines inside the JSON object that line " + opened + " opens";
+                opened = 0;
+                throw new Mismatch(found, "the lines of a record one after the other");
+            } else if (at == number && line.stripTrailing().endsWith("{") && mayBeginRecord(line)) {
+                opened = at;
+            }
+            at++;
+        }
     }
 
     private boolean readLine() {
@@ -272,8 +316,11 @@ public final class LineRecords implements Records {
                 : TlaLiterals.value(text.endsWith(",") ? text.substring(0, text.length() - 1) : text);
     }
 
-    private JsonNode text(String line, String expected) {
+    private JsonNode text(String line, String expected) throws Mismatch {
         if (syntax.skipText()) {
+            if (syntax.isJson() && syntax.prefixed()) {
+                requireNoTornRecord(line);
+            }
             return new TextNode(line);
         }
         String remedy = syntax.pattern() != null || syntax.prefix() != null ? SKIP_TEXT
