@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class UnfinishedFiles {
     private static final Set<Path> FILES = ConcurrentHashMap.newKeySet();
-    private static final Set<CompletableFuture<Boolean>> HOLDS = ConcurrentHashMap.newKeySet();
+    private static final Set<Semaphore> HOLDS = ConcurrentHashMap.newKeySet();
 
     static {
         try {
@@ -28,11 +28,11 @@ public final class UnfinishedFiles {
 
     /** Delays the deletion, and so the end of the program, until the returned action has run. It may run more than once. */
     public static Runnable hold() {
-        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        Semaphore released = new Semaphore(0);
         HOLDS.add(released);
         return () -> {
             HOLDS.remove(released);
-            released.complete(true);
+            released.release();
         };
     }
 
@@ -57,7 +57,7 @@ public final class UnfinishedFiles {
     }
 
     private static void discardAll() {
-        HOLDS.forEach(CompletableFuture::join);
+        HOLDS.forEach(Semaphore::acquireUninterruptibly);
         FILES.forEach(UnfinishedFiles::discard);
     }
 }
