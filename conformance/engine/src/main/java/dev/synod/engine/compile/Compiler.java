@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Compiles one program. It dispatches on the kind of expression, and evaluates constant subexpressions only once. */
 @NullMarked
 final class Compiler extends Unit {
+    /** The number of expressions from which the application of an operator that reads no variable may be worth remembering. */
+    private static final int LARGE_HELPER = 24;
+
     private final Routines routines = new Routines(this);
     private final Operators operators = new Operators(this);
     private final Structures structures = new Structures(this);
@@ -49,8 +52,10 @@ final class Compiler extends Unit {
         }
         Globals shared = globals;
         boolean namesVariables = compiled.reads() != 0;
+        boolean largeHelper = !namesVariables && size - sizeBefore >= LARGE_HELPER && expr instanceof Expr.Call call
+                && !call.arguments().isEmpty() && callee(call, scope) != null;
         // A remembered value would hide the reads of a traced term.
-        if (mayBeCostly(expr) && (!traced || !namesVariables && expr instanceof Expr.Call)) {
+        if ((largeHelper || mayBeCostly(expr)) && (!traced || !namesVariables && expr instanceof Expr.Call)) {
             term = new Memo(term, () -> Inputs.of(expr, scope, mode, shared), shared);
         }
         return !traced || readsUntracedState(compiled.reads(), mode) ? term

@@ -8,6 +8,7 @@ import dev.synod.engine.State;
 import dev.synod.engine.library.Operator;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.EvalException;
+import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.Value;
 import dev.synod.spec.resolved.Expr;
@@ -50,6 +51,10 @@ class MemoTest {
             {n \\in S : UNCHANGED f[n]}
             <<S \\subseteq 1..x, f \\in [1..2 -> S]>>
             {{ToString(T) : n \\in S} : T \\in {IF x = 0 THEN 1..2 ELSE {1, 2}}}
+            {Large(n, m) : n \\in S, m \\in {x, f[1]}}
+            {LET Near(k) == Large(k, m) IN Near(n) : n \\in S, m \\in {x}}
+            {Twice(LAMBDA k : Large(k, m), n) : n \\in S, m \\in {x'}}
+            {Large(n, 1 \\div m) : n \\in S, m \\in {x}}
             """.lines().toList();
     private static final String MODULE = """
             ---- MODULE M ----
@@ -62,6 +67,9 @@ class MemoTest {
             RECURSIVE Sum(_, _)
             Sum(T, rest) == IF T = {} THEN rest + f[1] ELSE LET n == CHOOSE m \\in T : TRUE IN n + Sum(T \\ {n}, rest)
             Steps[n \\in 0..2] == IF n = 0 THEN x ELSE CHOOSE m \\in 0..9 : m > Steps[n - 1] + f[1]
+            Large(p, q) == LET h[i \\in Nat] == IF i = 0 THEN p ELSE h[i - 1] + i IN IF p = 1 THEN h[2] ELSE (h[q] * h[1] + p + q) %% 5
+            Twice(Op(_), n) == <<Op(Op(n))>>
+            Helped == LET Both(n) == <<Large(n, 1), Large(n, 2)>> IN [n \\in S |-> <<Both(n), x>>]
             Counter(n) == n
             Counted == {Counter(n) : n \\in S}
             Chosen == CHOOSE n \\in S : TRUE
@@ -124,6 +132,15 @@ class MemoTest {
         value(remembering, "E0", alike.get(0), alike.get(0));
 
         assertThat(value(remembering, "E0", alike.get(1), alike.get(1))).isSameAs(value(remembering, "E0", alike.get(2), alike.get(2)));
+    }
+
+    @Test
+    void aLargeOperatorIsRememberedByItsArguments() {
+        List<Value> results = states.stream().filter(state -> state.toString().endsWith("{1}]"))
+                .map(state -> FunctionValue.cast(value(remembering, "Helped", state, state)).apply(IntValue.of(1)))
+                .map(pair -> FunctionValue.cast(pair).apply(IntValue.of(1))).skip(1).toList();
+
+        assertThat(results).hasSize(7).allSatisfy(result -> assertThat(result).isSameAs(results.get(0)));
     }
 
     @Test
