@@ -6,7 +6,6 @@ import dev.synod.engine.tree.Budgets;
 import dev.synod.engine.tree.PackedState;
 import dev.synod.engine.tree.Successors;
 import dev.synod.engine.value.EvalException;
-import dev.synod.engine.value.Renaming;
 import dev.synod.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +22,7 @@ final class ClassSteps implements Successors {
     private final Model model;
     private final PackedState from = new PackedState();
     private final PackedState to = new PackedState();
+    private final RecentImages images = new RecentImages();
     private List<Node> successors = List.of();
     private @Nullable String violation;
     private int level;
@@ -57,7 +57,7 @@ final class ClassSteps implements Successors {
     /** Returns a permuted state, in the class of the original. */
     Node image(Node node, Map<Value, Value> permutation) {
         Value[] values = state(node).toArray();
-        Arrays.asList(values).replaceAll(value -> Renaming.apply(value, atom -> permutation.getOrDefault(atom, atom)));
+        Arrays.asList(values).replaceAll(value -> images.of(value, permutation));
         space.load(new State(values), from, to);
         return node(node.level(), node.identity());
     }

@@ -54,6 +54,7 @@ public final class ReductionSearch {
     private final ModelEvaluator states;
     private final Budgets budgets = Budgets.of(Runtime.getRuntime().maxMemory() / 4, 1);
     private final boolean byLevel;
+    private final int stepsPerState;
     private final long stepsOfAPhase;
     private final Duration timeOfAPhase;
     private final Random random = new Random(SEED);
@@ -72,6 +73,7 @@ public final class ReductionSearch {
         evaluator.watch().limit(time.multipliedBy(2).toNanos());
         this.expander = new ClassSteps(model, new StateSpace(model, evaluator, List.of(), budgets, null));
         this.byLevel = model.asksForLevel();
+        this.stepsPerState = StateStore.stepsPerState(model);
         this.stepsOfAPhase = steps / PHASES;
         this.timeOfAPhase = time.dividedBy(PHASES);
     }
@@ -153,7 +155,7 @@ public final class ReductionSearch {
         });
     }
 
-    /** Searches until it has kept enough states. Returns these, or none if the search has reached its end. */
+    /** Searches until it has done enough work. Returns the kept states, or none if the search has reached its end. */
     private List<Node> breadthFirst(List<Node> initial, boolean reduced, int enough) {
         beginPhase();
         FingerprintIndex seen = new FingerprintIndex();
@@ -166,10 +168,15 @@ public final class ReductionSearch {
                     kept.add(node);
                 }
             }
-            if (visited == kept.size() || kept.size() >= enough || isOver()) {
+            if (visited == kept.size() || size(kept.size()) >= enough || isOver()) {
                 return visited == kept.size() && visited < MOST_KEPT ? List.of() : kept;
             }
         }
+    }
+
+    /** Returns the work of this phase in states. Many steps between few states repay packing too. */
+    private long size(int kept) {
+        return Math.max(kept, (stepsOfAPhase - stepsLeft) / stepsPerState);
     }
 
     /** Takes one of the few places of a state's class, and returns whether one was free. */

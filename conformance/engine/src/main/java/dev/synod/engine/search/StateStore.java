@@ -25,7 +25,7 @@ final class StateStore implements AutoCloseable {
     /** The fingerprints may take this share of the memory, and each of the two levels that exist at a time that share. */
     private static final double FOR_FINGERPRINTS = 0.62;
     private static final double FOR_A_LEVEL = 0.04;
-    /** For the start of packing, so many generated states count as a distinct one, unless every step is checked. */
+    /** A generated state costs about this part of a distinct one, unless every step is checked. */
     private static final int GENERATED_PER_STATE = 5;
     /** A model of which less than this part is on the queue may be nearly finished, and must be so many times as large. */
     private static final int SHORT_QUEUE = 4;
@@ -48,7 +48,7 @@ final class StateStore implements AutoCloseable {
     private final SearchState search;
     private final Budgets budgets;
     private final boolean canPack;
-    private final boolean checksSteps;
+    private final int stepsPerState;
     private final ValueBytes unpacked = new ValueBytes();
     /** The states that were found before packing, in the order of the path log. */
     private final List<State> early = new ArrayList<>();
@@ -62,11 +62,16 @@ final class StateStore implements AutoCloseable {
         coverage = new long[plans.size()][2];
         keepsGraph = search.options.liveness() && !model.liveness().isEmpty();
         canPack = model.behaviour().next().size() == 1 && !model.engine().variables().isEmpty();
-        checksSteps = model.checks().stream().anyMatch(check -> check.part().when() == TemporalFormula.When.STEP);
+        stepsPerState = stepsPerState(model);
         seen = emptySet();
         paths = new PathLog(search.options);
         current = newLevel();
         next = newLevel();
+    }
+
+    /** Returns how many generated states count as a distinct one for the start of packing. */
+    static int stepsPerState(Model model) {
+        return model.checks().stream().anyMatch(check -> check.part().when() == TemporalFormula.When.STEP) ? 1 : GENERATED_PER_STATE;
     }
 
     private SeenStates emptySet() {
@@ -123,7 +128,7 @@ final class StateStore implements AutoCloseable {
             return true;
         }
         SearchResult.Counts counts = search.counts();
-        long size = Math.max(counts.distinct(), counts.generated() / (checksSteps ? 1 : GENERATED_PER_STATE));
+        long size = Math.max(counts.distinct(), counts.generated() / stepsPerState);
         return (counts.queued() * SHORT_QUEUE < counts.distinct() ? size / SHORT_QUEUE : size) >= budgets.packAfter();
     }
 

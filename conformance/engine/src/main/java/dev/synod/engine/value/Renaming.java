@@ -11,24 +11,30 @@ public final class Renaming {
     }
 
     /** Returns the image of a value; the value itself if nothing in it changes. Fails on an infinite set that may have atoms. */
-    @SuppressWarnings("ReferenceEquality")
     public static Value apply(Value value, UnaryOperator<Value> atoms) {
         if (value instanceof Atom) {
             return atoms.apply(value);
-        } else if (value instanceof SetValue set && !isNumeric(set)) {
+        }
+        return withParts(value, part -> apply(part, atoms));
+    }
+
+    /** Replaces the elements of a set, or the keys and values of a function, by their images under a permutation. */
+    @SuppressWarnings("ReferenceEquality")
+    public static Value withParts(Value value, UnaryOperator<Value> parts) {
+        if (value instanceof SetValue set && !isNumeric(set)) {
             Value[] elements = set.explicit().elements;
-            Value[] images = all(elements, atoms);
+            Value[] images = all(elements, parts);
             return images == elements ? value : ArraySet.of(images);
         } else if (!(value instanceof FunctionValue)) {
             return value;
         }
         FunctionValue function = ((FunctionValue) value).table();
         Value[] values = function.values();
-        Value[] images = all(values, atoms);
+        Value[] images = all(values, parts);
         if (!(function instanceof MapValue map)) {
             return images == values ? value : TupleValue.of(images);
         }
-        Value[] keys = all(map.domain().elements, atoms);
+        Value[] keys = all(map.domain().elements, parts);
         if (keys == map.domain().elements) {
             return images == values ? value : new MapValue(map.domain(), images);
         }
@@ -47,10 +53,10 @@ public final class Renaming {
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private static Value[] all(Value[] values, UnaryOperator<Value> atoms) {
+    private static Value[] all(Value[] values, UnaryOperator<Value> parts) {
         Value[] images = values;
         for (int i = 0; i < values.length; i++) {
-            Value image = apply(values[i], atoms);
+            Value image = parts.apply(values[i]);
             if (image != values[i]) {
                 images = images == values ? values.clone() : images;
                 images[i] = image;

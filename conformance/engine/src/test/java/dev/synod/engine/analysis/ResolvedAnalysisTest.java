@@ -187,4 +187,33 @@ class ResolvedAnalysisTest {
         assertThat(test.detail()).contains(detail);
         assertThat(test.verdict()).isEqualTo(verdict);
     }
+
+    /** The model has many steps between few states, so they are packed early. The asymmetry lies beyond those that are not packed. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            PASSED  | 7  | TRUE     | all of the model's 512 states
+            INVALID | 7  | FirstLow | violates Inv
+            PASSED  | 30 | TRUE     | a sample of
+            INVALID | 30 | FirstLow | violates Inv
+            """)
+    void reductionsOnPackedStates(ReductionTest.Verdict verdict, int top, String invariant, String detail) throws Exception {
+        Files.writeString(folder.resolve("Dense.tla"), """
+                ---- MODULE Dense ----
+                EXTENDS Integers, TLC
+                CONSTANTS P, Top
+                VARIABLE f
+                Init == f = [p \\in P |-> [by |-> {p}, n |-> 0]]
+                Next == \\E p \\in P, repeat \\in 1..20 : f[p].n < Top /\\ f' = [f EXCEPT ![p].n = @ + 1]
+                Again == Next \\/ UNCHANGED f
+                FirstLow == LET first == CHOOSE p \\in P : TRUE IN \\E p \\in P : f[p].n # IF p = first THEN Top - 1 ELSE Top
+                Inv == f = f /\\ %s
+                Alike == Permutations(P)
+                ====
+                """.formatted(invariant));
+        ReductionTest test = facts("Dense", "INIT Init NEXT Again SYMMETRY Alike INVARIANT Inv CONSTANTS P = {a, b, c} Top = " + top)
+                .test(Set.of(Keyword.SYMMETRY), 300_000, Duration.ofMinutes(5));
+
+        assertThat(test.detail()).contains(detail);
+        assertThat(test.verdict()).isEqualTo(verdict);
+    }
 }
