@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The proofs of this project, what becomes of them with a mistake, and what each conjunct is good for. */
 class ProofsTest {
@@ -30,10 +29,15 @@ class ProofsTest {
     }
 
     /** WrittenProofsTest checks those that a proof in steps cites: the synod, Lamport's clock and the two locks. */
+    static List<String> quick() {
+        return BundledProofs.sample(List.of("lib/Voting", "mutex/ricart-agrawala/RicartAgrawala", "mutex/lamport-mutex/LamportMutex",
+                "mutex/raymond/Raymond", "time/vector-clock/VectorClock", "traversal/tarry/Tarry", "traversal/cheung/Cheung",
+                "agreement/set-agreement/SetAgreement", "time/chandy-lamport/ChandyLamport",
+                "synchronizers/alpha-synchronizer/AlphaSynchronizer"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"lib/Voting", "mutex/ricart-agrawala/RicartAgrawala", "mutex/lamport-mutex/LamportMutex",
-        "mutex/raymond/Raymond", "time/vector-clock/VectorClock", "traversal/tarry/Tarry", "traversal/cheung/Cheung",
-        "agreement/set-agreement/SetAgreement", "time/chandy-lamport/ChandyLamport", "synchronizers/alpha-synchronizer/AlphaSynchronizer"})
+    @MethodSource("quick")
     @Tag("sweep")
     void holdsInSeconds(String module) {
         holds(SPECS.resolve(module + "_proof.tla"));

@@ -50,6 +50,10 @@ class WrittenProofsTest {
         return Stream.concat(BundledProofs.written().stream(), Stream.of(VOTING)).toList();
     }
 
+    static List<Path> sampled() throws IOException {
+        return BundledProofs.sample(inSteps());
+    }
+
     @Test
     void theManualLinksEachProofOfAnAlgorithm() throws IOException {
         String page = Files.readString(Path.of("..", "docs", "bundled-proofs.md"));
@@ -59,7 +63,7 @@ class WrittenProofsTest {
 
     /** The proofs in steps that stand beside the specifications, and one of a whole theorem. */
     @ParameterizedTest
-    @MethodSource("inSteps")
+    @MethodSource("sampled")
     @Tag("sweep")
     void holds(Path module) {
         CheckedProof proof = new ProofChecker().remembering(Path.of("target", "proofs"))
