@@ -68,6 +68,7 @@ class OwnLabTest {
 
         assertThat(grade.at("/criteria/0/points")).isEqualTo(grade.at("/criteria/0/maximum"));
         assertThat(grade.at("/criteria/1/feedback/0").asText()).contains("Fits is violated");
+        assertThat(grade.at("/criteria/0/feedback").toString()).containsOnlyOnce("neither assumed nor graded");
     }
 
     @Test
@@ -109,6 +110,30 @@ class OwnLabTest {
                 "`total`: the sum so far\n", "`add(self)`: Adds its load.\n", "`bye(self)`: Leaves.\n", "Worker == 1..N");
         assertThat(CommandRun.of(List.of("course", "author", lab, "--specs", SPECS)).ending(0)).contains("bye does nothing")
                 .doesNotContain("cannot be evaluated", "Terminating", "Warning");
+    }
+
+    @Test
+    void aSolutionThatNeverEndsIsLimitedAndAnInfiniteTypeStillGivesALazySolution(@TempDir Path other) throws IOException {
+        Path module = Files.writeString(other.resolve("Ping.tla"), """
+                ---- MODULE Ping ----
+                EXTENDS Naturals
+                VARIABLES sent, wire
+                Emit == ~sent /\\ sent' = TRUE /\\ wire' = {1, 2}
+                Take == \\E m \\in wire : wire' = wire \\ {m} /\\ UNCHANGED sent
+                Spec == /\\ sent = FALSE
+                        /\\ wire = {}
+                        /\\ [][Emit \\/ Take]_<<sent, wire>>
+                TypeOK == sent \\in BOOLEAN /\\ wire \\in SUBSET Nat
+                Caused == wire # {} => sent
+                ====
+                """);
+        Files.writeString(other.resolve("Ping.cfg"), "SPECIFICATION Spec INVARIANTS TypeOK Caused");
+        Path lab = other.resolve("lab");
+        CommandRun.of(List.of("course", "make", module, "--task", "specify", "--out", lab)).ending(0);
+        assertThat(lab.resolve("handout.md")).content().contains("The algorithm ends");
+        assertThat(CommandRun.of(List.of("course", "author", lab, "--specs", SPECS)).ending(0)).doesNotContain("Warning")
+                .contains("no action has a guard: 45 of 100 points, fails live, refines")
+                .containsPattern("take any value: [1-4]\\d of 100 points, fails properties");
     }
 
     private static JsonNode graded(String text, String replacement) throws IOException {

@@ -2,6 +2,8 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.course.judge.Schedules;
+import dev.synod.course.lab.Lab;
 import dev.synod.files.OutputFile;
 import dev.synod.report.Browser;
 import dev.synod.tlc.ModuleScan;
@@ -11,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -335,5 +338,72 @@ class PrintedStepCommandTest {
         assertThat(browser.text(".checks")).contains("is violated");
         browser.click("[data-kind=forbidden] button");
         browser.untilText(".source", "Sets.<NodeId>empty()");
+    }
+
+    /** Follows the command of one criterion, and closes its page. */
+    private String failureOf(String criterion, String printed) throws InterruptedException {
+        String failure = follow(printed, criterion + ".ndjson");
+        closeThePage();
+        return failure;
+    }
+
+    @Test
+    void aSubmittedSpecificationOpensInItsOwnVariables() throws IOException, InterruptedException {
+        Files.writeString(folder.resolve("Count.cfg"), "SPECIFICATION Spec INVARIANT Low");
+        run("course", "make", Files.writeString(folder.resolve("Count.tla"), COUNT.replace("Low == x < 2", "Low == x < 4")),
+                "--task", "specify", "--out", folder.resolve("labs/count"));
+        Path solution = OutputFile.writeString(folder.resolve("a student/Solution.tla"), """
+                ---- MODULE Solution ----
+                EXTENDS Integers
+                VARIABLE half
+                Step(h) == h
+                Override_Step(h) == IF h \\in {3, 11} THEN 8 ELSE h + 1
+                Spec == half = 0 /\\ [][half' = Step(half)]_half /\\ <>(half = 1)
+                Mapping == [x |-> half \\div 2]
+                ====
+                """);
+        String printed = run("grade", solution.getParent(), "--lab", "count", "--labs", folder.resolve("labs"), "--specs", folder,
+                "--html", folder.resolve("grade.html"));
+        assertThat(folder.resolve("grade.html")).exists();
+        assertThat(failureOf("examples", printed)).contains("lacks the algorithm's next step", "x = 2").doesNotContain("forbids");
+        assertThat(failureOf("allows", printed)).contains("lacks the algorithm's next step", "x = 2");
+        assertThat(failureOf("live", printed)).contains("EventuallyQuiet is violated: steps", "repeat forever");
+        assertThat(failureOf("properties", printed)).contains("Low is violated");
+        assertThat(follow(printed, "refines.ndjson")).contains("the lab's specification does not").doesNotContain("forbids");
+        assertAt(4, 4);
+        assertThat(browser.text("main")).contains("half");
+        assertThat(Lab.texts(Path.of(Schedules.FOLDER, "refines.modules")).keySet()).as("nothing of the reference")
+                .noneMatch(file -> file.endsWith("Count.tla"));
+    }
+
+    @Test
+    void theRunsOfTheOtherCriteriaForAFileOpen() throws IOException, InterruptedException {
+        Path lab = folder.resolve("labs/count");
+        OutputFile.writeString(lab.resolve(Lab.FILE), """
+                {"title": "Count", "handIn": ["specs/c/Count.tla", "run.txt"], "criteria": [
+                  {"id": "fair", "kind": "accepts", SAME, "model": "specs/c/Plain.cfg", "runs": ["one.txt"]},
+                  {"id": "accepts", "kind": "accepts", SAME, "model": "specs/c/Plain.cfg", "runs": ["four.txt"]},
+                  {"id": "rejects", "kind": "rejects", SAME, "model": "specs/c/Plain.cfg", "runs": ["one.txt"]},
+                  {"id": "holds", "kind": "holds", SAME, "extends": ["TLC"], "module": "specs/c/Count.tla",
+                   "models": {"alone": "specs/c/Live.cfg"}},
+                  {"id": "property", "kind": "property", SAME, "extends": ["TLC"], "model": "specs/c/Count.tla", "property": "Low",
+                   "broken": {"late": {"x < 3": "x < 4"}}},
+                  {"id": "shows", "kind": "shows", "title": "T", "points": 1, "file": "run.txt", "spec": "c/Count",
+                   "model": "specs/c/Count.cfg"}]}
+                """.replace("SAME", "\"title\": \"T\", \"points\": 1, \"file\": \"specs/c/Count.tla\""));
+        Map<String, String> files = Map.of("specs/c/Count.tla", COUNT, "specs/c/Plain.cfg", "SPECIFICATION Spec",
+                "specs/c/Count.cfg", "SPECIFICATION Spec INVARIANT Low", "specs/c/Live.cfg", "SPECIFICATION Spec PROPERTY Arrives",
+                "one.txt", "Up\n", "four.txt", "Up\n".repeat(4), "run.txt", "Up\n");
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            OutputFile.writeString(lab.resolve(Lab.STARTER).resolve(file.getKey()), file.getValue());
+            OutputFile.writeString(lab.resolve(Lab.REFERENCE).resolve(file.getKey()), file.getValue());
+        }
+        String printed = run("grade", lab.resolve(Lab.STARTER), "--lab", "count", "--labs", lab.getParent(), "--specs", folder);
+        assertThat(printed).contains("neither assumed nor graded: WF_x(Next)").doesNotContain("fair.ndjson");
+        assertThat(failureOf("accepts", printed)).contains("forbids step 4, Up");
+        assertThat(failureOf("rejects", printed)).contains("allows the last step, which is incorrect");
+        assertThat(failureOf("holds", printed)).contains("Arrives is violated: the run stays forever");
+        assertThat(failureOf("property", printed)).contains("Low is violated after step 2");
+        assertThat(failureOf("shows", printed)).contains("should violate a property");
     }
 }

@@ -135,7 +135,9 @@ public final class OpenCriterion {
         if (Finding.isUnconfirmed(outcome.story())) {
             System.out.println(this + "\n" + String.join("\n", outcome.story()));
         }
-        if (!outcome.right()) {
+        if (outcome.right()) {
+            Finding.limits(outcome.story()).forEach(System.out::println);
+        } else {
             Guidance guidance = new Guidance(together.lab.parts().values(), found);
             List<String> lines = new ArrayList<>(
                     outcome.part().isPresent() && !together.announced ? guidance.lines() : guidance.behind(outcome));

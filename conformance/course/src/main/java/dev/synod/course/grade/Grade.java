@@ -1,5 +1,6 @@
 package dev.synod.course.grade;
 
+import dev.synod.course.judge.Schedules;
 import dev.synod.course.lab.Lab;
 import java.util.Comparator;
 import java.util.List;
@@ -53,8 +54,9 @@ public record Grade(Lab lab, String submission, List<Mark> marks, List<String> r
         return marks.stream().allMatch(Mark::decided);
     }
 
-    /** Returns the shortest of the runs that show what is wrong. */
+    /** Returns the shortest of the runs of code that show what is wrong. */
     public Optional<byte[]> shortestRun() {
-        return marks.stream().flatMap(mark -> mark.run().stream()).min(Comparator.comparingInt(run -> run.length));
+        return marks.stream().flatMap(mark -> mark.run().stream()).filter(Schedules::isOfCode)
+                .min(Comparator.comparingInt(run -> run.length));
     }
 }

@@ -18,8 +18,10 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -50,11 +52,14 @@ public final class GradeFiles {
             return lines;
         }
         grade.limited().ifPresent(why -> lines.add("  " + why));
+        Set<String> printed = new HashSet<>();
         for (Mark mark : grade.marks()) {
             lines.add(String.format("  %3d of %3d  %s%s", mark.points(), mark.criterion().points(), mark.criterion().title(),
                     mark.decided() ? "" : " (unknown: needs a teacher's review)"));
             if (!mark.full() || mark.unconfirmed()) {
                 mark.story().forEach(line -> lines.add("              " + line));
+            } else {
+                Finding.limits(mark.story()).stream().filter(printed::add).forEach(line -> lines.add("              " + line));
             }
         }
         return lines;
@@ -106,6 +111,8 @@ public final class GradeFiles {
             (mark.unconfirmed() ? List.of(Finding.UNCONFIRMED) : guidance.behind(outcomes.get(i)))
                     .forEach(line -> lines.add("              " + line));
         }
+        grade.marks().stream().filter(Mark::full).flatMap(mark -> Finding.limits(mark.story()).stream()).distinct()
+                .forEach(line -> lines.add("  " + line));
         if (grade.full()) {
             lines.add("  " + Handout.handingIn(grade.lab()));
         }

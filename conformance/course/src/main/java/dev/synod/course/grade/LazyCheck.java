@@ -3,7 +3,6 @@ package dev.synod.course.grade;
 import dev.synod.course.judge.Finding;
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
-import dev.synod.course.submission.Submission;
 import dev.synod.tlc.manifest.LocatedJson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Grades the lazy solutions of a lab. One that gets half of the points either keeps the algorithm's purpose, or shows a gap in the lab. */
@@ -30,14 +30,23 @@ final class LazyCheck {
      *
      * @param points its points; an upper bound if it was graded only up to the essential criterion that it fails
      * @param fails  the criteria for which it is known to lose points
-     * @param evaluated false if it has lost them only because its evaluation fails
+     * @param error  why its evaluation fails, unless it would get less than half with all points that it loses for that
      */
-    record Result(String name, int points, boolean exact, List<String> fails, boolean evaluated) {
+    record Result(String name, int points, boolean exact, List<String> fails, Optional<String> error) {
 
         static Result of(Grade grade) {
             return new Result(grade.submission(), grade.points(), true,
                     grade.marks().stream().filter(mark -> !mark.full()).map(mark -> mark.criterion().id()).toList(),
-                    grade.full() || grade.marks().stream().anyMatch(mark -> !mark.full() && !Finding.isUnevaluated(mark.story())));
+                    error(grade));
+        }
+
+        private static Optional<String> error(Grade grade) {
+            List<Mark> atBest = grade.marks().stream().map(mark -> !Finding.isUnevaluated(mark.story()) ? mark
+                    : new Mark(mark.criterion(), mark.criterion().points(), true, List.of(), Optional.empty(), Optional.empty())).toList();
+            if (2 * new Grade(grade.lab(), grade.submission(), atBest, List.of(), "").points() < grade.lab().points()) {
+                return Optional.empty();
+            }
+            return grade.marks().stream().map(Mark::story).filter(Finding::isUnevaluated).map(story -> story.get(0)).findFirst();
         }
     }
 
@@ -46,8 +55,9 @@ final class LazyCheck {
         for (LazyCode code : lab.provider().isEmpty() ? List.<LazyCode>of() : LazyCode.all(lab, grader.reference())) {
             results.add(graded(lab, grader, code));
         }
-        for (Submission specification : LazySpecifications.of(lab, grader.specs())) {
-            results.add(Result.of(grader.grade(specification)));
+        for (LazySpecifications.Lazy lazy : LazySpecifications.of(lab, grader.specs())) {
+            Result result = Result.of(grader.grade(lazy.solution()));
+            results.add(result.error().isPresent() && lazy.smaller().isPresent() ? Result.of(grader.grade(lazy.smaller().get())) : result);
         }
         return results;
     }
@@ -64,11 +74,11 @@ final class LazyCheck {
                 points -= criterion.points() - Grader.points(criterion, finding);
                 fails.add(criterion.id());
                 if (criterion.essential()) {
-                    return new Result(code.name(), Math.min(points, lab.limit()), false, fails, true);
+                    return new Result(code.name(), Math.min(points, lab.limit()), false, fails, Optional.empty());
                 }
             }
         }
-        return new Result(code.name(), points, true, fails, true);
+        return new Result(code.name(), points, true, fails, Optional.empty());
     }
 
     /** Returns a line for each result, and a warning for each that has half of the points and is not known to be harmless. */
@@ -79,9 +89,8 @@ final class LazyCheck {
             String reason = harmless.remove(result.name());
             lines.add("lazy, " + result.name() + ": " + (result.exact() ? "" : "at most ") + result.points() + " of " + lab.points()
                     + " points" + (result.fails().isEmpty() ? "" : ", fails " + String.join(", ", result.fails())));
-            if (!result.evaluated()) {
-                lines.add("  it cannot be evaluated, so it does not test the criteria");
-            }
+            result.error().ifPresent(why -> lines.add("Warning: this grade does not test the criteria; try such a solution of your own. "
+                    + why));
             if (2 * result.points() >= lab.points()) {
                 lines.add(reason != null ? "  harmless: " + reason : "Warning: this is half of the points or more. If it breaks the "
                         + "algorithm's purpose, add a property that it violates; if not, say why in " + HARMLESS + ".");

@@ -1,7 +1,6 @@
 package dev.synod.course.grade;
 
 import dev.synod.course.lab.Lab;
-import dev.synod.course.lab.ModelProperties;
 import dev.synod.course.refinement.MappedSpec;
 import dev.synod.course.submission.Submission;
 import dev.synod.engine.model.ModuleSource;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +42,9 @@ final class LazySpecifications {
     private final ResolvedSpec spec;
     private final List<Submission> all = new ArrayList<>();
 
+    /** A solution, and a smaller one of the same kind to grade instead if it cannot be evaluated. */
+    record Lazy(Submission solution, Optional<Submission> smaller) { }
+
     private record Edit(Position at, String text) { }
 
     private LazySpecifications(Map<String, String> reference, ResolvedSpec spec) {
@@ -52,8 +53,8 @@ final class LazySpecifications {
     }
 
     /** Returns the solutions, each under a name that describes it. The folder has the lab's given modules. */
-    static List<Submission> of(Lab lab, Path specs) {
-        List<Submission> all = new ArrayList<>();
+    static List<Lazy> of(Lab lab, Path specs) {
+        List<Lazy> all = new ArrayList<>();
         for (String file : lab.criteria().stream().filter(criterion -> KINDS.contains(criterion.kind()))
                 .map(criterion -> criterion.settings().text("file", "")).distinct().filter(lab.reference()::containsKey).toList()) {
             Path given = specs.resolveSibling(file);
@@ -61,8 +62,9 @@ final class LazySpecifications {
             LazySpecifications lazy = new LazySpecifications(lab.reference(),
                     ModuleSource.of(lab.folder().resolve(Lab.REFERENCE).resolve(file), library).resolve(Overrides.NONE));
             lazy.next().ifPresent(lazy::addEdited);
-            lazy.addChaos(file);
-            all.addAll(lazy.all);
+            lazy.all.forEach(solution -> all.add(new Lazy(solution, Optional.empty())));
+            PermissiveSpecifications.of(lab.reference(), file, lazy.spec)
+                    .ifPresent(permissive -> all.add(new Lazy(permissive.anyState(), lazy.next().flatMap(permissive::anyValue))));
         }
         return all;
     }
@@ -99,19 +101,6 @@ final class LazySpecifications {
         }
         List<Expr> parts = relation.levelParts().stream().filter(part -> part.level() == Level.ACTION).toList();
         return relation.is(Builtin.OR) || parts.size() == 1 ? parts.stream().flatMap(LazySpecifications::actions) : Stream.empty();
-    }
-
-    /** Adds a specification in which any state of the right type follows any other, if there is a type invariant. */
-    private void addChaos(String file) {
-        if (spec.definition(MappedSpec.MAPPING).isPresent() && spec.definition(MappedSpec.OVERRIDE + "Spec").isEmpty()) {
-            String variables = spec.variables().stream().map(Symbol::name).collect(Collectors.joining(", "));
-            spec.names().keySet().stream().filter(ModelProperties::isType).min(Comparator.comparing(String::length)).ifPresent(type -> {
-                Map<String, String> files = new TreeMap<>(reference);
-                files.computeIfPresent(file, (path, text) -> text.replaceFirst("(?m)^====", Matcher.quoteReplacement(
-                        MappedSpec.OVERRIDE + "Spec == " + type + " /\\ [][" + type + "']_<<" + variables + ">>\n====")));
-                all.add(new Submission("any state follows any other", files));
-            });
-        }
     }
 
     private Optional<Edit> withoutSend(Expr expr, Definition action) {

@@ -2,10 +2,12 @@ package dev.synod.course.judge;
 
 import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.course.submission.StateGraph;
+import dev.synod.spec.finding.Remarks;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
@@ -34,6 +36,7 @@ final class Accepts implements Judge {
         try {
             List<SpecificationProcess.Replayed> replayed = SubmittedRuns.replay(one, runs);
             List<String> story = new ArrayList<>();
+            Optional<byte[]> shown = Optional.empty();
             int accepted = 0;
             for (int i = 0; i < runs.size(); i++) {
                 if (replayed.get(i).verdict().equals("ok")) {
@@ -41,10 +44,14 @@ final class Accepts implements Judge {
                 } else if (story.isEmpty()) {
                     story.add("It rejects a correct run, " + runs.get(i).name() + ":");
                     story.addAll(replayed.get(i).story());
+                    shown = Optional.of(SubmittedRuns.trace(one, runs.get(i), Optional.empty()));
                 }
             }
-            return accepted == runs.size() ? Finding.right("It allows all " + accepted + " correct runs.")
-                    : Finding.part(accepted * Finding.ALL / runs.size(), story);
+            if (accepted < runs.size()) {
+                return Finding.part(accepted * Finding.ALL / runs.size(), story).shownBy(shown);
+            }
+            return Finding.part(Finding.ALL,
+                    Remarks.copyOf(List.of("It allows all " + accepted + " correct runs.")).plus(SubmittedRuns.ungraded(one)));
         } catch (SpecificationProcess.NoAnswerException e) {
             return SubmittedRuns.unusable(e);
         }

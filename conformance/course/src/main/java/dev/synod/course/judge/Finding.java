@@ -21,7 +21,6 @@ public record Finding(int share, boolean decided, List<String> story, Optional<b
 
     /** Begins the line of a story that names a run's seed. No other line names it, so that it can be kept from students. */
     public static final String SEED = "  seed      ";
-    static final String UNEVALUATED = "It cannot be evaluated: ";
 
     /** Begins the story of a criterion that has all points, although the specification does not confirm it. */
     public static final String UNCONFIRMED = "The solution leaves the specification, and no violation was found. It is not known to be safe.";
@@ -72,8 +71,25 @@ public record Finding(int share, boolean decided, List<String> story, Optional<b
         return new Finding(share, decided, story, run, where);
     }
 
+    /** Returns this finding with a run that shows it, if there is one. */
+    Finding shownBy(Optional<byte[]> trace) {
+        return new Finding(share, decided, story, trace, part);
+    }
+
+    /** Returns the finding for a file that cannot be evaluated, which gets no points. */
+    static Finding unevaluated(String why) {
+        return wrong(Remarks.NONE.plus(
+                dev.synod.spec.finding.Finding.of(FindingKind.UNEVALUATED_SUBMISSION, "It cannot be evaluated: " + why)));
+    }
+
+    /** Returns the lines of some feedback that say what was not checked. They are shown even with all points. */
+    public static List<String> limits(List<String> story) {
+        return Remarks.copyOf(story).findings().stream().filter(finding -> finding.kind() == FindingKind.LIMITED_CHECK)
+                .map(Object::toString).toList();
+    }
+
     /** Returns whether some feedback is that of a file which could not be evaluated. */
     public static boolean isUnevaluated(List<String> story) {
-        return !story.isEmpty() && story.get(0).startsWith(UNEVALUATED);
+        return Remarks.copyOf(story).first(FindingKind.UNEVALUATED_SUBMISSION).isPresent();
     }
 }

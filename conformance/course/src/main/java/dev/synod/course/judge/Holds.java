@@ -6,6 +6,7 @@ import dev.synod.trace.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -37,6 +38,7 @@ final class Holds implements Judge {
     private static Finding judged(Case one, String text) throws InterruptedException {
         Map<String, String> models = one.settings().map("models");
         List<String> story = new ArrayList<>();
+        Optional<byte[]> shown = Optional.empty();
         int holding = 0;
         for (Map.Entry<String, String> model : models.entrySet()) {
             CheckResult result = Property.check(one, one.settings().text("file", ""), text, Map.of(),
@@ -53,8 +55,10 @@ final class Holds implements Judge {
             } else {
                 return Property.finding(result);
             }
+            shown = shown.or(() -> Property.counterexample(one, result, one.settings().text("module", ""), model.getValue()));
         }
-        return holding == models.size() ? Finding.right("All properties hold.") : Finding.part(holding * Finding.ALL / models.size(), story);
+        return holding == models.size() ? Finding.right("All properties hold.")
+                : Finding.part(holding * Finding.ALL / models.size(), story).shownBy(shown);
     }
 
     private static String shown(Map<String, ?> variables) {

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,8 +62,9 @@ final class Property implements Judge {
         String property = one.settings().text("property", "");
         CheckResult good = check(one, file, text, Map.of());
         if (good instanceof CheckResult.SafetyViolation violation) {
+            String model = one.settings().text("model", "");
             return Finding.wrong(List.of(property + " is violated although nothing is wrong, after " + (violation.behaviour().size() - 1)
-                    + " steps."));
+                    + " steps.")).shownBy(counterexample(one, good, model, configuration(model)));
         } else if (!(good instanceof CheckResult.Success)) {
             return finding(good);
         }
@@ -136,7 +138,17 @@ final class Property implements Judge {
 
     private static CheckResult check(Case one, String file, String text, Map<String, String> replace) throws InterruptedException {
         String model = one.settings().text("model", "");
-        return check(one, file, text, replace, model, model.replaceFirst("\\.tla$", ".cfg"));
+        return check(one, file, text, replace, model, configuration(model));
+    }
+
+    private static String configuration(String module) {
+        return module.replaceFirst("\\.tla$", ".cfg");
+    }
+
+    /** Returns the run that TLC has found in a model of the submission's module, if any. */
+    static Optional<byte[]> counterexample(Case one, CheckResult result, String module, String configuration) {
+        Map<String, String> files = TextFolder.texts(one, Map.of(one.settings().text("file", ""), one.handedIn()));
+        return new RunModel(files, module, configuration).counterexample(result);
     }
 
     /** Runs TLC on a model of the submission's module with the lab's specifications, after replacing some texts in it. */

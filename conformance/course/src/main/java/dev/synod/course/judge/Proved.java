@@ -15,9 +15,6 @@ import java.util.regex.Pattern;
  */
 final class Proved implements Judge {
 
-    /** Only ends a runaway. The processor time of a correct proof can double where cores are shared. */
-    static final int TOTAL_SECONDS = 300;
-
     private static final int SECONDS = 4;
     private static final int LINES = 40;
     /** What would change the theorem, or bring in assumptions. The prover's process refuses those that are written out. */
@@ -60,7 +57,8 @@ final class Proved implements Judge {
     private static Finding judged(Case one) {
         // Nothing else that was handed in: nobody has looked whether it assumes something.
         try (TextFolder folder = TextFolder.specifications(one, Map.of(one.settings().text("file", ""), one.handedIn()));
-                SpecificationProcess process = SpecificationProcess.within((int) one.settings().number("totalSeconds", TOTAL_SECONDS))) {
+                SpecificationProcess process = SpecificationProcess.within(
+                        (int) one.settings().number("totalSeconds", SpecificationProcess.PROOF_SECONDS))) {
             SpecificationProcess.Proved proved = process.prove(folder.resolve(one.settings().text("module", "")),
                     folder.resolve(one.settings().text("file", "")), (int) one.settings().number("seconds", SECONDS));
             List<String> story = proved.story().stream().limit(LINES).map(folder::withoutItsName).toList();

@@ -51,7 +51,8 @@ final class Proves implements Judge {
                 && other.settings().text("file", "").equals(file) && other.settings().text("spec", "Spec").equals(spec)).toList();
         List<String> properties = together.stream().map(criterion -> criterion.settings().text("property", "")).toList();
         try (TextFolder folder = TextFolder.specifications(one, Map.of(file, text));
-                SpecificationProcess process = SpecificationProcess.within(limit(together, "totalSeconds", Proved.TOTAL_SECONDS))) {
+                SpecificationProcess process = SpecificationProcess.within(
+                        limit(together, "totalSeconds", SpecificationProcess.PROOF_SECONDS))) {
             SpecificationProcess.Claims claims = process.claims(folder.resolve(file), spec, properties,
                     limit(together, "seconds", SECONDS));
             List<String> why = claims.story().stream().limit(LINES).map(folder::withoutItsName).toList();

@@ -5,7 +5,10 @@ import static dev.synod.course.judge.LabTraces.PROBES;
 
 import dev.synod.course.refinement.Comparison.Check;
 import dev.synod.course.refinement.Comparison.Outcome;
+import dev.synod.course.refinement.OwnRun;
 import dev.synod.course.submission.SpecificationProcess;
+import dev.synod.spec.finding.Remarks;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Refines implements Judge {
     private static final int STATES = 2_000;
+    private static final String CONFIGURATION = "Graded.cfg";
 
     private final Check check;
 
@@ -80,29 +85,47 @@ final class Refines implements Judge {
     private void judgeAll(Case one) {
         String file = one.settings().text("file", "");
         List<Check> checks = check == Check.EXAMPLES ? List.of(check) : List.of(Check.PROPERTIES, Check.REFINES, Check.ALLOWS, Check.LIVE);
+        Map<Check, List<Outcome>> outcomes = new HashMap<>();
         try (TextFolder own = TextFolder.specifications(one, one.ownFiles()); TextFolder lab =
                 TextFolder.specifications(one, one.lab().reference())) {
-            Map<Check, List<Outcome>> outcomes = new HashMap<>();
             List<Path> probes = LabTraces.copied(one, PROBES, lab);
             for (Path instance : Stream.concat(LabTraces.copied(one, INSTANCES, lab).stream(), probes.stream()).toList()) {
                 one.replayers().submitted().compare(own.resolve(file), check == Check.EXAMPLES ? null : lab.resolve(file), instance,
                         properties(one, Check.PROPERTIES), properties(one, Check.LIVE), (int) one.settings().number("states", STATES),
                         one.settings().number("seed", 1), probes.contains(instance))
                         .forEach((asked, outcome) -> outcomes.computeIfAbsent(asked, key -> new ArrayList<>()).add(outcome));
-                if (outcomes.values().stream().allMatch(all -> all.stream().anyMatch(outcome -> outcome.decided() && !outcome.right()))) {
+                if (outcomes.values().stream().allMatch(Refines::fails)) {
                     break;
                 }
             }
-            outcomes.forEach((asked, all) -> one.replayers().keep(question(one, asked), finding(all, own)));
+            outcomes.forEach((asked, all) -> one.replayers().keep(question(one, asked), finding(one, all)));
         } catch (SpecificationProcess.NoAnswerException e) {
-            checks.forEach(asked -> one.replayers().keep(question(one, asked), Proved.unusable(e)));
+            // A counterexample in an earlier instance stands, and says more than the error.
+            for (Check asked : checks) {
+                List<Outcome> earlier = outcomes.getOrDefault(asked, List.of());
+                one.replayers().keep(question(one, asked), fails(earlier) ? finding(one, earlier) : Proved.unusable(e));
+            }
         }
     }
 
-    private static Finding finding(List<Outcome> outcomes, TextFolder folder) {
-        return outcomes.stream().filter(outcome -> !outcome.right()).max(Comparator.comparing(Outcome::decided)).map(outcome -> {
-            List<String> story = outcome.story().stream().map(folder::withoutItsName).toList();
-            return outcome.decided() ? Finding.wrong(story) : Finding.undecided(story);
-        }).orElseGet(() -> Finding.part(Finding.ALL, outcomes.stream().flatMap(outcome -> outcome.story().stream()).toList()));
+    private static boolean fails(List<Outcome> outcomes) {
+        return outcomes.stream().anyMatch(outcome -> outcome.decided() && !outcome.right());
+    }
+
+    private static Finding finding(Case one, List<Outcome> outcomes) {
+        Optional<Outcome> wrong = outcomes.stream().filter(outcome -> !outcome.right()).max(Comparator.comparing(Outcome::decided));
+        if (wrong.isEmpty()) {
+            return Finding.part(Finding.ALL, outcomes.stream().flatMap(outcome -> Remarks.copyOf(outcome.story()).each()).distinct()
+                    .reduce(Remarks.NONE, Remarks::plus));
+        }
+        List<String> story = wrong.get().story().stream().map(TextFolder::withRelativePaths).toList();
+        return wrong.get().decided() ? Finding.wrong(story).shownBy(wrong.get().run().map(run -> withModel(one, run)))
+                : Finding.undecided(story);
+    }
+
+    private static byte[] withModel(Case one, OwnRun run) {
+        Map<String, String> files = TextFolder.texts(one, one.ownFiles());
+        files.put(CONFIGURATION, run.configuration());
+        return new RunModel(files, one.settings().text("file", ""), CONFIGURATION).attachTo(run.trace().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -34,6 +35,7 @@ final class Rejects implements Judge {
         try {
             List<SpecificationProcess.Replayed> replayed = SubmittedRuns.replay(one, runs);
             List<String> story = new ArrayList<>();
+            Optional<byte[]> shown = Optional.empty();
             int rejected = 0;
             for (int i = 0; i < runs.size(); i++) {
                 SubmittedRuns.Run run = runs.get(i);
@@ -42,13 +44,16 @@ final class Rejects implements Judge {
                     rejected++;
                 } else if (found.verdict().equals("ok")) {
                     story.add("It allows an incorrect step: " + run.name());
+                    shown = shown.or(() -> Optional.of(SubmittedRuns.trace(one, run,
+                            Optional.of("Your specification allows the last step, which is incorrect: " + run.name()))));
                 } else {
                     story.add("It refuses the run \"" + run.name() + "\" before the step that is wrong:");
                     story.addAll(found.story());
+                    shown = shown.or(() -> Optional.of(SubmittedRuns.trace(one, run, Optional.empty())));
                 }
             }
             return rejected == runs.size() ? Finding.right("It refuses each of " + rejected + " wrong steps, and nothing before them.")
-                    : Finding.part(rejected * Finding.ALL / runs.size(), story);
+                    : Finding.part(rejected * Finding.ALL / runs.size(), story).shownBy(shown);
         } catch (SpecificationProcess.NoAnswerException e) {
             return SubmittedRuns.unusable(e);
         }

@@ -2,10 +2,12 @@ package dev.synod.course.judge;
 
 import dev.synod.course.lab.Criterion;
 import dev.synod.files.OutputFile;
+import dev.synod.tlc.Folders;
 import dev.synod.tlc.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,12 +28,34 @@ public final class Schedules {
      */
     public static Optional<String> write(Path folder, Path shown, Criterion criterion, Optional<byte[]> run, String project)
             throws IOException {
-        Path file = folder.resolve(criterion.id().replaceAll("[^\\p{L}\\p{N}-]", "_") + ".ndjson");
+        String name = criterion.id().replaceAll("[^\\p{L}\\p{N}-]", "_");
+        String trace = name + ".ndjson";
+        String modules = name + ".modules";
+        if (Files.isDirectory(folder.resolve(modules))) {
+            Folders.delete(folder.resolve(modules));
+        }
         if (run.isEmpty()) {
-            Files.deleteIfExists(file);
+            Files.deleteIfExists(folder.resolve(trace));
             return Optional.empty();
         }
-        OutputFile.write(file, run.get());
-        return Optional.of("synod step " + project + " --trace " + Words.shell(Words.path(shown.resolve(file.getFileName()))));
+        OutputFile.write(folder.resolve(trace), run.get());
+        RunModel model = RunModel.of(run.get()).orElse(null);
+        if (model == null) {
+            return Optional.of("synod step " + project + " --trace " + argument(shown, trace));
+        }
+        for (Map.Entry<String, String> file : model.files().entrySet()) {
+            OutputFile.writeString(folder.resolve(modules).resolve(file.getKey()), file.getValue());
+        }
+        return Optional.of("synod step " + argument(shown, trace) + " --spec " + argument(shown.resolve(modules), model.module())
+                + " --cfg " + argument(shown.resolve(modules), model.configuration()));
+    }
+
+    /** Returns whether a run is one of submitted code, and so a trace for the lab's own specification. */
+    public static boolean isOfCode(byte[] run) {
+        return RunModel.of(run).isEmpty();
+    }
+
+    private static String argument(Path folder, String file) {
+        return Words.shell(Words.path(folder.resolve(file)));
     }
 }

@@ -5,6 +5,7 @@ import dev.synod.trace.TraceFormatException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A run of the submission shows what is wrong with a specification of the lab: it allows every step, and a property is violated. */
@@ -34,8 +35,9 @@ final class Shows implements Judge {
             return Finding.wrong(List.of(file + " has no steps."));
         }
         try (TextFolder folder = TextFolder.specifications(one, Map.of())) {
-            SpecificationProcess.Replayed found = SubmittedRuns.replay(one, folder, one.settings().text("spec", ""),
-                    List.of(new SubmittedRuns.Run(file, run.steps().size(), run::write))).get(0);
+            String spec = one.settings().text("spec", "");
+            SubmittedRuns.Run written = new SubmittedRuns.Run(file, run.steps().size(), run::write);
+            SpecificationProcess.Replayed found = SubmittedRuns.replay(one, folder, spec, List.of(written)).get(0);
             if (found.verdict().equals("violated")) {
                 return Finding.right("Every step is allowed, and the last one shows what is wrong.");
             }
@@ -45,7 +47,9 @@ final class Shows implements Judge {
             if (!found.verdict().equals("ok")) {
                 story.addAll(found.story());
             }
-            return Finding.wrong(story);
+            Optional<String> failure = found.verdict().equals("ok") ? Optional.of("The run should violate a property, and does not")
+                    : Optional.empty();
+            return Finding.wrong(story, SubmittedRuns.trace(one, Map.of(), spec, written, failure));
         } catch (SpecificationProcess.NoAnswerException e) {
             return SubmittedRuns.unusable(e);
         }

@@ -2,11 +2,14 @@ package dev.synod.course.judge;
 
 import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.course.submission.StateGraph;
+import dev.synod.replay.source.SpecFolders;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.TraceWriter;
 import dev.synod.trace.Value;
+import dev.synod.trace.reader.TraceReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Runs that are held to a specification which a submission has written. */
@@ -89,8 +93,48 @@ final class SubmittedRuns {
     static List<SpecificationProcess.Replayed> replay(Case one, List<Run> runs) throws SpecificationProcess.NoAnswerException {
         one.handedIn();
         try (TextFolder folder = TextFolder.specifications(one, one.ownFiles())) {
-            String spec = one.settings().text("file", "").replaceFirst("^specs/", "").replaceFirst("\\.tla$", "");
-            return replay(one, folder, spec, runs);
+            return replay(one, folder, submitted(one), runs);
+        }
+    }
+
+    private static String submitted(Case one) {
+        return one.settings().text("file", "").replaceFirst("^specs/", "").replaceFirst("\\.tla$", "");
+    }
+
+    /** Returns a note on the conjuncts of the submitted specification that no run can test, if it has any. */
+    static List<String> ungraded(Case one) throws SpecificationProcess.NoAnswerException {
+        try (TextFolder folder = TextFolder.specifications(one, one.ownFiles())) {
+            return one.replayers().submitted().ungraded(folder.resolve(one.settings().text("file", "")),
+                    folder.resolve(one.settings().text("model", "")));
+        }
+    }
+
+    /** Returns the trace of a run, to be opened with the submitted specification. */
+    static byte[] trace(Case one, Run run, Optional<String> failure) {
+        return trace(one, one.ownFiles(), submitted(one), run, failure);
+    }
+
+    /**
+     * Returns the trace of a run, to be opened with a specification among the lab's and some submitted files.
+     *
+     * @param failure what is wrong, if validating the trace does not show it
+     */
+    static byte[] trace(Case one, Map<String, String> handedIn, String spec, Run run, Optional<String> failure) {
+        Map<String, String> files = TextFolder.texts(one, handedIn);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (TextFolder folder = TextFolder.of(files)) {
+            Path file = folder.resolve("run.ndjson");
+            run.writing().write(file, spec);
+            Map<String, Value> source = failure.isEmpty() ? Map.of() : Map.of("failure", Value.of(failure.get()));
+            try (TraceReader in = TraceReader.of(file); TraceWriter out = new TraceWriter(bytes, in.header().withSource(source))) {
+                for (TraceEvent event = in.next(); event != null; event = in.next()) {
+                    out.write(event);
+                }
+                out.finish();
+            }
+            Path module = new SpecFolders(List.of(folder.resolve("specs"))).module(spec);
+            return new RunModel(files, folder.resolve("").relativize(module).toString(), one.settings().text("model", ""))
+                    .attachTo(bytes.toByteArray());
         }
     }
 
@@ -151,6 +195,6 @@ final class SubmittedRuns {
     /** Returns the limit or the error for which nothing is known of a specification; it gets no points. */
     static Finding unusable(SpecificationProcess.NoAnswerException e) {
         String why = TextFolder.withRelativePaths(e.getMessage());
-        return Finding.wrong(List.of(Finding.UNEVALUATED + why.replaceFirst("\\.$", "") + "."));
+        return Finding.unevaluated(why.replaceFirst("\\.$", "") + ".");
     }
 }

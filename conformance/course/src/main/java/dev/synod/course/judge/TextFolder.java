@@ -39,13 +39,18 @@ final class TextFolder implements Closeable {
 
     /** Returns the lab's specifications, and in their places those that were handed in. */
     static TextFolder specifications(Case one, Map<String, String> handedIn) {
+        return of(texts(one, handedIn));
+    }
+
+    /** Returns the texts of such a folder, in a new map. */
+    static Map<String, String> texts(Case one, Map<String, String> handedIn) {
         Map<String, String> texts = new TreeMap<>(one.specifications());
         handedIn.forEach((path, text) -> {
             if (path.endsWith(".tla")) {
                 texts.put(path, text);
             }
         });
-        return of(texts);
+        return texts;
     }
 
     /** Returns the path of a file in it. */

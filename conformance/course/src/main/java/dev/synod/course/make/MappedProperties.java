@@ -3,6 +3,7 @@ package dev.synod.course.make;
 import dev.synod.course.observe.Claim;
 import dev.synod.course.refinement.Comparison;
 import dev.synod.course.refinement.Comparison.Outcome;
+import dev.synod.course.refinement.Termination;
 import dev.synod.engine.Variable;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +60,12 @@ record MappedProperties(List<String> invariants, List<String> liveness, List<Str
 
     private String livenessOf(String name) {
         return (invariants.contains(name) ? "the liveness part of " : "") + name;
+    }
+
+    /** Returns whether every behaviour ends in some of the instances, and none is known that goes on forever. */
+    static boolean terminates(List<Comparison> instances) {
+        List<Termination> found = instances.stream().map(instance -> instance.ownTermination(STATES)).toList();
+        return found.contains(Termination.ALWAYS) && !found.contains(Termination.NOT_ALWAYS);
     }
 
     /** Returns whether they hold of the reference in a further instance. */

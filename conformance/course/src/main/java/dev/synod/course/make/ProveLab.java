@@ -1,6 +1,7 @@
 package dev.synod.course.make;
 
 import dev.synod.course.lab.Lab;
+import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
@@ -44,7 +45,6 @@ public final class ProveLab {
     private static final String CLAIMS = "LabClaims";
     private static final String SOLUTION = "Solution_proof";
     private static final int MOST_LEMMAS = 3;
-    private static final int TOTAL_SECONDS = 300;
     /** A submission may use so many times the proof's recorded time, which was measured with several cores. */
     private static final int MARGIN = 10;
 
@@ -124,8 +124,8 @@ public final class ProveLab {
         List<String> allowed = List.of(CLAIMS, "TLAPS", "FiniteSetTheorems", "NaturalsInduction", "SequenceTheorems");
         long recorded = !subject.manifest().file().endsWith(ManifestReader.FILE_NAME) ? 0
                 : ManifestReader.proofRuntime(subject.manifest().file(), module).map(Duration::toSeconds).orElse(0L);
-        long seconds = Math.max(TOTAL_SECONDS, MARGIN * recorded);
-        if (seconds > TOTAL_SECONDS) {
+        long seconds = Math.max(SpecificationProcess.PROOF_SECONDS, MARGIN * recorded);
+        if (seconds > SpecificationProcess.PROOF_SECONDS) {
             draft.warn("this proof is slow, so a submission may take " + seconds + " s of processor time (totalSeconds in lab.json).");
         }
         for (String property : Stream.concat(lemmas.stream(), theorems.stream()).toList()) {

@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -94,9 +95,14 @@ public final class SpecifyLab {
             }
             String file = folder + MODULE + ".tla";
             draft.set("handIn", List.of(file));
-            MappedProperties properties = MappedProperties.of(subject.properties(draft), observed,
-                    instances.stream().map(instance -> new Comparison(reference, instance)).toList(), draft);
-            List<String> further = further(reference, instances, properties);
+            List<Comparison> loaded = new ArrayList<>(instances.stream().map(instance -> new Comparison(reference, instance)).toList());
+            MappedProperties properties = MappedProperties.of(subject.properties(draft), observed, loaded, draft);
+            List<String> further = further(reference, instances, properties, loaded);
+            // Models rarely state that an algorithm ends, and a solution that repeats its messages forever keeps what they do state.
+            if (!spec.names().containsKey(SpecifyTexts.QUIET) && MappedProperties.terminates(loaded)) {
+                properties.liveness().add(SpecifyTexts.QUIET);
+                draft.file(Lab.REFERENCE + "/" + file, solution(SpecifyTexts.QUIET_DEFINITION));
+            }
             addCriteria(file, files, properties, Map.of("instances", Stream.concat(files.stream(), further.stream()).toList(),
                     "probes", probes(reference, instances, work)));
             SpecifyTexts texts = new SpecifyTexts(subject, spec, observed,
@@ -135,24 +141,25 @@ public final class SpecifyLab {
                 .forEach(name -> draft.warn("the constraint " + name + " is not applied; the setting \"states\" limits the comparison."));
     }
 
-    /** Adds hidden instances where the models give too few, and returns their files. */
-    private List<String> further(ModuleSource reference, List<Example> instances, MappedProperties properties) {
+    /** Adds hidden instances where the models give too few, also to the loaded ones, and returns their files. */
+    private List<String> further(ModuleSource reference, List<Example> instances, MappedProperties properties, List<Comparison> loaded) {
         Map<String, Value> first = instances.get(0).constants();
         List<Map<String, Value>> all = new ArrayList<>(instances.stream().map(Example::constants).toList());
         List<String> files = new ArrayList<>();
+        Map<Map<String, Value>, Comparison> tried = new HashMap<>();
         OtherConstants.of(subject, first, this::resized, constants -> {
             List<Boolean> holds = new ArrayList<>();
-            Models.attempt("", new ArrayList<>(),
-                    () -> holds.add(properties.holdIn(new Comparison(reference, example("", constants, reference)))));
+            Models.attempt("", new ArrayList<>(), () -> holds.add(properties.holdIn(
+                    tried.computeIfAbsent(constants, key -> new Comparison(reference, example("a further instance", key, reference))))));
             return holds.contains(true);
         }).filter(constants -> !all.contains(constants)).limit(MOST_INSTANCES - instances.size()).forEach(constants -> {
             String file = "hidden/instance-" + (files.size() + 1) + ".ndjson";
             draft.file(file, example(file, constants, reference).written(subject.name() + "/" + MODULE));
             files.add(file);
             all.add(constants);
+            loaded.add(Objects.requireNonNull(tried.get(constants)));
         });
-        properties.retry(all.stream().skip(instances.size())
-                .map(constants -> new Comparison(reference, new Example("a further instance", constants, List.of()))).toList(), draft);
+        properties.retry(loaded.subList(instances.size(), loaded.size()), draft);
         List<String> fixed = spec.constants().stream().map(Symbol::name).filter(first::containsKey)
                 .filter(name -> !(first.get(name) instanceof Value.Model) && all.stream().map(one -> one.get(name)).distinct().count() == 1)
                 .toList();
@@ -213,10 +220,14 @@ public final class SpecifyLab {
             draft.file((given ? Lab.STARTER : Lab.REFERENCE) + "/" + folder + name + ".tla", text);
             OutputFile.writeString(work.resolve(name + ".tla"), text);
         }
-        String reference = "---- MODULE " + MODULE + " ----\nEXTENDS " + subject.moduleName() + "\n\n"
-                + SpecifyTexts.mapping(subject, spec, observed) + "====\n";
+        String reference = solution("");
         draft.file(Lab.REFERENCE + "/" + folder + MODULE + ".tla", reference);
         return OutputFile.writeString(work.resolve(MODULE + ".tla"), reference);
+    }
+
+    private String solution(String definitions) {
+        return "---- MODULE " + MODULE + " ----\nEXTENDS " + subject.moduleName() + "\n\n"
+                + SpecifyTexts.mapping(subject, spec, observed) + definitions + "====\n";
     }
 
     /** Returns instances with the constants of the models, first of those in which most mutants are shown. */

@@ -28,6 +28,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record SpecifyTexts(Subject subject, ResolvedSpec spec, Set<String> observed, List<String> properties, List<String> libraries) {
     static final String MODULE = "Solution";
+    /** The liveness property that is added for an algorithm which always ends. */
+    static final String QUIET = "EventuallyQuiet";
+    static final String QUIET_DEFINITION = QUIET + " == <>[][FALSE]_" + MappedSpec.MAPPING + "\n";
 
     /** Returns the definitions that turn the algorithm's specification into a solution. */
     static String mapping(Subject subject, ResolvedSpec extended, Set<String> observed) {
@@ -100,6 +103,9 @@ record SpecifyTexts(Subject subject, ResolvedSpec spec, Set<String> observed, Li
         String definitions = definitions().map(this::shown).collect(Collectors.joining("\n"))
                 + replaced(subject, spec).entrySet().stream().map(one -> "\nInstead of `" + one.getKey() + "`, use this:\n\n"
                         + spec.definition(one.getValue()).map(this::shown).orElse(one.getValue())).collect(Collectors.joining());
+        if (properties.contains(QUIET) && !spec.names().containsKey(QUIET)) {
+            definitions += "\nThe algorithm ends: eventually no observed variable changes any more.\n\n" + QUIET_DEFINITION.indent(4);
+        }
         return """
                 # Specify %s
 
@@ -130,7 +136,7 @@ record SpecifyTexts(Subject subject, ResolvedSpec spec, Set<String> observed, Li
                 With the constants of each example, your specification and the lab's are compared by the values of their mappings. Each
                 must allow all behaviours of the other, and yours must keep the properties.%s
                 Where the algorithm goes on, yours must be able to go on too, whatever the values of its own variables.
-                You need no fairness conditions: a liveness property counts as violated if no fairness could establish it. Where a constant
+                Fairness in `Spec` is not graded: a liveness property counts as violated if no fairness could establish it. Where a constant
                 is a finite set instead of an infinite one, a step that needs a value outside it must be disabled. A specification
                 that allows hardly any of the algorithm's behaviours, or has more wrong steps than right ones, gets points only for the
                 examples.

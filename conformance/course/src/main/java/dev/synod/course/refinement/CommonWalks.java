@@ -36,7 +36,7 @@ final class CommonWalks {
         List<Inclusion.Prefix> starts = submitted.starts(reference);
         for (int walk = 0; walk <= steps / LENGTH; walk++) {
             List<Inclusion.Prefix> next = starts;
-            for (int i = 0; i < Math.max(LENGTH, first.size()); i++) {
+            for (int i = 0; i < Math.max(LENGTH, walk == 0 ? first.size() : 0); i++) {
                 Node wanted = walk == 0 && i < first.size() ? first.get(i) : null;
                 List<Inclusion.Prefix> common = next.stream()
                         .filter(prefix -> !prefix.possible().isEmpty() && (wanted == null || prefix.node().equals(wanted))).toList();

@@ -6,24 +6,22 @@ import dev.synod.course.refinement.MappedSpec.Node;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.Value;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
-import dev.synod.trace.Printable;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Compares a submitted specification with a lab's, in one instance. */
 @NullMarked
 public final class Comparison {
-    private static final int LONGEST = 400;
     /** Twice as many as a generated example has. */
     private static final int COMMON_VIEWS = 50;
     private static final int COMMON_STEPS = 10;
@@ -34,6 +32,7 @@ public final class Comparison {
     private final MappedSpec submitted;
     private final Example instance;
     private final Atoms atoms;
+    private final Counterexamples counterexamples;
 
     /** What is checked. */
     public enum Check {
@@ -53,8 +52,18 @@ public final class Comparison {
      * The result of a check.
      *
      * @param decided false if a limit was reached
+     * @param run     a run of the submission that shows what is wrong
      */
-    public record Outcome(boolean right, boolean decided, List<String> story) {
+    public record Outcome(boolean right, boolean decided, List<String> story, Optional<OwnRun> run) {
+        /** Creates an outcome without a run. */
+        public Outcome(boolean right, boolean decided, List<String> story) {
+            this(right, decided, story, Optional.empty());
+        }
+
+        Outcome plus(List<String> notes) {
+            return new Outcome(right, decided, Remarks.copyOf(story).plus(notes), run);
+        }
+
         static Outcome wrong(String why) {
             return new Outcome(false, true, List.of(why));
         }
@@ -67,12 +76,12 @@ public final class Comparison {
         this.instance = instance;
         this.atoms = MappedSpec.atoms(instance);
         this.submitted = new MappedSpec(submission, instance, atoms);
+        this.counterexamples = new Counterexamples(submitted, instance);
     }
 
     /** Checks the example, which needs no reference. */
     public Outcome example() {
-        Outcome outcome = followExample();
-        return new Outcome(outcome.right(), outcome.decided(), Remarks.copyOf(outcome.story()).plus(Remarks.of(submitted.warnings)));
+        return followExample().plus(Remarks.of(submitted.warnings)).plus(Conjuncts.ungraded(submitted.declared, "Spec"));
     }
 
     private Outcome followExample() {
@@ -82,10 +91,10 @@ public final class Comparison {
         if (possible.isEmpty()) {
             List<String> story = new ArrayList<>(List.of("It has no initial state with this mapping, the first state of " + instance.name()
                     + ":"));
-            story.addAll(changes(submitted, null, views.get(0)));
+            story.addAll(Counterexamples.changes(submitted, null, views.get(0)));
             submitted.initial().stream().findFirst().ifPresent(own -> {
                 story.add("Its first initial state has:");
-                story.addAll(changes(submitted, views.get(0), own.view));
+                story.addAll(Counterexamples.changes(submitted, views.get(0), own.view));
             });
             return new Outcome(false, true, story);
         }
@@ -93,10 +102,11 @@ public final class Comparison {
             possible = inclusion.next(possible, views.get(i - 1), views.get(i));
             if (possible.isEmpty()) {
                 List<String> story = new ArrayList<>(List.of("It does not allow step " + i + " of " + instance.name() + ", from"));
-                story.addAll(changes(submitted, null, views.get(i - 1)));
+                story.addAll(Counterexamples.changes(submitted, null, views.get(i - 1)));
                 story.add("to");
-                story.addAll(changes(submitted, views.get(i - 1), views.get(i)));
-                return new Outcome(false, !possible.isCut(), story);
+                story.addAll(Counterexamples.changes(submitted, views.get(i - 1), views.get(i)));
+                return new Outcome(false, !possible.isCut(), story,
+                        possible.isCut() ? Optional.empty() : counterexamples.following(MISSING, views.subList(0, i + 1)));
             } else if (possible.isCut()) {
                 return new Outcome(false, false, List.of("Before step " + i + " of " + instance.name() + ", steps that leave the mapping "
                         + "unchanged reach too many states to compare. Bound the variables that they change."));
@@ -112,7 +122,13 @@ public final class Comparison {
 
     /** Runs the checks that need the reference. */
     public Map<Check, Outcome> with(ModuleSource module, List<String> invariants, List<String> liveness, int mostStates, long seed) {
-        MappedSpec reference = new MappedSpec(module, instance, atoms);
+        Map<Check, Outcome> outcomes = compared(new MappedSpec(module, instance, atoms), invariants, liveness, mostStates, seed);
+        Remarks ungraded = Conjuncts.ungraded(submitted.declared, "Spec");
+        outcomes.replaceAll((check, outcome) -> outcome.right() ? outcome.plus(ungraded) : outcome);
+        return outcomes;
+    }
+
+    private Map<Check, Outcome> compared(MappedSpec reference, List<String> invariants, List<String> liveness, int mostStates, long seed) {
         Included allows = included(reference, submitted, MISSING, mostStates, seed);
         Included refines = included(submitted, reference, FORBIDDEN, mostStates, seed);
         Map<Check, Outcome> outcomes = new EnumMap<>(Map.of(Check.ALLOWS, allows.outcome(), Check.REFINES, refines.outcome(),
@@ -152,6 +168,11 @@ public final class Comparison {
         return liveness(submitted, List.of(property), ends).orElse(new Outcome(!ends.isEmpty(), !ends.isEmpty(), List.of()));
     }
 
+    /** Returns whether every behaviour of the submitted module itself ends. */
+    public Termination ownTermination(int mostStates) {
+        return Termination.of(submitted, mostStates);
+    }
+
     private Outcome liveness(MappedSpec reference, List<String> liveness, List<Node> forbidden, int mostStates, long seed) {
         List<FairEnds.Lasso> ends = liveness.isEmpty() ? List.of() : new FairEnds(submitted, mostStates).of(forbidden, seed);
         return liveness(reference, liveness, ends).orElse(new Outcome(true, true, List.of(instance.name()
@@ -165,8 +186,9 @@ public final class Comparison {
             Timeline views = Timeline.lasso(end.states().stream().map(node -> reference.state(node.view)).toList(), end.loop());
             Optional<String> violated = Claim.firstFalse(claims, claim -> claim.isMet(views));
             if (violated.isPresent()) {
-                return Optional.of(wrong(violated.get() + " is violated, whatever is fair, after", submitted,
-                        end.states().subList(0, end.loop() + 1)));
+                List<String> story = counterexamples.lines(violated.get() + " is violated, whatever is fair, after this behaviour",
+                        submitted, end.states().subList(0, end.loop() + 1));
+                return Optional.of(new Outcome(false, true, story, counterexamples.looping(violated.get(), end)));
             }
         }
         return Claim.firstFalse(claims, Claim::hasLiveness).map(name -> Outcome.wrong(name + " is not a liveness property"));
@@ -192,21 +214,33 @@ public final class Comparison {
     }
 
     private Outcome wrong(String what, MappedSpec included, Inclusion.Difference found) {
-        return new Outcome(false, found.certain(), story(what
-                + (found.certain() ? "" : ", as far as the steps that leave the mapping unchanged were followed"), included, found.path()));
+        if (found.certain()) {
+            return shown(what, included, found.path());
+        }
+        return new Outcome(false, false, counterexamples.lines(
+                what + ", as far as the steps that leave the mapping unchanged were followed", included, found.path()));
     }
 
     private Outcome wrong(String what, MappedSpec spec, List<Node> path) {
-        return new Outcome(false, true, story(what + " this behaviour", spec, path));
+        return shown(what + " this behaviour", spec, path);
+    }
+
+    private Outcome shown(String what, MappedSpec spec, List<Node> path) {
+        return new Outcome(false, true, counterexamples.lines(what, spec, path), counterexamples.run(what, spec, path));
     }
 
     private Included included(MappedSpec included, MappedSpec including, String otherwise, int mostStates, long seed) {
         Inclusion inclusion = new Inclusion(including);
-        Optional<Inclusion.Difference> difference = new Walks(included, inclusion, seed).search(mostStates);
-        Outcome outcome = difference.map(found -> wrong(otherwise, included, found))
-                .orElseGet(() -> new Outcome(true, true, List.of(instance.name() + ": no difference in " + (inclusion.wasExhaustive()
-                        ? "any behaviour." : "the first " + mostStates + " states and on random walks."))));
-        return new Included(outcome, difference.map(Inclusion.Difference::path).orElse(List.of()));
+        LongWalk walk = new LongWalk(included, including);
+        Optional<Inclusion.Difference> difference = new Walks(included, inclusion, seed).search(mostStates)
+                .or(() -> inclusion.wasExhaustive() ? Optional.empty() : walk.search(mostStates, seed));
+        if (difference.isPresent()) {
+            return new Included(wrong(otherwise, included, difference.get()), difference.get().path());
+        }
+        List<String> story = inclusion.wasExhaustive() ? List.of(instance.name() + ": no difference in any behaviour.")
+                : Remarks.NONE.plus(Finding.of(FindingKind.LIMITED_CHECK, instance.name() + ": no difference in the first " + mostStates
+                        + " states, on short random walks, and on one of " + walk.extent() + "; not exhaustive."));
+        return new Included(new Outcome(true, true, story), List.of());
     }
 
     /** A specification that does nothing would keep every invariant and refine every other. */
@@ -250,22 +284,5 @@ public final class Comparison {
         SafetySearch search = new SafetySearch(submitted, reference, invariants);
         return search.run(mostStates, forbidden).map(found -> wrong(found.what() + " after", submitted, found.path())).orElseGet(
                 () -> new Outcome(true, true, List.of(instance.name() + ": no violation was found in " + search.states() + " states.")));
-    }
-
-    private List<String> story(String what, MappedSpec spec, List<Node> path) {
-        List<String> story = new ArrayList<>(List.of(what + " (with the constants of " + instance.name() + "):",
-                Printable.line("  constants " + new TreeMap<>(instance.constants()), LONGEST), "  initially"));
-        story.addAll(changes(spec, null, path.get(0).view));
-        for (int i = 1; i < path.size(); i++) {
-            story.add("  " + i + "  " + spec.action(path.get(i - 1), path.get(i)));
-            story.addAll(changes(spec, path.get(i - 1).view, path.get(i).view));
-        }
-        return story;
-    }
-
-    private static List<String> changes(MappedSpec spec, @Nullable Value before, Value after) {
-        Map<String, dev.synod.trace.Value> old = before == null ? Map.of() : spec.fields(before);
-        return spec.fields(after).entrySet().stream().filter(field -> !field.getValue().equals(old.get(field.getKey())))
-                .map(field -> Printable.line("      " + field.getKey() + " = " + field.getValue(), LONGEST)).toList();
     }
 }

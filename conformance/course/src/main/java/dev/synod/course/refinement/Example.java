@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -37,9 +38,14 @@ public record Example(String name, Map<String, Value> constants, List<Map<String
 
     /** Returns the trace. */
     public byte[] written(String spec) {
+        return written(spec, Map.of());
+    }
+
+    /** Returns the trace, with a header whose source says what is wrong with it. */
+    public byte[] written(String spec, Map<String, Value> source) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         TraceHeader header = TraceHeader.of(spec).withConstants(constants).withShared(List.copyOf(states.get(0).keySet()))
-                .withInitial(states.get(0));
+                .withInitial(states.get(0)).withSource(new TreeMap<>(source));
         try (TraceWriter trace = new TraceWriter(bytes, header)) {
             for (int i = 1; i < states.size(); i++) {
                 Map<String, Value> changed = new LinkedHashMap<>(states.get(i));

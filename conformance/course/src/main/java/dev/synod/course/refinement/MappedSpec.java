@@ -57,6 +57,8 @@ public final class MappedSpec {
     private static final int MOST_SUCCESSORS = 20_000;
 
     final List<Finding> warnings = new ArrayList<>();
+    final ResolvedSpec declared;
+    private final Map<Overrides.Name, String> replaced;
     private final Model model;
     private final ModelEvaluator evaluator;
     private final PlainValues plain;
@@ -86,8 +88,8 @@ public final class MappedSpec {
 
     /** Loads a module with the constants of an example. Specifications that are compared must share their atoms. */
     public MappedSpec(ModuleSource source, Example instance, Atoms atoms) {
-        ResolvedSpec declared = source.resolve(Overrides.NONE);
-        Map<Overrides.Name, String> replaced = declared.names().keySet().stream()
+        declared = source.resolve(Overrides.NONE);
+        replaced = declared.names().keySet().stream()
                 .filter(name -> declared.definition(OVERRIDE + name).isPresent())
                 .collect(Collectors.toMap(Overrides.Name::of, name -> OVERRIDE + name));
         LoadRequest request = request(declared, instance);
@@ -128,6 +130,35 @@ public final class MappedSpec {
         Set<String> words = new TreeSet<>();
         instance.constants().values().forEach(value -> PlainValues.words(value, words::add, words::add));
         return new Atoms(words);
+    }
+
+    String name() {
+        return declared.name();
+    }
+
+    /** Returns the constants of an instance that this module takes from it. */
+    Map<String, dev.synod.trace.Value> constants(Example instance) {
+        Map<String, dev.synod.trace.Value> taken = new TreeMap<>(instance.constants());
+        taken.keySet().retainAll(model.engine().spec().constants().stream().map(Symbol::name).toList());
+        return taken;
+    }
+
+    /** Returns a configuration with which other tools load the same specification. */
+    String configuration() {
+        return "SPECIFICATION Spec\n" + replaced.values().stream().sorted()
+                .map(name -> "CONSTANT " + name.substring(OVERRIDE.length()) + " <- " + name + "\n").collect(Collectors.joining());
+    }
+
+    /** Returns the values of the module's own variables. */
+    Map<String, dev.synod.trace.Value> variables(Node node) {
+        Map<String, dev.synod.trace.Value> values = new LinkedHashMap<>();
+        model.engine().variables().forEach(variable -> values.put(variable.name(), plain.plain(node.state.get(variable))));
+        return values;
+    }
+
+    /** Returns the number of elements in the values of a state. */
+    int weight(Node node) {
+        return model.engine().variables().stream().mapToInt(variable -> Views.facts(node.state.get(variable)).length).sum();
     }
 
     List<Node> initial() {

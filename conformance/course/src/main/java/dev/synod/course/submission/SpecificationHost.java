@@ -1,7 +1,9 @@
 package dev.synod.course.submission;
 
 import dev.synod.course.refinement.Comparison;
+import dev.synod.course.refinement.Conjuncts;
 import dev.synod.course.refinement.Example;
+import dev.synod.course.refinement.OwnRun;
 import dev.synod.course.sandbox.MachineHost;
 import dev.synod.course.sandbox.Wire;
 import dev.synod.engine.model.ModuleSource;
@@ -34,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -52,6 +55,8 @@ public final class SpecificationHost {
     static final int CLAIMS = 3;
     /** Compare two specifications through their mappings. */
     static final int COMPARE = 4;
+    /** Name the conjuncts of a specification that no run can test. */
+    static final int UNGRADED = 5;
 
     private final Map<Path, ModuleSource> sources = new LinkedHashMap<>();
 
@@ -74,6 +79,7 @@ public final class SpecificationHost {
                 case GRAPH -> explored(in);
                 case CLAIMS -> claimed(in);
                 case COMPARE -> compared(in);
+                case UNGRADED -> ungraded(in);
                 default -> proved(in);
             };
         } catch (OutOfMemoryError e) {
@@ -154,8 +160,23 @@ public final class SpecificationHost {
                 Wire.text(out, one.getKey().name());
                 out.writeBoolean(one.getValue().right());
                 out.writeBoolean(one.getValue().decided());
-                write(out, one.getValue().story());
+                Feedback.write(out, one.getValue().story());
+                Optional<OwnRun> run = one.getValue().run();
+                out.writeBoolean(run.isPresent());
+                if (run.isPresent()) {
+                    Wire.text(out, run.get().trace());
+                    Wire.text(out, run.get().configuration());
+                }
             }
+        });
+    }
+
+    private static byte[] ungraded(DataInputStream in) throws IOException {
+        ResolvedSpec spec = AllowedModules.check(Path.of(Wire.text(in)), false);
+        String name = SpecConfiguration.read(Path.of(Wire.text(in))).specification();
+        return Wire.frame(out -> {
+            out.writeBoolean(true);
+            Feedback.write(out, Conjuncts.ungraded(spec, name == null ? "Spec" : name));
         });
     }
 

@@ -1,6 +1,7 @@
 package dev.synod.course.submission;
 
 import dev.synod.course.refinement.Comparison;
+import dev.synod.course.refinement.OwnRun;
 import dev.synod.course.sandbox.Wire;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.trace.Printable;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +30,9 @@ public final class SpecificationProcess implements Closeable {
 
     /** What a right solution never needs for one question. */
     public static final Limits USUAL = new Limits(Duration.ofSeconds(30), Duration.ofHours(1), 512);
+
+    /** The default processor time of a proof. It only ends a runaway: that of a correct proof can double where cores are shared. */
+    public static final int PROOF_SECONDS = 300;
 
     private final Limits limits;
     private BoundedProcess process;
@@ -200,10 +205,20 @@ public final class SpecificationProcess implements Closeable {
         }), in -> {
             Map<Comparison.Check, Comparison.Outcome> outcomes = new EnumMap<>(Comparison.Check.class);
             while (in.available() > 0) {
-                outcomes.put(Comparison.Check.valueOf(Wire.text(in)), new Comparison.Outcome(in.readBoolean(), in.readBoolean(), story(in)));
+                outcomes.put(Comparison.Check.valueOf(Wire.text(in)), new Comparison.Outcome(in.readBoolean(), in.readBoolean(),
+                        Feedback.read(in), in.readBoolean() ? Optional.of(new OwnRun(Wire.text(in), Wire.text(in))) : Optional.empty()));
             }
             return outcomes;
         });
+    }
+
+    /** Returns a note on the fairness and liveness conjuncts of a model's specification, if it has any. */
+    public List<String> ungraded(Path module, Path configuration) throws NoAnswerException {
+        return ask(Wire.frame(out -> {
+            out.writeByte(SpecificationHost.UNGRADED);
+            Wire.text(out, module.toAbsolutePath().toString());
+            Wire.text(out, configuration.toAbsolutePath().toString());
+        }), Feedback::read);
     }
 
     /**

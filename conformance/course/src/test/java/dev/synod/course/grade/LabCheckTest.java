@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.LabSkeleton;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Remarks;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,11 +50,25 @@ class LabCheckTest {
     @Test
     void aLazySolutionWithHalfOfThePointsNeedsAReason(@TempDir Path folder) throws Exception {
         LabSkeleton.write(folder);
-        List<LazyCheck.Result> half = List.of(new LazyCheck.Result("Give does nothing", 5, true, List.of("giving"), true));
+        List<LazyCheck.Result> half = List.of(new LazyCheck.Result("Give does nothing", 5, true, List.of("giving"), Optional.empty()));
         assertThat(LazyCheck.lines(Lab.read(folder), half)).last().asString().startsWith("Warning: this is half");
 
         Files.writeString(folder.resolve(LazyCheck.HARMLESS), "{\"Give does nothing\": \"Nobody has to.\", \"Giv\": \"\"}");
         assertThat(LazyCheck.lines(Lab.read(folder), half)).endsWith("  harmless: Nobody has to.",
                 "Warning: hidden/harmless.json has \"Giv\", which is not a lazy solution.");
+    }
+
+    @Test
+    void aLowGradeThatRestsOnAnErrorGetsAWarning(@TempDir Path folder) throws Exception {
+        LabSkeleton.write(folder);
+        Lab lab = Lab.read(folder);
+        Remarks error = Remarks.NONE.plus(Finding.of(FindingKind.UNEVALUATED_SUBMISSION, "It cannot be evaluated: Nat."));
+        assertThat(withoutPoints(lab, error)).last().asString().startsWith("Warning: this grade does not test").endsWith("Nat.");
+        assertThat(withoutPoints(lab, List.of(error.get(0)))).as("the text alone").hasSize(1);
+    }
+
+    private static List<String> withoutPoints(Lab lab, List<String> story) throws IOException {
+        List<Mark> marks = lab.criteria().stream().map(one -> new Mark(one, 0, true, story, Optional.empty(), Optional.empty())).toList();
+        return LazyCheck.lines(lab, List.of(LazyCheck.Result.of(new Grade(lab, "anything", marks, List.of(), ""))));
     }
 }

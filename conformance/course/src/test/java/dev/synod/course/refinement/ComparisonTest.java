@@ -3,6 +3,7 @@ package dev.synod.course.refinement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.synod.course.judge.Finding;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +102,7 @@ class ComparisonTest {
     @CsvSource(delimiter = '|', textBlock = """
             h = 0          | {0, 1}  | false | yours has no step
             h < 20         | {h + 1} | false | yours has no step
+            h < 200        | {h + 1} | false | yours has no step
             h = 1 => i = 2 | {h, 1}  | false | Blinks is violated
             TRUE           | {0, 1}  | true  | are live
             TRUE           | {h + 1} | true  | no action is missing
@@ -109,5 +112,46 @@ class ComparisonTest {
                 .with(lamps("Reference", "TRUE", "{0}"), List.of(), List.of("Blinks"), 100, 1).get(Comparison.Check.LIVE);
         assertThat(live.story().get(0)).contains(why);
         assertThat(live.right()).isEqualTo(right);
+    }
+
+    private Map<Comparison.Check, Comparison.Outcome> comparedWithLamps(ModuleSource own) throws IOException {
+        return new Comparison(own, new Example("example", Map.of(), List.of())).with(lamps("Reference", "TRUE", "{0}"), List.of(), 100, 1);
+    }
+
+    @Test
+    void aStepThatIsMissingOnlyLateIsFoundAndOnlyTheEndIsPrinted() throws IOException {
+        Comparison.Outcome allows = comparedWithLamps(lamps("Own", "h < 200 \\/ i = 1", "{h + 1}")).get(Comparison.Check.ALLOWS);
+        assertThat(allows.right()).isFalse();
+        assertThat(allows.story()).contains("  after 191 steps").hasSizeLessThan(30);
+        assertThat(allows.run().orElseThrow().trace()).contains("lacks the algorithm's next step", "\"events\":200");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            h < 9999                 | {h + 1}    | one of 249 steps; not exhaustive
+            1 \\div (200 - h) >= 0   | {h + 1}    | one of 200 steps, ended by an error
+            TRUE                     | {<<h, 1>>} | one of 201 steps; not exhaustive
+            """)
+    void aComparisonThatIsNotExhaustiveSaysHowFarItCame(String guard, String hidden, String extent) throws IOException {
+        Comparison.Outcome allows = comparedWithLamps(lamps("Own", guard, hidden)).get(Comparison.Check.ALLOWS);
+        assertThat(allows.right()).isTrue();
+        assertThat(Finding.limits(allows.story())).singleElement().asString().contains(extent);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"<>[](h = 1)", "WF_x(Switch(1))", "\\A i \\in 1..2 : SF_x(Switch(i))", "<>[][FALSE]_x"})
+    void aLivenessConjunctIsNamedAsNotGraded(String conjunct) throws IOException {
+        ModuleSource own = lamps("Own", "TRUE", "{0}");
+        Path file = folder.resolve("Own.tla");
+        Files.writeString(file, Files.readString(file).replace("]_<<x, h>>", "]_<<x, h>> /\\ " + conjunct));
+        assertThat(Finding.limits(comparedWithLamps(own).get(Comparison.Check.LIVE).story()))
+                .containsExactly("Fairness and liveness in Spec are neither assumed nor graded: " + conjunct);
+    }
+
+    @Test
+    void onlyAFiniteGraphWithoutCyclesIsKnownToTerminate() throws IOException {
+        assertThat(Stream.of(counter(8), counter(80), lamps("Own", "TRUE", "{0}"))
+                .map(source -> new Comparison(source, new Example("example", Map.of(), List.of())).ownTermination(STATES)))
+                .containsExactly(Termination.ALWAYS, Termination.UNKNOWN, Termination.NOT_ALWAYS);
     }
 }

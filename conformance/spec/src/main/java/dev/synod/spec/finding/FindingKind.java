@@ -41,6 +41,7 @@ public enum FindingKind {
     STACK_OVERFLOW(Severity.NOTE),
     STATE_GROWTH(Severity.NOTE),
     UNCONFIRMED_SAFETY(Severity.NOTE),
+    UNEVALUATED_SUBMISSION(Severity.NOTE),
     UNCONFIRMED_PROOF(Severity.NOTE),
     UNCHECKED_DEFINEDNESS(Severity.NOTE),
     IMPURE_OPERATOR(Severity.WARNING),

@@ -1,0 +1,65 @@
+package dev.synod.course.judge;
+
+import dev.synod.course.refinement.Example;
+import dev.synod.engine.model.ModuleSource;
+import dev.synod.replay.source.PrintedValues;
+import dev.synod.spec.finding.Attachments;
+import dev.synod.tlc.result.CheckResult;
+import dev.synod.tlc.result.State;
+import dev.synod.trace.Value;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The files with which a run of submitted TLA+ is opened. They are copies of what was graded, since a submission need not contain the
+ * lab's modules, and may contain Java overrides that must not run. The reference is never among them.
+ *
+ * @param files the texts by their paths in a project, among them the module and the configuration
+ */
+@NullMarked
+record RunModel(Map<String, String> files, String module, String configuration) {
+    private static final Attachments<byte[], RunModel> OF_RUN = new Attachments<>();
+
+    /** Returns the model of a run; empty if the run is one of code. */
+    static Optional<RunModel> of(byte[] run) {
+        return OF_RUN.of(run);
+    }
+
+    /** Makes this the model of a run, and returns the run. */
+    byte[] attachTo(byte[] run) {
+        return OF_RUN.attach(run, this);
+    }
+
+    /** Returns TLC's counterexample as a run of this model; empty if there is none, or a trace cannot hold one of its values. */
+    Optional<byte[]> counterexample(CheckResult result) {
+        List<Map<String, Value>> states = new ArrayList<>();
+        for (State state : result.states()) {
+            Map<String, Value> values = new LinkedHashMap<>();
+            state.variables().forEach((name, printed) -> PrintedValues.read(printed).ifPresent(value -> values.put(name, value)));
+            if (values.size() < state.variables().size()) {
+                return Optional.empty();
+            }
+            states.add(values);
+        }
+        if (states.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, Value> source = new LinkedHashMap<>();
+        if (result instanceof CheckResult.SafetyViolation violation) {
+            source.put("violates", Value.of(violation.property()));
+        } else if (result instanceof CheckResult.LivenessViolation violation) {
+            int loop = violation.lasso().loopStart().orElse(states.size()) - 1;
+            source.put("violates", Value.of(String.join(" or ", violation.candidates())));
+            source.put("loop", Value.of(loop));
+            if (!states.get(loop).equals(states.get(states.size() - 1))) {
+                states.add(states.get(loop));
+            }
+        }
+        return Optional.of(attachTo(new Example(module, Map.of(), states).written(ModuleSource.name(Path.of(module)), source)));
+    }
+}
