@@ -324,8 +324,7 @@ final class ReplayCommand implements Callable<Integer> {
 
     /** Prints the command that opens a failure, if {@code synod step} can validate the files as this command does. */
     private void printStep(PrintWriter out, List<Path> logs, ReplayResult result) {
-        if (result.verdict().exitCode() != 1 || !logs.stream().allMatch(Files::isRegularFile) || examined.wanted().allow() != null
-                || library.allowsJava()) {
+        if (result.verdict().exitCode() != 1 || !logs.stream().allMatch(Files::isRegularFile) || library.allowsJava()) {
             return;
         }
         StringBuilder command = new StringBuilder("  open      synod step");
@@ -339,8 +338,10 @@ final class ReplayCommand implements Callable<Integer> {
         if (bracket >= 0 && name.endsWith("]")) {
             command.append(" --run ").append(Words.shell(name.substring(bracket + 1, name.length() - 1)));
         }
+        // The page marks every forbidden step, known or not.
+        String known = examined.wanted().allow() == null ? "" : " --known-divergences " + Words.shell(examined.wanted().allow());
         out.println(command + reading.againReading() + specOptions() + limits.limits().options()
-                + examination.again().replace(" --second-opinion", ""));
+                + examination.again().replace(" --second-opinion", "").replace(known, ""));
         out.flush();
     }
 

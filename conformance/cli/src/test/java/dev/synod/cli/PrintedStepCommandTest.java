@@ -190,6 +190,15 @@ class PrintedStepCommandTest {
     }
 
     @Test
+    void aDivergenceAfterAKnownOneIsMarked() throws IOException {
+        Path known = Files.writeString(folder.resolve("known ones.json"), """
+                {"format":"synod-known/1","known":[{"spec":"Count","action":"Up","false":"x < 3","reason":"a wider counter"}]}
+                """);
+        follow(replay("", List.of(0, 1, 2, 3, 4, 0), "--known-divergences", known.toString()), "");
+        assertThat(browser.all(".row.bad .n")).extracting(WebElement::getText).containsExactly("4", "5");
+    }
+
+    @Test
     void aWrongInitialStateIsFollowedByItsRun() throws IOException {
         assertThat(follow(replay("", List.of(1, 2, 3)), "")).contains("leaves the specification");
         assertAt(-1, 2);
@@ -349,8 +358,8 @@ class PrintedStepCommandTest {
 
     @Test
     void aSubmittedSpecificationOpensInItsOwnVariables() throws IOException, InterruptedException {
-        Files.writeString(folder.resolve("Count.cfg"), "SPECIFICATION Spec INVARIANT Low");
-        run("course", "make", Files.writeString(folder.resolve("Count.tla"), COUNT.replace("Low == x < 2", "Low == x < 4")),
+        Files.writeString(folder.resolve("Count.cfg"), "SPECIFICATION Spec INVARIANT Low CONSTANT Nat <- Few");
+        run("course", "make", Files.writeString(folder.resolve("Count.tla"), COUNT.replace("Low == x < 2", "Few == 0..12 Low == x < 4")),
                 "--task", "specify", "--out", folder.resolve("labs/count"));
         Path solution = OutputFile.writeString(folder.resolve("a student/Solution.tla"), """
                 ---- MODULE Solution ----
@@ -358,7 +367,7 @@ class PrintedStepCommandTest {
                 VARIABLE half
                 Step(h) == h
                 Override_Step(h) == IF h \\in {3, 11} THEN 8 ELSE h + 1
-                Spec == half = 0 /\\ [][half' = Step(half)]_half /\\ <>(half = 1)
+                Spec == half = 0 /\\ [][\\E n \\in Nat : n = Step(half) /\\ half' = n]_half /\\ <>(half = 1)
                 Mapping == [x |-> half \\div 2]
                 ====
                 """);
@@ -377,6 +386,7 @@ class PrintedStepCommandTest {
     }
 
     @Test
+    @Tag("deep")
     void theRunsOfTheOtherCriteriaForAFileOpen() throws IOException, InterruptedException {
         Path lab = folder.resolve("labs/count");
         OutputFile.writeString(lab.resolve(Lab.FILE), """

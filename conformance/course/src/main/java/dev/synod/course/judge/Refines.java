@@ -25,7 +25,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Refines implements Judge {
     private static final int STATES = 2_000;
-    private static final String CONFIGURATION = "Graded.cfg";
 
     private final Check check;
 
@@ -125,7 +124,9 @@ final class Refines implements Judge {
 
     private static byte[] withModel(Case one, OwnRun run) {
         Map<String, String> files = TextFolder.texts(one, one.ownFiles());
-        files.put(CONFIGURATION, run.configuration());
-        return new RunModel(files, one.settings().text("file", ""), CONFIGURATION).attachTo(run.trace().getBytes(StandardCharsets.UTF_8));
+        String model = Path.of(one.settings().text("file", "")).resolveSibling(OwnRun.MODEL).toString();
+        files.put(model + ".tla", run.module());
+        files.put(model + ".cfg", run.configuration());
+        return new RunModel(files, model + ".tla", model + ".cfg").attachTo(run.trace().getBytes(StandardCharsets.UTF_8));
     }
 }

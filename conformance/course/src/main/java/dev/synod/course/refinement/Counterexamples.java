@@ -5,7 +5,6 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
 import dev.synod.trace.Printable;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +28,7 @@ record Counterexamples(MappedSpec submitted, Example instance) {
     private static final int LAST_STEPS = 10;
     private static final int MOST_MATCHES = 50_000;
     /** The traces of all checks must fit into one answer of the grading process. */
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int LONGEST_TRACE = 1 << 20;
 
     /** A state of the submission after the views up to an index. */
     private record Match(Node node, int index) { }
@@ -124,9 +123,8 @@ record Counterexamples(MappedSpec submitted, Example instance) {
 
     private Optional<OwnRun> written(List<Node> path, Map<String, dev.synod.trace.Value> source) {
         try {
-            Example run = new Example(instance.name(), submitted.constants(instance), path.stream().map(submitted::variables).toList());
-            return Optional.of(run.written(submitted.name(), source)).filter(trace -> trace.length <= MOST_BYTES)
-                    .map(trace -> new OwnRun(new String(trace, StandardCharsets.UTF_8), submitted.configuration()));
+            return Optional.of(OwnRun.of(submitted, instance, path.stream().map(submitted::variables).toList(), source))
+                    .filter(run -> run.trace().length() <= LONGEST_TRACE);
         } catch (EvalException | LimitException | IllegalArgumentException e) {
             // A variable has a value that no trace can hold, such as an infinite set. That must not change the grade.
             return Optional.empty();

@@ -132,10 +132,6 @@ public final class MappedSpec {
         return new Atoms(words);
     }
 
-    String name() {
-        return declared.name();
-    }
-
     /** Returns the constants of an instance that this module takes from it. */
     Map<String, dev.synod.trace.Value> constants(Example instance) {
         Map<String, dev.synod.trace.Value> taken = new TreeMap<>(instance.constants());
@@ -143,10 +139,9 @@ public final class MappedSpec {
         return taken;
     }
 
-    /** Returns a configuration with which other tools load the same specification. */
-    String configuration() {
-        return "SPECIFICATION Spec\n" + replaced.values().stream().sorted()
-                .map(name -> "CONSTANT " + name.substring(OVERRIDE.length()) + " <- " + name + "\n").collect(Collectors.joining());
+    /** Returns the names that the module replaces by definitions of its own. */
+    List<String> overridden() {
+        return replaced.values().stream().map(name -> name.substring(OVERRIDE.length())).sorted().toList();
     }
 
     /** Returns the values of the module's own variables. */

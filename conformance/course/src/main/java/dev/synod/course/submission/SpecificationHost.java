@@ -165,6 +165,7 @@ public final class SpecificationHost {
                 out.writeBoolean(run.isPresent());
                 if (run.isPresent()) {
                     Wire.text(out, run.get().trace());
+                    Wire.text(out, run.get().module());
                     Wire.text(out, run.get().configuration());
                 }
             }
