@@ -52,7 +52,7 @@ final class RecordCommand implements Callable<Integer> {
             if (!all.containsKey(name)) {
                 throw new UnusableInputException("synod record", "no recordings of \"" + name + "\"",
                         "one of " + String.join(", ", all.keySet()),
-                        "write a class of Recordings beside the algorithm's mutants, or correct the name");
+                        "correct the name, or add a subclass of Recordings with @AutoService(Recordings.class) to the tests and rebuild");
             }
         }
         Path from = specs();

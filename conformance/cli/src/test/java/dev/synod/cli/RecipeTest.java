@@ -56,7 +56,7 @@ class RecipeTest {
     @Test
     @Tag("sweep")
     void itsModelsComeOutAsItsManifestSays() throws Exception {
-        ForeignAlgorithm.assertModels(folder.resolve("specs"), folder.resolve("work"), 3);
+        ForeignAlgorithm.assertModels(folder.resolve("specs"), folder.resolve("work"), 4);
     }
 
     @Test
