@@ -45,6 +45,7 @@ class StabilityTest {
 
                 `StabilityTest` generates this page from the `@API` annotations in `package-info.java`. A package that is not listed
                 has the status of its parent. Every package that is not internal [stays compatible](upgrading.md) once it is released.
+                Do not use a type that is itself marked internal.
 
                 """
                 + list(packages, Status.STABLE, "Incompatible changes only in a major version")

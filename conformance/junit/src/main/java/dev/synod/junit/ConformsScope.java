@@ -2,8 +2,8 @@ package dev.synod.junit;
 
 import dev.synod.junit.support.BuildTool;
 import dev.synod.junit.support.FailureFrames;
-import dev.synod.replay.OptionNames;
 import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.run.OptionNames;
 import dev.synod.tlc.UnusableInputException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.synod.junit;
 
 import dev.synod.explore.check.CheckRunner;
 import dev.synod.junit.support.SpecPaths;
-import dev.synod.replay.OptionNames;
+import dev.synod.replay.run.OptionNames;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.TlaTools;

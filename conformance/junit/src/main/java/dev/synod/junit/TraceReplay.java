@@ -2,7 +2,6 @@ package dev.synod.junit;
 
 import dev.synod.junit.support.BuildTool;
 import dev.synod.junit.support.SpecPaths;
-import dev.synod.replay.OptionNames;
 import dev.synod.replay.OptionStyle;
 import dev.synod.replay.ReplayExamination;
 import dev.synod.replay.ReplayExamination.Wanted;
@@ -13,6 +12,7 @@ import dev.synod.replay.minimise.SmallerTraces;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
+import dev.synod.replay.run.OptionNames;
 import dev.synod.replay.run.ReplayRequest;
 import dev.synod.replay.run.ReplayRunner;
 import dev.synod.replay.source.SpecConfiguration;

@@ -1,6 +1,6 @@
 package dev.synod.maven;
 
-import dev.synod.replay.OptionNames;
+import dev.synod.replay.run.OptionNames;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.tlc.UnusableInputException;

@@ -4,7 +4,7 @@ import dev.synod.explore.audit.Audit;
 import dev.synod.explore.audit.Audits;
 import dev.synod.explore.audit.Costs;
 import dev.synod.files.OutputFile;
-import dev.synod.replay.OptionNames;
+import dev.synod.replay.run.OptionNames;
 import dev.synod.runtime.AlgorithmProvider;
 import dev.synod.runtime.Algorithms;
 import dev.synod.tlc.UnusableInputException;

@@ -1,6 +1,6 @@
 package dev.synod.maven;
 
-import dev.synod.replay.OptionNames;
+import dev.synod.replay.run.OptionNames;
 import org.apache.maven.plugin.logging.Log;
 import org.jspecify.annotations.NullMarked;
 

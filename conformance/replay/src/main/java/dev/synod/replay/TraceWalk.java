@@ -2,9 +2,9 @@ package dev.synod.replay;
 
 import dev.synod.replay.engine.search.ExplainingPath;
 import dev.synod.replay.engine.specification.LoadedSpecification;
+import dev.synod.replay.listed.ListedTrace;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
-import dev.synod.replay.source.ListedTrace;
 import dev.synod.replay.source.SpecException;
 import dev.synod.spec.finding.Attachments;
 import dev.synod.spec.finding.Remarks;

@@ -1,5 +1,7 @@
 package dev.synod.trace;
 
+import dev.synod.trace.types.JdkTypes;
+import dev.synod.trace.types.RecordType;
 import java.lang.invoke.MethodType;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.synod.explore.mutation;
 
 import dev.synod.engine.model.Model;
+import dev.synod.explore.edit.ModelMutant;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.tlc.Configuration;

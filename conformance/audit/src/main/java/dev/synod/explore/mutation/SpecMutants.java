@@ -1,5 +1,6 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.explore.edit.ModelMutant;
 import dev.synod.explore.mutation.WrittenModules.Written;
 import dev.synod.files.OutputFile;
 import dev.synod.files.TemporaryFiles;

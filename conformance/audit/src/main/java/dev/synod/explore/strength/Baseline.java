@@ -5,7 +5,7 @@ import dev.synod.engine.checks.Tool;
 import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.explore.mutation.ModelMutant;
+import dev.synod.explore.edit.ModelMutant;
 import dev.synod.explore.mutation.ModelMutants;
 import dev.synod.explore.strength.StrengthReport.ModelRow;
 import dev.synod.spec.checks.RefusedException;

@@ -1,8 +1,8 @@
 package dev.synod.explore.strength;
 
 import dev.synod.engine.search.ModelSearch;
+import dev.synod.explore.edit.ModelMutant;
 import dev.synod.explore.mutation.Explanation;
-import dev.synod.explore.mutation.ModelMutant;
 import dev.synod.explore.strength.Baseline.Subject;
 import dev.synod.explore.strength.StrengthReport.ModelRow;
 import dev.synod.explore.strength.StrengthReport.MutantRow;

@@ -5,7 +5,7 @@ import dev.synod.engine.model.Model;
 import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.explore.mutation.ModelMutant;
+import dev.synod.explore.edit.ModelMutant;
 import dev.synod.explore.strength.Trial.Status;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;

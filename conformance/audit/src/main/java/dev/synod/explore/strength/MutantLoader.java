@@ -9,7 +9,7 @@ import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.search.ReductionSearch;
 import dev.synod.engine.value.BoolValue;
-import dev.synod.explore.mutation.ModelMutant;
+import dev.synod.explore.edit.ModelMutant;
 import dev.synod.explore.mutation.ModelMutants;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.analysis.ReductionTest;

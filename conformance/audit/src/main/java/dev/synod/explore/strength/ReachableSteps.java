@@ -7,7 +7,7 @@ import dev.synod.engine.model.ModelEvaluator;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.Value;
-import dev.synod.explore.mutation.ModelMutant;
+import dev.synod.explore.edit.ModelMutant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

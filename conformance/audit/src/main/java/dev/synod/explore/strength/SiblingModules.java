@@ -1,7 +1,7 @@
 package dev.synod.explore.strength;
 
 import dev.synod.engine.model.ModuleSource;
-import dev.synod.explore.mutation.ModelMutant;
+import dev.synod.explore.edit.ModelMutant;
 import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;

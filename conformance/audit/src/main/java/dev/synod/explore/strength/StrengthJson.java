@@ -3,7 +3,7 @@ package dev.synod.explore.strength;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.synod.explore.mutation.ModelMutant;
+import dev.synod.explore.edit.ModelMutant;
 import dev.synod.explore.strength.StrengthReport.ModelRow;
 import dev.synod.explore.strength.StrengthReport.MutantRow;
 import dev.synod.explore.strength.StrengthReport.PropertyRow;

@@ -1,7 +1,7 @@
 package dev.synod.explore.strength;
 
+import dev.synod.explore.edit.ModelMutant;
 import dev.synod.explore.mutation.Explanation;
-import dev.synod.explore.mutation.ModelMutant;
 import dev.synod.explore.strength.StrengthReport.ModelRow;
 import dev.synod.explore.strength.StrengthReport.MutantRow;
 import dev.synod.explore.strength.StrengthReport.PropertyRow;

@@ -2,7 +2,7 @@ package dev.synod.course.grade;
 
 import dev.synod.course.lab.Criterion;
 import dev.synod.course.lab.Lab;
-import dev.synod.course.lab.ModelProperties;
+import dev.synod.course.make.ModelProperties;
 import dev.synod.course.submission.Limits;
 import dev.synod.course.submission.RefusedSubmissionException;
 import dev.synod.course.submission.Submission;

@@ -1,6 +1,6 @@
 package dev.synod.course.grade;
 
-import dev.synod.course.lab.ModelProperties;
+import dev.synod.course.make.ModelProperties;
 import dev.synod.course.refinement.Conjuncts;
 import dev.synod.course.refinement.MappedSpec;
 import dev.synod.course.submission.Submission;

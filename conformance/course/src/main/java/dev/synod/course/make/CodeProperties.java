@@ -1,6 +1,5 @@
 package dev.synod.course.make;
 
-import dev.synod.course.lab.ModelProperties;
 import dev.synod.course.observe.Claim;
 import dev.synod.course.observe.LivenessGoal;
 import dev.synod.course.observe.ObservedSpec;

@@ -1,7 +1,6 @@
 package dev.synod.course.make;
 
 import dev.synod.course.lab.Lab;
-import dev.synod.course.lab.ModelProperties;
 import dev.synod.course.refinement.Comparison;
 import dev.synod.course.refinement.Example;
 import dev.synod.course.refinement.MappedSpec;

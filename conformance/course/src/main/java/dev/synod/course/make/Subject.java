@@ -1,6 +1,5 @@
 package dev.synod.course.make;
 
-import dev.synod.course.lab.ModelProperties;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.explore.search.SpecMistakes;
 import dev.synod.replay.source.SpecFolders;

@@ -20,7 +20,7 @@ import dev.synod.tlc.manifest.Manifest;
 import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelExtras;
-import dev.synod.tlc.manifest.ModulePairing;
+import dev.synod.tlc.pairing.ModulePairing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

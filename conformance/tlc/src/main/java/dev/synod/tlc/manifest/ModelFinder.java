@@ -5,6 +5,7 @@ import dev.synod.spec.config.SourceText;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.cache.UserCache;
+import dev.synod.tlc.pairing.ModulePairing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemLoopException;

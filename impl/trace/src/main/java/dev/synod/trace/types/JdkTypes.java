@@ -1,4 +1,4 @@
-package dev.synod.trace;
+package dev.synod.trace.types;
 
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
@@ -38,12 +38,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The JDK's classes that stand for a string, a number or their contents, in both directions. */
-@API(status = API.Status.INTERNAL)
 @NullMarked
 public final class JdkTypes {
     /** The classes whose {@code toString} loses nothing, with its inverse. */
@@ -63,7 +61,7 @@ public final class JdkTypes {
     }
 
     /** Returns what an object stands for; the object itself if it has none of these classes. */
-    static @Nullable Object unwrap(Object object) {
+    public static @Nullable Object unwrap(Object object) {
         if (object instanceof CharSequence || object instanceof Character || object instanceof ZoneId
                 || TEXTS.containsKey(object.getClass())) {
             return object.toString();

@@ -1,4 +1,4 @@
-package dev.synod.trace;
+package dev.synod.trace.types;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -11,13 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** The components of a Java record or a Kotlin data class. */
 @NullMarked
-@API(status = API.Status.INTERNAL)
 public record RecordType(Class<?> type, List<Component> components) {
     /** A component with its declared type. */
     public record Component(String name, Type type, Method accessor) {
@@ -68,7 +66,8 @@ public record RecordType(Class<?> type, List<Component> components) {
         return canonical.newInstance(arguments);
     }
 
-    Fields read(Object object) {
+    /** Returns the values of an object's components. */
+    public Fields read(Object object) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         for (Component component : components) {
             try {

@@ -1,8 +1,7 @@
-package dev.synod.explore.mutation;
+package dev.synod.explore.edit;
 
 import dev.synod.spec.resolved.Position;
 import java.nio.file.Path;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,7 +13,6 @@ import org.jspecify.annotations.NullMarked;
  * @param editedDefinition its text after the edit, indented as in the module
  * @param text             the whole module after the edit
  */
-@API(status = API.Status.INTERNAL)
 @NullMarked
 public record ModelMutant(String key, Kind kind, Path file, Position position, String definition, String editedDefinition, String text) {
 

@@ -1,5 +1,6 @@
-package dev.synod.replay;
+package dev.synod.replay.run;
 
+import dev.synod.replay.OptionStyle;
 import dev.synod.tlc.UnusableInputException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -7,14 +8,12 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * What a front end calls the options. The layers below write an option as its flag, and a front end translates their messages as it prints
  * them. Quoted values and commands to copy stay as they are.
  */
-@API(status = API.Status.INTERNAL)
 @NullMarked
 public final class OptionNames {
     private static final String REPLAY = "specs cfg init next allow-java mapping merge by model invariant property coverage-threshold "

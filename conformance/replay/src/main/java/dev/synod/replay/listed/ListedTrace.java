@@ -1,16 +1,14 @@
-package dev.synod.replay.source;
+package dev.synod.replay.listed;
 
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.TraceSource;
 import java.util.List;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A trace of events that were read before, with values that only a mapping can determine. */
 @NullMarked
-@API(status = API.Status.INTERNAL)
 public final class ListedTrace implements TraceSource {
     private final String name;
     private final TraceHeader header;

@@ -1,4 +1,4 @@
-package dev.synod.tlc.manifest;
+package dev.synod.tlc.pairing;
 
 import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.config.ConfigParser;
@@ -31,11 +31,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
 /** Finds the module of a configuration: the one that defines all its names, and whose constants it gives values. */
-@API(status = API.Status.INTERNAL)
 @NullMarked
 public final class ModulePairing {
     /** The configuration's own folder and two above it. */

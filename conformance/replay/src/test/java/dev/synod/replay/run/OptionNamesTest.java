@@ -1,7 +1,8 @@
-package dev.synod.replay;
+package dev.synod.replay.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.replay.ReplayLimits;
 import org.junit.jupiter.api.Test;
 
 class OptionNamesTest {

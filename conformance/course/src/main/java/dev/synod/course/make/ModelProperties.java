@@ -1,5 +1,7 @@
-package dev.synod.course.lab;
+package dev.synod.course.make;
 
+import dev.synod.course.lab.Criterion;
+import dev.synod.course.lab.Lab;
 import dev.synod.explore.search.SpecMistakes;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.SharedModules;
@@ -13,12 +15,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
 /** The invariants and temporal properties that the models of a specification check, and that a lab should therefore grade. */
 @NullMarked
-@API(status = API.Status.INTERNAL)
 public final class ModelProperties {
 
     private ModelProperties() {
