@@ -46,7 +46,8 @@ public final class OptionNames {
     private static final Pattern MENTION = Pattern.compile("\"[^\"\\n]*\"|(?<![\\w./-])(?:synod|mvn|\\S*gradlew?) [a-z][^\\n]*"
             + "|the limit --(?<limit>[a-z-]+) (?<most>\\d+); synod\\.\\w+ in Maven, \\w+ in JUnit"
             + "|(?<![^\\s(])--(?<flag>[a-z][a-z\\d-]*)"
-            + "(?: (?:FILE|DIR|NAME)\\b|(?: (?<value>\\w+))? \\(in Maven, [^)\\n]*\\)|, synod\\.\\w+)?");
+            + "(?: (?:FILE|DIR|NAME)\\b|(?: (?<value>\\w+))? \\(in Maven, (?:synod\\.(?<parameter>[a-z]+)|[^)\\n]*)\\)"
+            + "|, synod\\.\\w+)?");
 
     private final Map<String, String> names = new HashMap<>();
 
@@ -75,12 +76,9 @@ public final class OptionNames {
 
     private String translated(Matcher mention) {
         String limit = mention.group("limit");
-        // Trace validation has "cfg" and "timeLimit", while the other goals have "config" and "timeout".
-        String flag = switch (mention.group()) {
-            case "--cfg (in Maven, synod.config)" -> "config";
-            case "--time-limit (in Maven, synod.timeout)" -> "timeout";
-            default -> mention.group("flag");
-        };
+        // A flag can stand for different parameters in different goals, so a parameter that the message names takes precedence.
+        String parameter = mention.group("parameter");
+        String flag = parameter != null ? parameter : mention.group("flag");
         String name = names.get(limit != null ? limit : flag);
         if (name == null) {
             return mention.group();
