@@ -2,6 +2,7 @@ package dev.synod.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.cli.help.HelpEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Checks the inputs of the release archive, without building it. */
 class ReleaseArchiveTest {
@@ -43,6 +45,19 @@ class ReleaseArchiveTest {
                 .containsOnly(DocumentedCommand.class.getName());
         assertThat(documented.getCommandName()).isEqualTo("synod");
         assertThat(documented.getSubcommands().get("check").getUsageMessage()).contains("--time-limit").doesNotContain("--timeout");
+    }
+
+    @Test
+    void manPagesHaveTheVersionAndTheExamples() {
+        assertDocumented(new CommandLine(new DocumentedCommand()).getCommandSpec());
+    }
+
+    private static void assertDocumented(CommandSpec command) {
+        String name = command.qualifiedName();
+        assertThat(String.join(" ", command.version())).as(name).containsPattern("^synod \\d+\\.\\d+");
+        assertThat(String.join("\n", command.usageMessage().description()).formatted()).as(name).containsOnlyOnce("== Examples")
+                .contains(HelpEntry.all().get(name).examples().stream().map(HelpEntry.Example::command).toList());
+        command.subcommands().values().forEach(subcommand -> assertDocumented(subcommand.getCommandSpec()));
     }
 
     private static boolean matches(List<PathMatcher> included, Path file) {

@@ -14,17 +14,16 @@ public final class SynodVersion implements CommandLine.IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        String version = SynodVersion.class.getPackage().getImplementationVersion();
-        String commit = commit();
+        String commit = built("commit");
         return new String[] {
-            "synod " + (version == null ? "(not packaged)" : version) + (commit.isEmpty() ? "" : " (" + commit + ")"),
+            "synod " + built("version") + (commit.isEmpty() ? "" : " (" + commit + ")"),
             "TLC " + TlaTools.bundledVersion(),
             "Java " + Runtime.version()
         };
     }
 
-    /** Returns the commit; empty where the sources that were built came without their history. */
-    private static String commit() {
+    /** Returns a property of the build. The commit is empty where the sources that were built came without their history. */
+    private static String built(String key) {
         Properties build = new Properties();
         try (InputStream in = SynodVersion.class.getResourceAsStream(BUILD)) {
             if (in != null) {
@@ -33,7 +32,7 @@ public final class SynodVersion implements CommandLine.IVersionProvider {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        String commit = build.getProperty("commit", "");
-        return commit.startsWith("$") ? "" : commit;
+        String value = build.getProperty(key, "");
+        return value.startsWith("$") ? "" : value;
     }
 }
