@@ -1,7 +1,6 @@
 package dev.synod.explore.mutation;
 
 import dev.synod.engine.model.Model;
-import dev.synod.explore.edit.ModelMutant;
 import dev.synod.explore.edit.ModelMutant.Kind;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
