@@ -42,7 +42,7 @@ final class EvalCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "EXPRESSION", description = "The expression. Write -- before one that begins with a minus.")
+    @Parameters(index = "0", paramLabel = "EXPRESSION", description = "The expression. Write '--' before one that begins with a minus.")
     private String expression = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "TARGET", description = "A module, configuration or algorithm, whose initial "

@@ -21,7 +21,8 @@ public final class ManPages {
     private static void extend(CommandSpec command, Map<String, HelpEntry> entries) {
         List<String> lines = new ArrayList<>(List.of(command.usageMessage().description()));
         for (String paragraph : command.usageMessage().footer()) {
-            lines.addAll(List.of("", paragraph));
+            // AsciiDoc would draw an implication as an arrow.
+            lines.addAll(List.of("", paragraph.replace("=>", "\\=>")));
         }
         lines.addAll(List.of("", "== Examples"));
         for (HelpEntry.Example example : Objects.requireNonNull(entries.get(command.qualifiedName())).examples()) {
