@@ -5,6 +5,7 @@ import dev.synod.engine.value.Value;
 import dev.synod.runtime.system.Chance;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,8 @@ final class CommonWalks {
     /** For each action of the reference that was possible, a behaviour that ends with it. */
     private final Map<String, Inclusion.Prefix> offered = new TreeMap<>();
     private final Set<String> taken = new HashSet<>();
+    /** For each atom in a view that the submission has refused, a behaviour that ends with such a view. */
+    private final Map<Value, Inclusion.Prefix> refused = new LinkedHashMap<>();
     private Optional<List<Node>> deadlock = Optional.empty();
     private long allowed;
     private long forbidden;
@@ -64,6 +67,8 @@ final class CommonWalks {
                 offered.putIfAbsent(action, submitted.extended(at, target));
                 if (own.contains(target.view)) {
                     taken.add(action);
+                } else {
+                    Views.atoms(target.view, atom -> refused.computeIfAbsent(atom, key -> submitted.extended(at, target)));
                 }
             }
         });
@@ -87,6 +92,17 @@ final class CommonWalks {
     Optional<List<Node>> missingAction() {
         return offered.entrySet().stream().filter(action -> !taken.contains(action.getKey())).map(action -> action.getValue().path())
                 .min(Comparator.comparing(List::size));
+    }
+
+    /**
+     * Returns a behaviour of the reference that ends with a string, such as "committed", which is in none of the submission's views. One
+     * action may have several such outcomes. Those in the constants are data, among which a correct variant may choose.
+     */
+    Optional<Map.Entry<Value, Inclusion.Prefix>> missingOutcome(Set<Value> views, Value constants) {
+        Map<Value, Inclusion.Prefix> missing = new LinkedHashMap<>(refused);
+        Views.atoms(constants, missing::remove);
+        views.stream().takeWhile(view -> !missing.isEmpty()).forEach(view -> Views.atoms(view, missing::remove));
+        return missing.entrySet().stream().min(Comparator.comparingInt(outcome -> outcome.getValue().steps()));
     }
 
     /** Returns a behaviour of the reference after which only the submission has no step. */

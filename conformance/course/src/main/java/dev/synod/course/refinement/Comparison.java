@@ -6,6 +6,7 @@ import dev.synod.course.refinement.MappedSpec.Node;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.Value;
+import dev.synod.engine.value.ValueText;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
@@ -44,7 +45,7 @@ public final class Comparison {
         REFINES,
         /** It allows each behaviour of the reference. */
         ALLOWS,
-        /** It can take each action of the reference, goes on where that does, and keeps its liveness properties. */
+        /** It has each action and outcome of the reference, goes on where that does, and keeps its liveness properties. */
         LIVE
     }
 
@@ -144,6 +145,9 @@ public final class Comparison {
         CommonWalks common = new CommonWalks(reference, submitted, allows.counterexample(), mostStates / 2, seed);
         outcomes.put(Check.LIVE, common.missingAction().map(path -> wrong("Yours never allows the last action of", reference, path))
                 .or(() -> common.deadlock().map(path -> wrong(STOPS, reference, path))).or(() -> stops)
+                .or(() -> common.missingOutcome(submitted.views(), reference.view(instance.constants())).map(missing -> wrong(
+                        "Yours never reaches " + ValueText.brief(missing.getKey()) + ", as the algorithm does in", reference,
+                        missing.getValue().path())))
                 .orElseGet(() -> liveness(reference, liveness, refines.counterexample(), mostStates, seed)));
         Optional<Outcome> empty = allows.outcome().right() ? Optional.empty()
                 : idle(reference, mostStates).or(() -> unrelated(reference, mostStates));

@@ -183,7 +183,12 @@ public final class MappedSpec {
 
     /** Returns whether two of the states generated so far have the same view. */
     boolean hidesState() {
-        return nodes.values().stream().map(node -> node.view).distinct().count() < nodes.size();
+        return views().size() < nodes.size();
+    }
+
+    /** Returns the views of the states generated so far. */
+    Set<Value> views() {
+        return nodes.values().stream().map(node -> node.view).collect(Collectors.toSet());
     }
 
     private boolean add(State state, Set<Node> found) {

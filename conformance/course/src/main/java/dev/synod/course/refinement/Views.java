@@ -1,11 +1,13 @@
 package dev.synod.course.refinement;
 
+import dev.synod.engine.value.Atom;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
 import dev.synod.engine.value.MapValue;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.Value;
 import java.util.BitSet;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
@@ -29,6 +31,20 @@ final class Views {
         }
         return value instanceof SetValue set ? set.anyMatch(element -> exceeds(element, limit))
                 : value instanceof IntValue number && number.compare(limit) > 0;
+    }
+
+    /** Visits the strings and model values in a value. */
+    static void atoms(Value value, Consumer<Value> visitor) {
+        if (value instanceof Atom) {
+            visitor.accept(value);
+        } else if (value instanceof SetValue set) {
+            set.forEach(element -> atoms(element, visitor));
+        } else if (value instanceof FunctionValue function) {
+            atoms(function.keys(), visitor);
+            for (Value part : function.values()) {
+                atoms(part, visitor);
+            }
+        }
     }
 
     /** Returns the positions of the fields that differ. They identify the kind of a step, whatever its action is called. */

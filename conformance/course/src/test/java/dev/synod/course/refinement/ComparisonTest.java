@@ -7,6 +7,7 @@ import dev.synod.course.judge.Finding;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
+import dev.synod.trace.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,6 +147,38 @@ class ComparisonTest {
         Files.writeString(file, Files.readString(file).replace("]_<<x, h>>", "]_<<x, h>> /\\ " + conjunct));
         assertThat(Finding.limits(comparedWithLamps(own).get(Comparison.Check.LIVE).story()))
                 .containsExactly("Fairness and liveness in Spec are neither assumed nor graded: " + conjunct);
+    }
+
+    private ModuleSource deciding(String name, String outcomes) throws IOException {
+        return ModuleSource.of(Files.writeString(folder.resolve(name + ".tla"), """
+                ---- MODULE %s ----
+                CONSTANT Data
+                VARIABLE x
+                Decide == x = "working" /\\ x' \\in %s
+                Spec == x = "working" /\\ [][Decide]_x
+                Mapping == [x |-> x]
+                ====
+                """.formatted(name, outcomes)), List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"aborted", Data}        | false | never reaches "committed"
+            {"aborted", "committed"} | true  | no action is missing
+            """)
+    void eachOutcomeOfAnActionMustBeReachedUnlessItIsData(String outcomes, boolean right, String why) throws IOException {
+        Example instance = new Example("example", Map.of("Data", Value.of("d")), List.of());
+        Comparison.Outcome live = new Comparison(deciding("Own", outcomes), instance)
+                .with(deciding("Reference", "{\"aborted\", \"committed\", Data}"), List.of(), 100, 1).get(Comparison.Check.LIVE);
+        assertThat(live.story().get(0)).contains(why);
+        assertThat(live.right()).isEqualTo(right);
+    }
+
+    @Test
+    void aCycleBeyondTheFirstStatesIsFoundWhereTheGraderWouldFindIt() throws IOException {
+        ModuleSource late = lamps("Own", "TRUE", "{IF h < 50 THEN h + 1 ELSE h}");
+        assertThat(new Comparison(late, new Example("example", Map.of(), List.of())).ownTermination(STATES))
+                .isEqualTo(Termination.NOT_ALWAYS);
     }
 
     @Test
