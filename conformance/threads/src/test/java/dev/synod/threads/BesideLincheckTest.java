@@ -42,7 +42,7 @@ class BesideLincheckTest {
         assertThat(summary.executions()).isGreaterThan(2).isEqualTo(LincheckAlone.STACKS.get());
     }
 
-    /** Prints the figures of the benchmarks page. The first round warms both up. */
+    /** Prints processor times. The first round warms both up. Lincheck alone spins while a thread waits, which counts against it. */
     @Tag("deep")
     @ParameterizedTest
     @ValueSource(strings = {"racy stack", "racy cache", "stack", "ConcurrentLinkedQueue", "ConcurrentHashMap"})

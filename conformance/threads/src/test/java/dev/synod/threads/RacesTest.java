@@ -57,7 +57,7 @@ class RacesTest {
                 .hasMessageContainingAll("not linearizable", "ConcurrentLinkedDeque.java:");
     }
 
-    /** The search is bounded by counts. The time is printed for the benchmarks page. */
+    /** The search is bounded by counts. The time is only printed. */
     @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"stack", "buffer", "cache", "lock"})
