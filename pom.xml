@@ -282,6 +282,23 @@
             </systemPropertyVariables>
           </configuration>
         </plugin>
+        <plugin>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.8.1</version>
+          <executions>
+            <execution>
+              <!-- Lists the libraries of a shaded jar for NoticesTest. A module that shades gives this execution a phase. -->
+              <id>bundled</id>
+              <phase>none</phase>
+              <goals><goal>build-classpath</goal></goals>
+              <configuration>
+                <includeScope>runtime</includeScope>
+                <excludeGroupIds>dev.synod</excludeGroupIds>
+                <outputFile>${project.build.directory}/bundled.classpath</outputFile>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
         <!-- Not 10: it needs Maven 3.9. -->
         <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId><version>9.0.2</version></plugin>

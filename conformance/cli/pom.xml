@@ -105,11 +105,11 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- The versions that users' builds may impose, for OtherBuildsTest. -->
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
         <executions>
+          <execution><id>bundled</id><phase>generate-test-resources</phase></execution>
           <execution>
+            <!-- The versions that users' builds may impose, for OtherBuildsTest. -->
             <id>other-versions</id>
             <phase>process-test-classes</phase>
             <goals><goal>copy</goal></goals>

@@ -31,6 +31,10 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions><execution><id>bundled</id><phase>generate-test-resources</phase></execution></executions>
+      </plugin>
+      <plugin>
         <!-- One jar for the module path, on which the separate jars cannot be, because released packages span several of them. -->
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -79,6 +83,10 @@
                   <manifestEntries>
                     <Automatic-Module-Name>dev.synod.junit</Automatic-Module-Name>
                   </manifestEntries>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/THIRD-PARTY.txt</resource>
+                  <file>${project.basedir}/src/main/notices/THIRD-PARTY.txt</file>
                 </transformer>
               </transformers>
               <filters>

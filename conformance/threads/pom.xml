@@ -39,7 +39,6 @@
       <plugin>
         <!-- The jars that LincheckLoader lists. -->
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
         <executions>
           <execution>
             <id>private-lincheck</id>

@@ -18,6 +18,10 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions><execution><id>bundled</id><phase>generate-test-resources</phase></execution></executions>
+      </plugin>
+      <plugin>
         <!-- One jar for -javaagent, whose libraries are in nobody's way. -->
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -40,6 +44,10 @@
                     <Premain-Class>dev.synod.agent.TracingAgent</Premain-Class>
                     <Can-Retransform-Classes>true</Can-Retransform-Classes>
                   </manifestEntries>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/THIRD-PARTY.txt</resource>
+                  <file>${project.basedir}/src/main/notices/THIRD-PARTY.txt</file>
                 </transformer>
               </transformers>
               <filters>

@@ -56,6 +56,11 @@
       <outputDirectory>lib</outputDirectory>
       <destName>synod-trace.jar</destName>
     </file>
+    <!-- The notices of the libraries inside the jars. NoticesTest writes them. -->
+    <file><source>../../conformance/cli/src/main/resources/META-INF/THIRD-PARTY.txt</source><outputDirectory>third-party</outputDirectory><destName>synod.txt</destName></file>
+    <file><source>../../conformance/junit/src/main/notices/THIRD-PARTY.txt</source><outputDirectory>third-party</outputDirectory><destName>synod-junit.txt</destName></file>
+    <file><source>../../impl/agent/src/main/notices/THIRD-PARTY.txt</source><outputDirectory>third-party</outputDirectory><destName>synod-agent.txt</destName></file>
+    <file><source>../../conformance/threads/src/main/resources/META-INF/synod-threads/THIRD-PARTY.txt</source><outputDirectory>third-party</outputDirectory><destName>synod-threads.txt</destName></file>
     <!-- A Maven repository with what generated projects need; synod new and synod course new copy it into them. -->
     <file><source>../../pom.xml</source><outputDirectory>repository/dev/synod/synod/${project.version}</outputDirectory><destName>synod-${project.version}.pom</destName></file>
     <file><source>../../impl/pom.xml</source><outputDirectory>repository/dev/synod/synod-impl/${project.version}</outputDirectory><destName>synod-impl-${project.version}.pom</destName></file>
