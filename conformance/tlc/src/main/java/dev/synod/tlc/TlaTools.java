@@ -6,6 +6,7 @@ import dev.synod.files.OutputFile;
 import dev.synod.spec.library.BundledModules;
 import dev.synod.tlc.repair.Repairs;
 import dev.synod.tlc.repair.StableJar;
+import dev.synod.tlc.repair.Telemetry;
 import dev.synod.tlc.repair.TlcFault;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -176,14 +177,15 @@ public final class TlaTools {
     }
 
     /**
-     * Returns what to put on the class path to run TLC: the jar, and before it the classes in which its faults are repaired.
+     * Returns what to put on the class path to run TLC: the jar, and before it the classes in which its faults are repaired and its
+     * execution statistics are turned off.
      *
      * @return the entries, in order
      * @throws IOException if the repaired classes cannot be written
      */
     public List<Path> repairedClassPath() throws IOException {
         Optional<Path> repairs = repaired().isEmpty() ? Optional.empty() : Repairs.of(jar).jar();
-        return repairs.map(r -> List.of(r, jar)).orElse(List.of(jar));
+        return Stream.of(Telemetry.silencer(jar), repairs, Optional.of(jar)).flatMap(Optional::stream).toList();
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.synod.tlc.Folders;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.SharedModules;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.repair.Telemetry;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -149,7 +150,7 @@ public final class StockTlc {
                             "-Djava.io.tmpdir=" + Files.createDirectory(folder.resolve("tmp")),
                             "-DTLA-Library=" + library.stream().map(Path::toString)
                                     .collect(Collectors.joining(File.pathSeparator)),
-                            "-cp", tools.classPath().toString(), tools.mainClass(), "-workers", "1", "-nowarning",
+                            "-cp", Telemetry.stockClassPath(tools.classPath()), tools.mainClass(), "-workers", "1", "-nowarning",
                             "-metadir", folder.resolve("states").toString(),
                             "-config", module.name() + ".cfg", module.name())
                     .directory(folder.toFile())

@@ -20,6 +20,7 @@ import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.manifest.SearchMode;
+import dev.synod.tlc.repair.Telemetry;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -192,7 +193,7 @@ public final class BenchCheckCommand implements Callable<Integer> {
             ForeignFiles.refuseClasses(folders, List.of());
             String library = folders.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
             Process process = ChildProcesses.start(new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:+UseParallelGC", "-DTLA-Library=" + library, "-cp", TlaTools.bundled().classPath().toString(),
+                    "-XX:+UseParallelGC", "-DTLA-Library=" + library, "-cp", Telemetry.stockClassPath(TlaTools.bundled().classPath()),
                     TlaTools.bundled().mainClass(), "-metadir", metadata.toString(), "-workers", "1", "-config",
                     model.module().getParent().relativize(model.config().file(folder)).toString(), model.module().toString())
                     .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD));

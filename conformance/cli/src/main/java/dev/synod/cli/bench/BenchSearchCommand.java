@@ -17,6 +17,7 @@ import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.manifest.ModelFinder;
 import dev.synod.tlc.process.Tlc;
+import dev.synod.tlc.repair.Telemetry;
 import dev.synod.tlc.result.ProgressListener;
 import java.io.File;
 import java.io.IOException;
@@ -131,7 +132,7 @@ final class BenchSearchCommand implements Callable<Integer> {
             ForeignFiles.refuseClasses(library, List.of());
             String printed = java(work, List.of("-XX:+UseParallelGC",
                     "-DTLA-Library=" + library.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
-                    "-cp", TlaTools.bundled().classPath().toString(), TlaTools.bundled().mainClass(),
+                    "-cp", Telemetry.stockClassPath(TlaTools.bundled().classPath()), TlaTools.bundled().mainClass(),
                     "-metadir", work.resolve("states").toString(), "-workers", "1",
                     "-config", folder.relativize(model.config().file(work)).toString(), model.module().toString()));
             Matcher states = TLC_STATES.matcher(printed);
