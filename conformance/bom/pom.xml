@@ -59,4 +59,10 @@
       <dependency><groupId>dev.synod</groupId><artifactId>synod-cli</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
+  <build>
+    <plugins>
+      <!-- As in the root pom.xml: all modules must have one version of it to be deployed together. -->
+      <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+    </plugins>
+  </build>
 </project>

@@ -50,9 +50,12 @@ final class ProjectRepository {
 
     /** Says how to install the artifacts, if a project will not find them. */
     static void advise(PrintWriter out) {
+        String version = Starter.versions().getOrDefault("synod.version", "");
         if (repository().isEmpty()
-                && !Files.isDirectory(Path.of(System.getProperty("user.home"), ".m2/repository/dev/synod/synod-runtime"))) {
-            out.println("The project needs Synod's Maven artifacts; mvn -DskipTests install in Synod's checkout installs them.");
+                && !Files.isDirectory(Path.of(System.getProperty("user.home"), ".m2/repository/dev/synod/synod-runtime", version))) {
+            out.println("The project needs Synod's Maven artifacts" + (version.endsWith("-SNAPSHOT")
+                    ? "; mvn -DskipTests install in Synod's checkout installs them."
+                    : " of version " + version + "; add the repository that has them to your Maven settings."));
         }
     }
 
