@@ -44,6 +44,7 @@
         <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version></dependency>
         <dependency><groupId>org.pitest</groupId><artifactId>pitest</artifactId><version>1.30.2</version></dependency>
         <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-params</artifactId><version>5.14.5</version></dependency>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-engine</artifactId><version>1.14.5</version></dependency>
         <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.11.1</version></dependency>
         <dependency><groupId>us.bpsm</groupId><artifactId>edn-java</artifactId><version>0.7.1</version></dependency>
         <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>2.0.3</version></dependency>

@@ -43,7 +43,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "FOURTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH"})
     void labsAreRead(Release release) throws Exception {
         List<Path> labs = Release.files(release.extract(folder, "conformance/course/labs"), "lab.json");
 
@@ -51,7 +51,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FIRST", "THIRD", "FOURTH"})
+    @EnumSource(names = {"FIRST", "THIRD", "FOURTH", "FIFTH"})
     void aMappedLogKeepsItsVerdict(Release release) throws Exception {
         Path mapped = release.extract(folder, "traces/mapped").resolve("traces/mapped");
 
@@ -60,14 +60,29 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"raymond-implement", "chang-roberts-specify"})
+    @ValueSource(strings = {"labs/raymond-implement", "labs/chang-roberts-specify", "e8aa13d1/labs/chang-roberts-specify",
+        "e8aa13d1/labs/chang-roberts-prove"})
     @Tag("sweep")
     void theReferenceOfAGeneratedLabGetsAllPoints(String name) throws Exception {
-        Lab lab = Lab.read(Release.RESOURCES.resolve("labs").resolve(name));
+        Lab lab = Lab.read(Release.RESOURCES.resolve(name));
 
         try (Grader grader = Grader.of(lab, Release.PROJECT.resolve("specs"), Limits.USUAL)) {
             assertThat(grader.grade(new Submission("reference", lab.reference())).points()).isEqualTo(100);
         }
+    }
+
+    /** The manifest pins counts of a search that stops at a violation, and a configuration accepts a warning. */
+    @Test
+    @Tag("sweep")
+    void anAdoptedSuitePassesAStrictCheckAndStaysUnchanged() throws IOException {
+        List<Path> inputs = Release.files(Release.RESOURCES.resolve("e8aa13d1/suite"), ".in");
+        for (Path input : inputs) {
+            Files.copy(input, folder.resolve(input.getFileName().toString().replace(".in", "")));
+        }
+
+        assertThat(CommandRun.of(List.of("check", folder, "--strict", "--rerun")).ending(0)).contains("2 models: 2 ok");
+        assertThat(inputs).allSatisfy(input ->
+                assertThat(folder.resolve(input.getFileName().toString().replace(".in", ""))).hasSameBinaryContentAs(input));
     }
 
     @Test
@@ -95,7 +110,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ledger-1", "ledger-2", "ledger-3", "4ea56ef2", "1235888c"})
+    @ValueSource(strings = {"ledger-1", "ledger-2", "ledger-3", "4ea56ef2", "1235888c", "e8aa13d1"})
     @Tag("sweep")
     void aStorePassesItsAuditBeforeAndAfterItRunsAgain(String sample) throws Exception {
         Path store = store(sample);

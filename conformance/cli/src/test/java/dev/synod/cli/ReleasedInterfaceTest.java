@@ -127,7 +127,7 @@ class ReleasedInterfaceTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "FOURTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH"})
     void everyKeyThatAReleasedWriterHasIsStillWrittenByItsModule(Release release) throws Exception {
         Map<Path, Set<String>> present = new TreeMap<>();
         List<Path> writers = Release.files(release.extract(folder, ":(glob)conformance/*/src/main/java/**"), ".java").stream()

@@ -54,7 +54,7 @@ class ReleasedProgramsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SECOND", "THIRD", "FOURTH"})
+    @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH"})
     void aLaterStarterCompilesUnchanged(Release release) throws Exception {
         Map<String, String> starter = starter(release);
 

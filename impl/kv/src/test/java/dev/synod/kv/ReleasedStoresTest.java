@@ -93,7 +93,7 @@ class ReleasedStoresTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4ea56ef2", "1235888c"})
+    @ValueSource(strings = {"4ea56ef2", "1235888c", "e8aa13d1"})
     void aStoreOfALaterReleaseKeepsItsKeysAndAcceptsWrites(String release) throws Exception {
         install(release, "p1", "p2", "p3");
         try (KvServer server = start()) {

@@ -1,0 +1,111 @@
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.objectweb.asm.AnnotationVisitor;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.RecordComponentVisitor;
+
+/** What japicmp ignores about the types in a jar: their status in {@code @API}, and the components of records. */
+final class ApiTypes {
+    private final Map<String, Type> types = new TreeMap<>();
+
+    ApiTypes(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            for (ZipEntry entry : Collections.list(zip.entries())) {
+                Type type = new Type(zip.getInputStream(entry).readAllBytes());
+                types.put(type.name, type);
+            }
+        }
+    }
+
+    static boolean hasStatus(Path classFile) {
+        try {
+            return !new Type(Files.readAllBytes(classFile)).status.isEmpty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Set<String> names() {
+        return types.keySet();
+    }
+
+    /** Returns the packages that are marked internal, or inherit that mark. */
+    Set<String> internalPackages() {
+        return names().stream().map(ApiTypes::parent).filter(this::isInternal).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the public types in compatible packages that are themselves marked internal. */
+    Set<String> marked() {
+        return types.values().stream().filter(type -> type.isPublic && type.status.equals("INTERNAL") && !isInternal(parent(type.name)))
+                .map(type -> type.name).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the components of each public record in a compatible package. Record patterns depend on them. */
+    Map<String, List<String>> records() {
+        return types.values().stream().filter(type -> type.isPublic && type.isRecord && !isInternal(parent(type.name)))
+                .collect(Collectors.toMap(type -> type.name, type -> type.components, (first, second) -> first, TreeMap::new));
+    }
+
+    List<String> components(String record) {
+        return types.get(record).components;
+    }
+
+    private boolean isInternal(String name) {
+        Type info = types.get(name + ".package-info");
+        if (info != null && !info.status.isEmpty()) {
+            return info.status.equals("INTERNAL");
+        }
+        return name.contains(".") && isInternal(parent(name));
+    }
+
+    private static String parent(String name) {
+        return name.substring(0, name.lastIndexOf('.'));
+    }
+
+    private static final class Type extends ClassVisitor {
+        private final List<String> components = new ArrayList<>();
+        private final String name;
+        private final boolean isPublic;
+        private final boolean isRecord;
+        private String status = "";
+
+        Type(byte[] code) {
+            super(Opcodes.ASM9);
+            ClassReader reader = new ClassReader(code);
+            name = reader.getClassName().replace('/', '.');
+            isPublic = (reader.getAccess() & Opcodes.ACC_PUBLIC) != 0;
+            isRecord = "java/lang/Record".equals(reader.getSuperName());
+            reader.accept(this, ClassReader.SKIP_CODE);
+        }
+
+        @Override
+        public RecordComponentVisitor visitRecordComponent(String component, String descriptor, String signature) {
+            components.add(component);
+            return null;
+        }
+
+        @Override
+        public AnnotationVisitor visitAnnotation(String descriptor, boolean visible) {
+            return !descriptor.equals("Lorg/apiguardian/api/API;") ? null : new AnnotationVisitor(Opcodes.ASM9) {
+                @Override
+                public void visitEnum(String key, String type, String value) {
+                    status = value;
+                }
+            };
+        }
+    }
+}
