@@ -87,7 +87,8 @@ class GoalDocumentationTest {
         }
         TreeSet<String> all = new TreeSet<>();
         plugin.getMojos().forEach(goal -> all.addAll(properties(goal)));
-        for (Path page : List.of(ROOT.resolve("README.md"), MANUAL.resolve("model-checking.md"), MANUAL.resolve("maven.md"))) {
+        for (Path page : List.of(ROOT.resolve("README.md"), MANUAL.resolve("model-checking.md"), MANUAL.resolve("engine.md"),
+                MANUAL.resolve("long-runs.md"), MANUAL.resolve("maven.md"))) {
             assertThat(all).as(page.toString()).containsAll(found(PROPERTY, Files.readString(page)));
         }
     }
