@@ -55,19 +55,14 @@
                 <relocation><pattern>org.tukaani.xz</pattern><shadedPattern>dev.synod.shaded.xz</shadedPattern></relocation>
                 <relocation><pattern>org.apache.commons</pattern><shadedPattern>dev.synod.shaded.commons</shadedPattern></relocation>
                 <!-- zstd-jni keeps its package, to which its native code is bound. -->
-                <relocation>
-                  <!-- The deprecated readers, whose package belongs to the module dev.synod.trace. -->
-                  <pattern>dev.synod.trace</pattern>
-                  <shadedPattern>dev.synod.shaded.trace</shadedPattern>
-                  <includes>
-                    <include>dev.synod.trace.CausalMerge*</include>
-                    <include>dev.synod.trace.GrowingFile*</include>
-                    <include>dev.synod.trace.ItfReader*</include>
-                    <include>dev.synod.trace.Mapping*</include>
-                    <include>dev.synod.trace.TraceReader*</include>
-                    <include>dev.synod.trace.TraceSource*</include>
-                  </includes>
-                </relocation>
+                <!-- The deprecated readers, whose package belongs to the module dev.synod.trace. One relocation with <includes> is
+                     three times as slow. -->
+                <relocation><pattern>dev.synod.trace.CausalMerge</pattern><shadedPattern>dev.synod.shaded.trace.CausalMerge</shadedPattern></relocation>
+                <relocation><pattern>dev.synod.trace.GrowingFile</pattern><shadedPattern>dev.synod.shaded.trace.GrowingFile</shadedPattern></relocation>
+                <relocation><pattern>dev.synod.trace.ItfReader</pattern><shadedPattern>dev.synod.shaded.trace.ItfReader</shadedPattern></relocation>
+                <relocation><pattern>dev.synod.trace.Mapping</pattern><shadedPattern>dev.synod.shaded.trace.Mapping</shadedPattern></relocation>
+                <relocation><pattern>dev.synod.trace.TraceReader</pattern><shadedPattern>dev.synod.shaded.trace.TraceReader</shadedPattern></relocation>
+                <relocation><pattern>dev.synod.trace.TraceSource</pattern><shadedPattern>dev.synod.shaded.trace.TraceSource</shadedPattern></relocation>
               </relocations>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
