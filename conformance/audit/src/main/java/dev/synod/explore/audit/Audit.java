@@ -30,7 +30,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,8 +49,8 @@ public class Audit {
     private final Path traces;
     private final CheckSettings settings;
     private final Path failures;
-    /** Held while TLC or the explorer runs, since each uses all cores and much memory. */
-    private final Lock machine = new ReentrantLock();
+    /** Written while TLC or the explorer may use all cores and much memory; read while TLC checks a single small model. */
+    private final ReadWriteLock machine = new ReentrantReadWriteLock();
     private boolean explored;
     private boolean brief;
     private boolean oneModel;
@@ -246,7 +247,7 @@ public class Audit {
         }
         costs().record(algorithm.name(), modelling, Costs.threadTime().minus(before));
         findings.check("explorer",
-                () -> new ExplorerChecks(specs, settings.library(), failures, machine, findings)
+                () -> new ExplorerChecks(specs, settings.library(), failures, machine.writeLock(), findings)
                         .run(algorithm, explored, results(), progress, loaded));
         Report report = report(algorithm.name(), findings);
         results().recordAudit(report.algorithm(), report.json());
@@ -298,12 +299,14 @@ public class Audit {
     }
 
     private CheckReport check(List<Model> models, CheckListener listener) throws InterruptedException {
-        machine.lock();
+        Lock lock = oneModel && models.size() == 1 && ModelSample.needsOneCore(models.get(0)) ? machine.readLock()
+                : machine.writeLock();
+        lock.lock();
         try {
             Checker checker = new Checker(settings, listener);
             return (shared == null ? checker : checker.in(shared.machines)).check(models);
         } finally {
-            machine.unlock();
+            lock.unlock();
         }
     }
 

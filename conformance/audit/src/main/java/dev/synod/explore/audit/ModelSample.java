@@ -11,7 +11,10 @@ import org.jspecify.annotations.NullMarked;
 final class ModelSample {
 
     /** TLC generates about so many states in the time that it takes to start. */
-    private static final long SMALL = 10_000;
+    private static final long SMALL = 2_500;
+
+    /** Up to this size, the checker gives a model one worker and a shared JVM. */
+    private static final long BRIEF = 50_000;
 
     private ModelSample() {
     }
@@ -23,6 +26,11 @@ final class ModelSample {
         Comparator<Model> bySize = Comparator.comparingLong(ModelSample::size);
         return holding.stream().filter(model -> size(model) <= SMALL).max(bySize).or(() -> holding.stream().min(bySize))
                 .map(List::of).orElse(models);
+    }
+
+    /** Returns whether a model is small enough to be checked beside those of other specifications. */
+    static boolean needsOneCore(Model model) {
+        return size(model) <= BRIEF;
     }
 
     private static long size(Model model) {
