@@ -92,10 +92,19 @@ public final class ClassDataArchive {
 
     /** Returns the file for the archive of these tools; its name keeps archives for different tools apart. */
     private static Path file(TlaTools tools, Path folder) {
-        String key = new ContentHash().add("jar", tools.classPath().toAbsolutePath().toString())
+        String key = new ContentHash().add("jar", realPath(tools.classPath()).toString())
                 .add("content", tools.fingerprint()).add("repaired", new TreeSet<>(tools.repaired()).toString()).add("kit", KitFingerprint.value())
                 .add("java", Runtime.version().toString())
                 .add("home", System.getProperty("java.home")).hex();
         return folder.toAbsolutePath().resolve("tlc-" + key.substring(0, 16) + ".jsa");
+    }
+
+    /** Resolves links, since Java accepts an archive for any path of the same jar. */
+    private static Path realPath(Path jar) {
+        try {
+            return jar.toRealPath();
+        } catch (IOException e) {
+            return jar.toAbsolutePath();
+        }
     }
 }
