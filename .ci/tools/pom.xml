@@ -3,13 +3,26 @@
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The tools of .ci/lint and .ci/compatibility. One profile each, because their dependencies conflict. Newer versions of
+  <!-- The tools of .ci/lint, .ci/slice and .ci/compatibility. One profile each, because their dependencies conflict. Newer versions of
        Checkstyle and Error Prone need JDK 21. -->
   <groupId>dev.synod</groupId>
   <artifactId>synod-lint-tools</artifactId>
   <version>0</version>
   <packaging>pom</packaging>
   <profiles>
+    <profile>
+      <!-- .ci/slice passes the project's version. -->
+      <id>junit</id>
+      <dependencyManagement>
+        <dependencies>
+          <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
+        </dependencies>
+      </dependencyManagement>
+      <dependencies>
+        <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-engine</artifactId></dependency>
+        <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId></dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>checkstyle</id>
       <dependencies>

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Stream;
 
 /** The proof modules beside the specifications. */
@@ -26,17 +25,6 @@ public final class BundledProofs {
     public static List<Path> automatic() throws IOException {
         find();
         return List.copyOf(AUTOMATIC);
-    }
-
-    /** Returns all of some proofs, or a printed quarter of them if the property {@code tests.sample} is a seed. */
-    public static <T> List<T> sample(List<T> proofs) {
-        Long seed = Long.getLong("tests.sample");
-        if (seed == null) {
-            return proofs;
-        }
-        List<T> drawn = new Random(seed).ints(0, proofs.size()).distinct().limit((proofs.size() + 3) / 4).mapToObj(proofs::get).toList();
-        System.out.println("The proofs of -Dtests.sample=" + seed + ": " + drawn);
-        return drawn;
     }
 
     private static synchronized void find() throws IOException {

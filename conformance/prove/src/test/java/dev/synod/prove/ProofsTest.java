@@ -28,21 +28,6 @@ class ProofsTest {
         return BundledProofs.automatic();
     }
 
-    /** WrittenProofsTest checks those that a proof in steps cites: the synod, Lamport's clock and the two locks. */
-    static List<String> quick() {
-        return BundledProofs.sample(List.of("lib/Voting", "mutex/ricart-agrawala/RicartAgrawala", "mutex/lamport-mutex/LamportMutex",
-                "mutex/raymond/Raymond", "time/vector-clock/VectorClock", "traversal/tarry/Tarry", "traversal/cheung/Cheung",
-                "agreement/set-agreement/SetAgreement", "time/chandy-lamport/ChandyLamport",
-                "synchronizers/alpha-synchronizer/AlphaSynchronizer"));
-    }
-
-    @ParameterizedTest
-    @MethodSource("quick")
-    @Tag("sweep")
-    void holdsInSeconds(String module) {
-        holds(SPECS.resolve(module + "_proof.tla"));
-    }
-
     @Tag("deep")
     @ParameterizedTest
     @MethodSource("all")
@@ -54,6 +39,7 @@ class ProofsTest {
         assertThat(result.rests()).as(result.notes().toString()).contains("the kernel");
     }
 
+    @Tag("sweep")
     @Test
     void thePageListsThemAll() throws IOException {
         String page = Files.readString(Path.of("..", "docs", "bundled-proofs.md"));
@@ -170,6 +156,7 @@ class ProofsTest {
         assertThat(result.rests()).contains("Known");
     }
 
+    @Tag("sweep")
     @Test
     void suggestsWhatAnInvariantLacks() throws IOException {
         Path module = Files.writeString(folder.resolve("Numbered.tla"), """
@@ -231,6 +218,7 @@ class ProofsTest {
         assertThat(suggestion.conjuncts()).anyMatch(text -> text.contains(".qrm") && text.contains(".bal <= nextBal["));
     }
 
+    @Tag("sweep")
     @Test
     void remembersWhatItHasProvedAndNothingElse() throws IOException {
         Path module = SPECS.resolve("lib/Voting_proof.tla");

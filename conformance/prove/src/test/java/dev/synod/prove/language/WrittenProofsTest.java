@@ -50,10 +50,6 @@ class WrittenProofsTest {
         return Stream.concat(BundledProofs.written().stream(), Stream.of(VOTING)).toList();
     }
 
-    static List<Path> sampled() throws IOException {
-        return BundledProofs.sample(inSteps());
-    }
-
     @Test
     void theManualLinksEachProofOfAnAlgorithm() throws IOException {
         String page = Files.readString(Path.of("..", "docs", "bundled-proofs.md"));
@@ -63,8 +59,8 @@ class WrittenProofsTest {
 
     /** The proofs in steps that stand beside the specifications, and one of a whole theorem. */
     @ParameterizedTest
-    @MethodSource("sampled")
-    @Tag("sweep")
+    @MethodSource("inSteps")
+    @Tag("deep")
     void holds(Path module) {
         CheckedProof proof = new ProofChecker().remembering(Path.of("target", "proofs"))
                 .check(module, List.of(SPECS.resolve("lib")), leaf -> { });
@@ -123,6 +119,7 @@ class WrittenProofsTest {
         assertThat(proof.verdict()).as(proof.toString()).isEqualTo(ProofVerdict.PROVED);
     }
 
+    @Tag("sweep")
     @Test
     void whoForgetsADefinitionIsToldWhich() throws IOException {
         CheckedLeaf leaf = check("LEMMA Inv => Positive BY DEF Inv").theorems().get(0).leaves().get(0);
@@ -158,6 +155,7 @@ class WrittenProofsTest {
         assertThat(proof.verdict()).isEqualTo(ProofVerdict.UNKNOWN);
     }
 
+    @Tag("sweep")
     @Test
     void whatRestsOnAFactThatTheModuleUsesWithoutProofSaysSo() throws IOException {
         CheckedProof proof = check("USE x = 7\nTHEOREM Large == x > 5 OBVIOUS");
@@ -168,6 +166,7 @@ class WrittenProofsTest {
         assertThat(proof.verdict()).isNotEqualTo(ProofVerdict.PROVED);
     }
 
+    @Tag("sweep")
     @Test
     void hintsRecommendNothingThatIsRefutedOrUnproved() throws IOException {
         List<CheckedTheorem> all = check("""

@@ -1,0 +1,49 @@
+package dev.synod.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.ModelFinder;
+import dev.synod.tlc.report.ModelStory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/** Checks the bundled deep models with TLC, one case for each, so that CI's slice can draw them. */
+@NullMarked
+@Tag("deep")
+class DeepModelsTest {
+    private static final Path SPECS = Path.of("../../specs").toAbsolutePath().normalize();
+
+    @TestFactory
+    Stream<DynamicTest> hasItsExpectedResult() {
+        List<Model> models = ModelFinder.models(SPECS).stream().filter(Model::deep).toList();
+
+        assertThat(models).hasSizeGreaterThan(80);
+        return models.stream().map(model -> DynamicTest.dynamicTest(model.name(), () -> check(model)));
+    }
+
+    /** The results are recorded where the goal {@code check} finds them, so the deep profile checks no model twice. */
+    private static void check(Model model) throws InterruptedException {
+        CheckSettings settings = new CheckSettings(TlaTools.bundled(), List.of(), true, false, Optional.empty(), OptionalInt.empty(),
+                OptionalInt.empty(), Runtime.getRuntime().availableProcessors(), SPECS.resolve("target/synod"));
+
+        CheckReport report = new Checker(settings, CheckListener.NONE).check(List.of(model));
+
+        assertThat(report.failures()).extracting(failure -> String.join("\n",
+                ModelStory.lines(failure, "synod check specs --deep --model " + model.name()))).isEmpty();
+        assertThat(report.count(ModelVerdict.AS_EXPECTED)).isEqualTo(1);
+    }
+}
