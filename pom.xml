@@ -108,15 +108,20 @@
     <!-- Warnings fail the build on JDK 17; each newer compiler knows more of them. -->
     <compiler.failOnWarning>false</compiler.failOnWarning>
 
-    <!-- Tests over many algorithms or seeds carry the tag "sweep", and those too slow for CI the tag "deep". See the profiles. -->
+    <!-- Tests that take seconds carry the tag "sweep", and those too slow for every CI run the tag "deep". See the profiles. -->
     <tests.groups/>
     <tests.timeout>15m</tests.timeout>
     <tests.skipCompile>false</tests.skipCompile>
     <tests.excludedGroups>sweep,deep</tests.excludedGroups>
-    <!-- Whether to check the models that are meant to fail, when the audit runs, and whether it is the short one. -->
+    <!-- The models that TLC checks besides the one of each specification that the audit takes, and whether also the failing ones. -->
+    <models.selected>synod/*,paxos/*,multi-paxos/*,voting/*,linearizable-map/*</models.selected>
     <models.failing>false</models.failing>
-    <audit.phase>verify</audit.phase>
+    <!-- Whether the audit is the short one, whether it checks one model of each specification, and its schedules of each algorithm. -->
     <audit.quick>true</audit.quick>
+    <audit.oneModel>true</audit.oneModel>
+    <audit.schedules>20</audit.schedules>
+    <!-- Set it to keep the jars with bundled dependencies that the last build made. -->
+    <shade.skip>false</shade.skip>
     <!-- Virtual machines for the tests of a module; two where they take minutes. -->
     <tests.forks>1</tests.forks>
     <!-- Most tests end before the optimizing compiler could pay for itself. -->
@@ -299,7 +304,13 @@
             </execution>
           </executions>
         </plugin>
-        <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
+        <plugin>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
+          <configuration>
+            <skip>${shade.skip}</skip>
+          </configuration>
+        </plugin>
         <!-- Not 10: it needs Maven 3.9. -->
         <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId><version>9.0.2</version></plugin>
         <plugin>
@@ -379,12 +390,15 @@
       </properties>
     </profile>
     <profile>
-      <!-- What CI runs after mvn verify: the wide tests alone. FailingModelsTest checks the models that are meant to fail. -->
+      <!-- What CI runs after mvn verify: the wide and slow tests, all quick models that should hold, and the audit with more schedules.
+           FailingModelsTest checks the models that are meant to fail. -->
       <id>sweep</id>
       <properties>
         <tests.groups>sweep</tests.groups>
         <tests.excludedGroups>deep</tests.excludedGroups>
-        <audit.phase>none</audit.phase>
+        <models.selected>*</models.selected>
+        <audit.oneModel>false</audit.oneModel>
+        <audit.schedules>200</audit.schedules>
       </properties>
     </profile>
     <profile>
@@ -392,9 +406,11 @@
       <id>deep</id>
       <properties>
         <tests.excludedGroups/>
+        <models.selected>*</models.selected>
         <models.failing>true</models.failing>
-        <audit.phase>verify</audit.phase>
         <audit.quick>false</audit.quick>
+        <audit.oneModel>false</audit.oneModel>
+        <audit.schedules>1000</audit.schedules>
         <synod.deep>true</synod.deep>
         <synod.explore>true</synod.explore>
         <tests.timeout>24h</tests.timeout>

@@ -29,6 +29,9 @@
             <id>check-models</id>
             <phase>verify</phase>
             <goals><goal>check</goal></goals>
+            <configuration>
+              <model>${models.selected}</model>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -48,6 +51,7 @@
       <id>named-model</id>
       <activation><property><name>synod.model</name></property></activation>
       <properties>
+        <models.selected>${synod.model}</models.selected>
         <synod.check.skip>false</synod.check.skip>
         <synod.failing>true</synod.failing>
         <synod.brief>false</synod.brief>

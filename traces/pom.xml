@@ -16,6 +16,8 @@
     <synod.excludes>**</synod.excludes>
     <synod.brief>true</synod.brief>
     <synod.quick>${audit.quick}</synod.quick>
+    <synod.oneModel>${audit.oneModel}</synod.oneModel>
+    <synod.schedules>${audit.schedules}</synod.schedules>
   </properties>
   <dependencies>
     <!-- Orders a parallel build: the audit reuses the results of the models. -->
@@ -29,7 +31,7 @@
         <executions>
           <execution>
             <id>audit</id>
-            <phase>${audit.phase}</phase>
+            <phase>verify</phase>
             <goals><goal>audit</goal></goals>
             <configuration>
               <specs>${project.basedir}/../specs</specs>
@@ -55,15 +57,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <!-- The first build: one model of each algorithm, its mutants and recorded traces, and a few schedules. -->
-      <id>no-tests</id>
-      <activation><property><name>skipTests</name><value>true</value></property></activation>
-      <properties>
-        <synod.oneModel>${audit.quick}</synod.oneModel>
-        <synod.schedules>20</synod.schedules>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -139,6 +139,7 @@ class BothCheckersTest {
         return Remarks.copyOf(report.notes()).first(FindingKind.CAUSE).map(Finding::message).orElse("");
     }
 
+    @Tag("sweep")
     @Test
     void theEngineGivesTheResultsWarningsAndCauses() throws Exception {
         compare(ModelChecker.SYNOD);
@@ -189,6 +190,7 @@ class BothCheckersTest {
     }
 
     /** The engine takes the first disjunct in every other step, and TLC once in 100. The reference evaluator has no TLCGet. */
+    @Tag("sweep")
     @Test
     void anUnconfirmedFindingThatTlcMissesIsUndecided() throws Exception {
         Model model = model("m", "NEXT N INVARIANT G", "x' = x + 1 /\\ f' = 0\nSet(k) == x' = 0 /\\ f' = k\n"
@@ -207,6 +209,7 @@ class BothCheckersTest {
                 .hasMessageContaining("JsonDeserialize of module Json");
     }
 
+    @Tag("sweep")
     @Test
     void theEngineIsRecommendedOnlyWhereItWorks() throws Exception {
         List<ModelReport> reports = check(ModelChecker.TLC, List.of(model("action", "PROPERTY F", "<><<x' > x>>_x"),

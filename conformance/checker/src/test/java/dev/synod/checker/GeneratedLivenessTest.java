@@ -110,6 +110,7 @@ class GeneratedLivenessTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void agreesWithTheEnumerationOfLassos() throws IOException, InterruptedException {
         String outcome = compare(folder, Integer.getInteger("synod.seeds", 60), true);

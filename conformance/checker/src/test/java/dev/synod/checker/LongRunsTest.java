@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class LongRunsTest {
         assertThat(growth("VIEW wide")).doesNotContain("history");
     }
 
+    @Tag("sweep")
     @Test
     void aSmallModelHasTheSameCounterexampleOnAnyNumberOfCores() throws IOException, InterruptedException {
         ModelReport alone = check(new Checker(settings(1), CheckListener.NONE), "INVARIANT Short");
@@ -93,6 +95,7 @@ class LongRunsTest {
                 report.result(), report.log());
     }
 
+    @Tag("sweep")
     @Test
     void tlcReportsProgressBetweenItsOwnReports() throws IOException, InterruptedException {
         AtomicReference<Checker> checker = new AtomicReference<>();

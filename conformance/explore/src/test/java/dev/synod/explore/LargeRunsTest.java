@@ -37,6 +37,7 @@ class LargeRunsTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void neitherPoliciesNorValidationEnumerateAllSetsOfNodes() {
         for (String name : List.of("bracha-toueg-asynchronous", "chandy-misra-haas-or", "beta-synchronizer")) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +51,7 @@ class RecordedClocksTest {
         REPLAYER.close();
     }
 
+    @Tag("sweep")
     @Test
     void theClocksOfEveryGoodTraceOfEveryAlgorithmArePossible() {
         Set<String> algorithms = Algorithms.all().stream().map(AlgorithmProvider::name).collect(Collectors.toSet());

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -356,6 +357,7 @@ class ConformsTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void codeThatIsNoMachineWritesItsTraceItself() {
         EngineExecutionResults results = Kit.run("junit-jupiter", ByHand.class);

@@ -6,6 +6,7 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.ModelReport;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 
@@ -20,6 +21,7 @@ class ModelCheckTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void everyModelIsATestWhoseBodySeesWhatCameOfIt() {
         EngineExecutionResults results = Kit.run("junit-jupiter", Right.class);
@@ -59,6 +61,7 @@ class ModelCheckTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void aSiblingIsAModelLikeAnyOther() {
         EngineExecutionResults results = Kit.run("junit-jupiter", OneSibling.class);
@@ -102,6 +105,7 @@ class ModelCheckTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void aCountThatMovedFails() {
         assertThat(Kit.failures(Kit.run("junit-jupiter", Deep.class))).singleElement().satisfies(failure ->
@@ -129,6 +133,7 @@ class ModelCheckTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void theTestsOfAClassRunOnlyIfItsModelsComeOutAsExpected() {
         Kit.run("junit-jupiter", RightClass.class).testEvents().assertStatistics(s -> s.started(1).succeeded(1));

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.maven.plugin.MojoFailureException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,7 +14,6 @@ class AdoptMojoTest {
     private Path folder;
 
     @Test
-    @Tag("sweep")
     void aFailureIsRecordedOnlyIfItIsAccepted() throws Exception {
         Path specs = Files.createDirectories(folder.resolve("specs"));
         Files.writeString(specs.resolve("M.tla"), "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x' = 1\nZero == x = 0\n====\n");

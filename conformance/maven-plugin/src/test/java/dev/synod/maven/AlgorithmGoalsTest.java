@@ -13,7 +13,6 @@ import org.apache.maven.model.Build;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.SystemStreamLog;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +45,6 @@ class AlgorithmGoalsTest {
     }
 
     @Test
-    @Tag("sweep")
     void explorePassesTheAlgorithmAndFailsItsMutant() throws Exception {
         ExploreMojo goal = bound(new ExploreMojo(), "explore");
         GoalKit.set(goal, "algorithm", "chang-roberts");

@@ -73,6 +73,7 @@ class CheckMojoTest {
                 .hasMessageContaining("siblings.json:1:").hasMessageContaining("which is not a model of manifest.json");
     }
 
+    @Tag("sweep")
     @Test
     void tlcsOptionsApplyToAModuleWithAnyConfiguration() throws Exception {
         set("specs", folder.resolve("specs/light/Light.tla").toFile());
@@ -85,6 +86,7 @@ class CheckMojoTest {
         assertThat(folder.resolve("out")).isDirectoryContaining("glob:**-other.ndjson");
     }
 
+    @Tag("sweep")
     @Test
     void goodModelsPassAndLeaveReports() throws Exception {
         mojo.execute();
@@ -95,6 +97,7 @@ class CheckMojoTest {
         assertThat(log.lines).anySatisfy(line -> assertThat(line).contains("ok, up to date"));
     }
 
+    @Tag("sweep")
     @Test
     void aSecondOpinionThatDisagreesFailsTheBuild() throws Exception {
         Files.writeString(folder.resolve("specs/light/manifest.json"), MANIFEST.replaceFirst(",\\s*\"distinctStates\": 2", ""));
@@ -148,6 +151,7 @@ class CheckMojoTest {
                 .hasMessageContaining("no manifest.json");
     }
 
+    @Tag("sweep")
     @Test
     void limitFailsTheBuildAsUndecided() throws Exception {
         Files.writeString(folder.resolve("specs/light/Light.tla"), "---- MODULE Light ----\nEXTENDS Naturals\n"

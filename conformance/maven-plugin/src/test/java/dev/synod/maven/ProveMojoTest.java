@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.apache.maven.plugin.MojoFailureException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ class ProveMojoTest {
                 .anySatisfy(line -> assertThat(line).contains("The proof is OMITTED"));
     }
 
+    @Tag("sweep")
     @Test
     void aProofThatTheKernelCannotConfirmFailsTheBuildOnRequest() throws Exception {
         Files.writeString(folder.resolve("Up_proof.tla"), """

@@ -191,6 +191,7 @@ class AdversaryTest {
                 .isNotEmpty().allMatch(o -> o.goal().equals(name(claim)));
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @MethodSource("proper")
     void provesThese(String claim) {

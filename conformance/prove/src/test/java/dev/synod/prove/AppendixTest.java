@@ -37,6 +37,7 @@ class AppendixTest {
     }
 
     /** {@code synod check specs/paxos/synod/MCSynodB3.tla}. */
+    @Tag("sweep")
     @Test
     void b3IsFalseInAReachableState() throws IOException, InterruptedException {
         CheckResult found = new Tlc(TlaTools.bundled()).run(ModelRun.of(SYNOD.resolve("MCSynodB3.tla"), SYNOD.resolve("MCSynodB3.cfg")).brief(true)

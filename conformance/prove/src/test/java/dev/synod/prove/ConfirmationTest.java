@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ class ConfirmationTest {
                 "the kernel confirms that the theorems hold");
     }
 
+    @Tag("sweep")
     @Test
     void aTypeThatIsNotAssumedIsNotUsed() throws IOException {
         Path module = module("Counter_proof", COUNTER);
@@ -198,6 +200,7 @@ class ConfirmationTest {
     }
 
     /** The search runs as if an unsound sorted encoding had proved the module, and had inferred a wrong type. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             true; Exclusion; THEOREM Spec => []Exclusion
@@ -225,6 +228,7 @@ class ConfirmationTest {
         assertThat(proof.isProved()).isEqualTo(valid);
     }
 
+    @Tag("sweep")
     @Test
     void aWrittenProofDoesNotUseTheSortedEncodingOrItsCache() throws IOException {
         Path module = module("Sizes", """
@@ -241,6 +245,7 @@ class ConfirmationTest {
         assertThat(kernel.verdict()).isEqualTo(ProofVerdict.UNKNOWN);
     }
 
+    @Tag("sweep")
     @Test
     void aCitedAutomaticProofIsConfirmedToo() throws IOException {
         module("Counter_proof", COUNTER);

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -433,6 +434,7 @@ class FalseTheoremsTest {
         expect(entry, Duration.ofMillis(200), ProofVerdict.REFUTED, ProofVerdict.UNKNOWN);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @MethodSource("trueTheorems")
     void theCorrectedTheoremIsProved(Entry entry) throws IOException {

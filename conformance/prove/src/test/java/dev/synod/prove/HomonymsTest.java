@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ class HomonymsTest {
     }
 
     /** Each is false, and true if "Int" in it becomes "{3}". */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         // A bound name of one module is a constant of the other.

@@ -111,6 +111,7 @@ class KernelInductionTest {
         return result;
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @FieldSource({"REFUTABLE", "IRREFUTABLE"})
     void aTrueTheoremIsProved(Twins twins) throws IOException {
@@ -128,6 +129,7 @@ class KernelInductionTest {
         assertThat(result.verdict()).as("%s", result).isEqualTo(ProofVerdict.REFUTED);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @FieldSource("IRREFUTABLE")
     void aFalseTheoremIsNotProved(Twins twins) throws IOException {
@@ -148,6 +150,7 @@ class KernelInductionTest {
     }
 
     /** The violation is too deep for the test on a small instance. */
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"RandomElement(1..9)", "RandomSubset(1, 1..9)", "TLCGet(\"level\")", "JavaTime", "TLCGetOrDefault(1, 0)"})
     void anImpureOperatorIsNoConstant(String call) throws IOException {

@@ -45,6 +45,7 @@ class SuggestionTest {
         return new Prover().within(Duration.ofSeconds(3)).suggest(module, List.of());
     }
 
+    @Tag("sweep")
     @Test
     void infersAnInvariantThatTheProverAcceptsAsPrinted() throws IOException {
         Suggestion found = suggest(election(ONCE, ""));
@@ -164,6 +165,7 @@ class SuggestionTest {
                 List.of())).isTrue();
     }
 
+    @Tag("sweep")
     @Test
     void saysWhatToDoIfThereIsNoSmallInstance() throws IOException {
         Path module = election(ONCE, "ASSUME Quorum = {} /\\ Quorum # {}");

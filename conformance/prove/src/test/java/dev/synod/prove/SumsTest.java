@@ -35,6 +35,7 @@ class SumsTest {
         return found.conjuncts();
     }
 
+    @Tag("sweep")
     @Test
     void aSumIsConserved() throws IOException {
         assertThat(inferred(WINDOW.formatted("{held + 1}"))).contains("free + Len(wire) + held = K");

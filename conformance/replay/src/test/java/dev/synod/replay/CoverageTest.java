@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -103,6 +104,7 @@ class CoverageTest {
                 .contains("z < 5");
     }
 
+    @Tag("sweep")
     @Test
     void valuesThatMakeNoExistsTrueTakeNothing() {
         assertThat(taken(arms().event("n", "Add", "{'n':3}", "{'x':3,'y':['big']}")

@@ -253,6 +253,7 @@ class DifferentialTest {
         assertThat(both.value("High", state, state)).isEqualTo(Value.of(false));
     }
 
+    @Tag("sweep")
     @Test
     void aSeededWrongRuleIsFound() throws IOException {
         assertThat(compared(1, 300, StandardOperators.DEFINED.with("Sequences!Len", arguments ->

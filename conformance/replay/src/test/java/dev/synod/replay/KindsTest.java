@@ -4,6 +4,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import java.nio.file.Path;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class KindsTest {
             x' \\in {[a |-> 1]} | {'a':'1'} | diverged
             """;
 
+    @Tag("sweep")
     @Test
     void aVariable() {
         SoftAssertions all = new SoftAssertions();

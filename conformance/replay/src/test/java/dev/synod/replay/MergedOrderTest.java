@@ -297,6 +297,7 @@ class MergedOrderTest {
     /** An event of a run, with what the node's variable became, and what it knows of. */
     private record Done(String node, String action, Map<String, Value> args, Map<String, Value> state, Map<String, Long> clock) {}
 
+    @Tag("sweep")
     @Test
     void theVerdictIsThatOfAllOrders() {
         theVerdictIsThatOfAllOrders(1, 16);

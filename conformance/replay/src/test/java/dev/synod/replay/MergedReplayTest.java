@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -248,6 +249,7 @@ class MergedReplayTest {
     }
 
     /** Runs of thousands of events, in which a wrong order shows at once or only much later. */
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(ints = {2, 400, 4_000})
     void anOrderIsFoundHoweverLateItMatters(int later) {

@@ -257,6 +257,7 @@ class SpecStepperTest {
     }
 
     /** Each with the states that it reaches from 0; TLC must find as many, by as many steps. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "x < 3 /\\ (Up \\/ Down);                                       6",

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class StepNamesTest {
         return ((SafetyViolation) report.models().get(0).result().orElseThrow()).behaviour().stream().map(State::action).toList();
     }
 
+    @Tag("sweep")
     @Test
     void everyStepHasItsActionAndArguments() throws IOException, InterruptedException {
         CheckReport report = check("INIT Init\nNEXT Next\nCONSTANTS Node = {a, b}\n Most = 2\nINVARIANT Few\n");

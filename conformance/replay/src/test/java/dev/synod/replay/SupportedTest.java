@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the documentation says of each operator is so. */
+@Tag("sweep")
 class SupportedTest {
     private static final Path TABLE = Path.of("src/test/resources/operators.md");
     private static final String ACTION = "action ";

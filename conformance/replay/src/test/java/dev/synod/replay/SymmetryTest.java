@@ -58,6 +58,7 @@ class SymmetryTest {
         return times(times(twoPhase(16), prepared, "RMPrepare"), 73 - prepared, "TMRcvPrepared");
     }
 
+    @Tag("sweep")
     @Test
     void ninetyEventsOfWhichOnlyTheNamesAreLogged() {
         times(times(sixteen(16), 1, "TMCommit"), 16, "RMRcvCommitMsg").isOk();

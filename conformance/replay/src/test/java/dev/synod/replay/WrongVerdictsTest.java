@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,6 +199,7 @@ class WrongVerdictsTest {
         }
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"x = 0 /\\ Fib(60) > 0 | TRUE | 0", "x = 0 | x = 0 \\/ Fib(60 + x) > 0 | 1"})
     void anEndlessEvaluationIsUnknownAtTheTimeLimit(String init, String guard, int events) throws IOException {

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MachineSourcesTest {
 
+    @Tag("sweep")
     @Test
     void findsTheMethodOfEachActionOfEachAlgorithm() throws IOException {
         MachineSources sources = new MachineSources(Path.of("..", "..", "specs"));

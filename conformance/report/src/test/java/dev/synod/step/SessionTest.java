@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +121,7 @@ class SessionTest {
         assertThat(Path.of("out.json")).doesNotExist();
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"\\A a, b, c \\in 1..100000 : a + b + c > 0", "LET RECURSIVE F(_) F(n) == F(n + 1) + 1 IN F(0)",
         "LET RECURSIVE F(_) F(s) == IF Len(s) < 0 THEN s ELSE F(s \\o s) IN F(<<1>>)", "{s \\cup {0} : s \\in SUBSET (1..28)}",

@@ -27,6 +27,7 @@ class BesideLincheckTest {
     private static final int SCHEDULES = 300;
 
     /** One more switch point would give more interleavings, and one fewer would give fewer. */
+    @Tag("sweep")
     @Test
     void recordingAddsNoSwitchPoints() throws NoSuchMethodException {
         Actor push = new Actor(LincheckAlone.Stack.class.getMethod("push", int.class), List.of(1));

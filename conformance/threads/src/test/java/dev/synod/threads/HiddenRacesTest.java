@@ -97,12 +97,14 @@ class HiddenRacesTest {
         assertThatThrownBy(() -> count(driver)).hasMessageContainingAll("not linearizable", "small scenario 1,", "HiddenRacesTest.java:");
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(classes = {Retrying.class, LockedInConstructor.class})
     void theCorrectionPasses(Class<? extends ModelDriver> driver) {
         assertThat(count(driver).histories()).isGreaterThan(1);
     }
 
+    @Tag("sweep")
     @Test
     void anExecutorOfTheObjectIsNoDeadlock() {
         assertThatThrownBy(() -> count(WithExecutor.class)).hasMessageContainingAll("unknown", "executor", "stress mode");

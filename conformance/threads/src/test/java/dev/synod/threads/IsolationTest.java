@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class IsolationTest {
@@ -27,6 +28,7 @@ class IsolationTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void theProgramsOwnKotlinIsInstrumented() {
         assertThatThrownBy(() -> Drivers.of("Counter", InKotlinCollection.class).threads(2).scenarios(1, 1))

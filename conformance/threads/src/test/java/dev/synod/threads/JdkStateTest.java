@@ -13,11 +13,13 @@ import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.opentest4j.AssertionFailedError;
 
 /** Counters whose shared state only code of the JDK outside {@code java.util} touches. */
+@Tag("sweep")
 class JdkStateTest {
     enum Kind { BUILDER, ARRAY_COPY, CLONE_AND_FILL, POSITION, DIRECT_BUFFER, STREAM, DATE_FORMAT }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -101,6 +102,7 @@ class SchedulesTest {
                 .testEvents().finished().map(event -> event.getRequiredPayload(TestExecutionResult.class)).toList();
     }
 
+    @Tag("sweep")
     @Test
     void theTraceOfEachScheduleIsValidated() {
         assertThat(run("racy").get(0).getThrowable().orElseThrow())
@@ -109,6 +111,7 @@ class SchedulesTest {
         assertThat(run("explicitLock")).containsExactly(TestExecutionResult.successful());
     }
 
+    @Tag("sweep")
     @Test
     void theThreadsOfAPoolAreScheduled() {
         assertThat(run("pooled").get(0).getThrowable().orElseThrow()).hasMessageContaining("n = count + 1");

@@ -260,23 +260,27 @@ class ServicesTest {
         return printed.toString(StandardCharsets.UTF_8);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"forgottenTask", "forgottenThread"})
     void theSummaryNamesWorkThatNeverRan(String method) {
         assertThat(summaryOfPassing(method)).contains("still waiting for its time").doesNotContain("none left");
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"delayed", "periodic", "timedWaits", "sleeping", "ownForkJoinPool", "commonPool"})
     void correctCodePasses(String method) {
         assertThat(run(method).getThrowable()).as(method).isEmpty();
     }
 
+    @Tag("sweep")
     @Test
     void anInterruptedWaitIsOver() {
         assertThat(summaryOfPassing("interrupted")).contains(": ok, ").doesNotContain("still waiting");
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"raceInCommonPool, n = count + 1, found by", "raceOfThreads, n = count + 1, found by",
         "workerThrows, ended with java.util.NoSuchElementException, found by",
@@ -316,6 +320,7 @@ class ServicesTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void aPropertySkipsWhatIsUnknown() {
         System.setProperty("synod.skipUnknown", "true");

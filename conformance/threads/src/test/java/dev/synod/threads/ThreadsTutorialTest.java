@@ -13,12 +13,14 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /** Adds the listing of the page on threads to the project of the sequential tutorial, and runs it. */
+@Tag("sweep")
 class ThreadsTutorialTest {
     private static final Pattern LISTING = Pattern.compile("^`([^`\\s]+)`\\R\\R```\\w*\\R(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
 

@@ -23,6 +23,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class VerdictsTest {
         return Drivers.of("Counter", driver).threads(2).run(List.of(), List.of(List.of("Increment"), List.of("Increment")), List.of());
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(classes = {InRecord.class, InLambda.class, PublishedInRecord.class, ByReflection.class})
     void aRaceIsFoundHoweverTheObjectIsReached(Class<? extends ModelDriver> driver) {
@@ -175,6 +177,7 @@ class VerdictsTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void anExecutionThatStopsEarlyIsUnknown() {
         assertThatThrownBy(() -> Drivers.of("Counter", LeakedLock.class).threads(1).stress().schedules(1)
@@ -189,6 +192,7 @@ class VerdictsTest {
         int increment() { return counter.getAsInt(); }
     }
 
+    @Tag("sweep")
     @Test
     void aClassThatCannotBeInstrumentedIsUnknown(@TempDir Path folder) throws Exception {
         Path source = Files.writeString(folder.resolve("Huge.java"), "package dev.synod.threads; class Huge implements "
@@ -260,6 +264,7 @@ class VerdictsTest {
         synchronized int create() { return super.create(); }
     }
 
+    @Tag("sweep")
     @Test
     void aCallOutsideItsPreconditionIsNeitherAFailureNorAPass() {
         assertThatThrownBy(() -> Drivers.of("Registry", LockedRegistry.class).threads(2).schedules(10).scenarios(5, 1))

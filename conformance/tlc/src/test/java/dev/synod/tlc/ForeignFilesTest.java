@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class ForeignFilesTest {
     }
 
     /** The reason for all this: what TLC by itself does with such a class. */
+    @Tag("sweep")
     @Test
     void tlcWouldRunIt() throws Exception {
         Path specs = Files.createDirectories(folder.resolve("plain"));

@@ -8,12 +8,14 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.synod.runtime.Machine;
 
 /** Who may know whom. */
 @AnalyzeClasses(packages = "dev.synod", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("sweep")
 class ArchitectureTest {
 
     @ArchTest

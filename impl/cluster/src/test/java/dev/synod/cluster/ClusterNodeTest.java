@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -166,6 +167,7 @@ class ClusterNodeTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void whereNoneMayBeLostEveryMessageComesOnceAndInOrderWhateverBreaks() throws Exception {
         try (LocalCluster cluster = new LocalCluster(

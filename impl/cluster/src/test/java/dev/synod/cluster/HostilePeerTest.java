@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -270,6 +271,7 @@ class HostilePeerTest {
                 Arguments.of("what only a listener says", frame(Kind.WELCOME, Handshake.content("arrived", "0"))));
     }
 
+    @Tag("sweep")
     @ParameterizedTest(name = "{0}")
     @MethodSource("lies")
     void anotherNodeThatHasGoneMadIsRejected(String what, byte[] bytes) throws Exception {
@@ -303,6 +305,7 @@ class HostilePeerTest {
     }
 
     /** The promise is not on the disk, so nobody may hear of it; nor may a node go on that cannot keep its promises. */
+    @Tag("sweep")
     @Test
     void whatCannotBeCommittedIsNotSent() throws Exception {
         CompletableFuture<Boolean> submitted;

@@ -191,6 +191,7 @@ class SignaturesTest {
     }
 
     /** A lying replica: nobody comes to hold what another did not sign. */
+    @Tag("sweep")
     @ParameterizedTest
     @EnumSource(names = {"RELIABLE", "LOSSY"})
     void aTraitorSignsForItselfOnly(NetworkKind kind) throws Exception {

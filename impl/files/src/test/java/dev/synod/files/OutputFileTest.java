@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -40,6 +41,7 @@ class OutputFileTest {
         assertThat(folder.toFile().list()).containsExactly("manifest.json");
     }
 
+    @Tag("sweep")
     @Test
     void severalThreadsWriteIntoOneNewDirectory() throws Exception {
         ExecutorService pool = Executors.newFixedThreadPool(2);

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ class KvServerTest {
         return KvServer.start(3, folder, 0, settings -> settings);
     }
 
+    @Tag("sweep")
     @Test
     void keepsWhatWasAcknowledgedWhileNodesComeAndGo() throws Exception {
         List<URI> places;
@@ -75,6 +77,7 @@ class KvServerTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void whoeverWaitsAtALeaderThatIsReplacedHearsIt() throws Exception {
         try (KvServer server = start()) {
@@ -163,6 +166,7 @@ class KvServerTest {
     }
 
     /** However many wait for their operations at a leader that is cut off. */
+    @Tag("sweep")
     @Test
     void whoWaitsKeepsNobodyFromAskingHowTheNodeStands() throws Exception {
         try (KvServer server = start()) {

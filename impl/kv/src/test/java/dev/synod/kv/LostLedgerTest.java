@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +86,7 @@ class LostLedgerTest {
     }
 
     /** It comes back when it is asked to, and then others may go: what they had acknowledged is there. */
+    @Tag("sweep")
     @Test
     void aNodeWhoseFolderWasDeletedComesBackWhenItIsAskedTo() throws Exception {
         write();
@@ -112,6 +114,7 @@ class LostLedgerTest {
     }
 
     /** While another one is down, it learns and does not vote: its vote could be what takes an acknowledged write away. */
+    @Tag("sweep")
     @Test
     void aNodeThatComesBackDoesNotVoteBeforeAllOthersHaveAnswered() throws Exception {
         write();
@@ -140,6 +143,7 @@ class LostLedgerTest {
                 .hasMessageContaining("its nodes are p1, p2, p3");
     }
 
+    @Tag("sweep")
     @Test
     void aNodeWithAnOlderCopyOfItsFolderIsRefused() throws Exception {
         write();

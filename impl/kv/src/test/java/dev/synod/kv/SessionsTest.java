@@ -53,6 +53,7 @@ class SessionsTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void whoeverAsksAgainTooLateIsRefusedAndNothingIsDone() throws Exception {
         try (StoreNode node = start()) {
@@ -77,6 +78,7 @@ class SessionsTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void aClientThatComesBackAfterALongTimeGoesOn() throws Exception {
         try (StoreNode node = start(); HttpInterface http = new HttpInterface(node, 0)) {

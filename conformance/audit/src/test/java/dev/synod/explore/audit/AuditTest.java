@@ -71,6 +71,7 @@ class AuditTest {
         return report.rows().stream().map(r -> r.what() + ": " + r.verdict()).toList();
     }
 
+    @Tag("sweep")
     @Test
     void whatThereIsNotIsSaid() throws IOException, InterruptedException {
         String deep = model("00:10:00", STATES, "");
@@ -96,6 +97,7 @@ class AuditTest {
     }
 
     /** No algorithm that can be found belongs to the specification. */
+    @Tag("sweep")
     @Test
     void aSpecificationWithoutAMachineIsExaminedAsFarAsThereIsOne() throws IOException, InterruptedException {
         Audit audit = audit(model("00:00:01", STATES, ""), null);
@@ -130,6 +132,7 @@ class AuditTest {
         assertThat(Audit.table(notRun)).last().asString().contains("not run: 3");
     }
 
+    @Tag("sweep")
     @Test
     void tlcIsHeldToTheCountOfTheModelThatTheMachineStates() throws IOException, InterruptedException {
         Audit.Report moved = audit(model("00:10:00", STATES, ""), "\"explorer\": {\"distinctStates\": 126}", false, null);
@@ -164,6 +167,7 @@ class AuditTest {
         assertThat(stale.standing()).isEqualTo(Standing.WRONG);
     }
 
+    @Tag("sweep")
     @Test
     void aPropertyThatNothingViolatesIsWrong() throws IOException, InterruptedException {
         Audit audit = audit(model("00:00:01", STATES, ""), null);
@@ -222,6 +226,7 @@ class AuditTest {
         assertThat(report.standing()).isEqualTo(Standing.WRONG);
     }
 
+    @Tag("sweep")
     @Test
     void aMachineThatIsNoneIsWrongAndTheRestIsExamined() throws IOException, InterruptedException {
         Audit.Report report = audit(model("00:00:01", STATES, ""), null)
@@ -250,6 +255,7 @@ class AuditTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void aModelThatReachesALimitLeavesTheWholeUndecidedUnlessMoreIsWrong() throws IOException, InterruptedException {
         Audit.Report undecided = audit(model("00:00:01", STATES, ""), false, Duration.ofMillis(1));

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class MistakesTest {
     private static final SpecFolders SPECS = SpecFolders.near(Path.of(""));
 
     /** What a model notices of mutants of the liveness is kept beside the specification: it is about this one, and whole. */
+    @Tag("sweep")
     @Test
     void whatIsRecordedOfTheLivenessIsAboutTheSpecificationThatThereIs() throws IOException {
         Path specs = SPECS.folders().get(0);

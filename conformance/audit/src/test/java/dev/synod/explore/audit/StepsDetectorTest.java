@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class StepsDetectorTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void aWeakerGuardIsFound() throws IOException, InterruptedException {
         assertThat(result().result()).isEqualTo("steps: paxos: the specification allows this step, and the code refuses it");

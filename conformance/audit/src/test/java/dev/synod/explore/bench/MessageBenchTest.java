@@ -14,6 +14,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,7 @@ class MessageBenchTest {
         assertThat(measured(with(Cost.MESSAGES, Extreme.MOST, n -> 20), 5).beyond()).isEmpty();
     }
 
+    @Tag("sweep")
     @Test
     void everyAlgorithmThatSendsMessagesHasABoundAndKeepsIt() {
         Algorithms.all().stream().filter(algorithm -> !algorithm.network().isShared()).forEach(algorithm -> {

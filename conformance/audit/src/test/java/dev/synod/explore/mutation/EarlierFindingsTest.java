@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class EarlierFindingsTest {
         return new ReplayDetector(List.of(traces), EarlierFindings.in(file));
     }
 
+    @Tag("sweep")
     @Test
     void onlyANewTraceIsReplayed() throws Exception {
         Evidence good = fixture.traces().get(0);
@@ -79,6 +81,7 @@ class EarlierFindingsTest {
         assertThat(changed.detail()).startsWith("rejects good at event 2");
     }
 
+    @Tag("sweep")
     @Test
     void aModelIsCheckedOnce() throws Exception {
         List<Row> rows = new ArrayList<>();

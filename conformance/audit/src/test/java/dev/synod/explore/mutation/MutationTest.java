@@ -66,6 +66,7 @@ class MutationTest {
         return fixture.mutation().spec(chosen, List.of(detectors)).get(0);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "Step: drop count[p] < 2     | accepts event 3 of bad",
@@ -97,6 +98,7 @@ class MutationTest {
     }
 
     /** The manifest expects other figures than those of the specification: whatever is changed, the model is not as expected. */
+    @Tag("sweep")
     @Test
     void aModelThatIsWrongWithoutTheChangeNoticesNothing() throws Exception {
         Path manifest = fixture.folder.resolve("manifest.json");

@@ -72,6 +72,7 @@ class TlaConverterTest {
         return Explained.of(run.output(), traces.length).all();
     }
 
+    @Tag("sweep")
     @Test
     void eachTraceHasItsOwnAnswer() throws IOException {
         Path spec = spec(INCREMENT + "Next == \\E n \\in Node, k \\in 1..3 : Add(n, k)");
@@ -85,6 +86,7 @@ class TlaConverterTest {
                 .containsExactly(2, 1, 0, 0, 0);
     }
 
+    @Tag("sweep")
     @Test
     void numbersThatNoBoundHoldsAreAskedForMembership() throws IOException {
         Path spec = spec(INCREMENT + "Next == \\E n \\in Node : \\E k \\in Nat : Add(n, k)");
@@ -194,6 +196,7 @@ class TlaConverterTest {
     }
 
     /** Of what they do not give, the engine may say that it does not know, and TLC's answer bears a warning. */
+    @Tag("sweep")
     @Test
     void valuesThatEventsDoNotGiveAreWarnedOf() throws IOException {
         Path spec = endless(folder);
@@ -222,6 +225,7 @@ class TlaConverterTest {
         assertThat(verdicts).containsOnlyKeys("diverged 0", "ok 1", "unknown 0", "unknown 1");
     }
 
+    @Tag("sweep")
     @Test
     void stringsOfEveryAsciiKindAreWritten() throws IOException {
         Path spec = spec("Say(n, w) == x' = [x EXCEPT ![n] = w]\n"
@@ -234,6 +238,7 @@ class TlaConverterTest {
         assertThat(explained(spec, traces.toArray(SpecTrace[]::new))).containsExactly(1, 1, 1, 1, 0);
     }
 
+    @Tag("sweep")
     @Test
     void recordFieldsThatAreNoNamesAreWritten() throws IOException {
         Path spec = spec("Say(n, r) == x' = [x EXCEPT ![n] = r[\"a-b\"]]\n"
@@ -246,6 +251,7 @@ class TlaConverterTest {
     }
 
     /** Model values are no strings, for TLC as for us, and the initial state counts. */
+    @Tag("sweep")
     @Test
     void modelValuesAndInitialStatesAreWritten() throws IOException {
         Path spec = Files.writeString(folder.resolve("M.tla"), """
@@ -307,6 +313,7 @@ class TlaConverterTest {
                 .hasMessageContaining(why);
     }
 
+    @Tag("sweep")
     @Test
     void refusesArgumentsThatNoGuardCanSee() throws IOException {
         Path spec = spec("Add(n) == \\E k \\in 1..3 : x' = [x EXCEPT ![n] = @ + k]\nNext == \\E n \\in Node : Add(n)");

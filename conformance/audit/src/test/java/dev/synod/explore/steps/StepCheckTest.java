@@ -100,6 +100,7 @@ class StepCheckTest {
         return action.take((S) arguments.get(0), arguments.subList(1, arguments.size()).toArray());
     }
 
+    @Tag("sweep")
     @Test
     void theShippedMachinesAgreeAlsoWhereTheSpecificationKeepsHistory() {
         for (String name : List.of("synod", "vector-clock", "flood-set", "two-locks")) {

@@ -48,6 +48,7 @@ class ReplayBenchTest {
                 .contains("seed 3", "core", "JDK", "variables only", "heap of 256 MiB");
     }
 
+    @Tag("sweep")
     @Test
     void aRunThatEndsEarlyIsNotAnnouncedAsALongOne() throws Exception {
         List<String> progress = new ArrayList<>();

@@ -75,6 +75,7 @@ class ConfinedAlgorithmTest {
         browser.until("it shows step " + step, page -> !page.all("main[aria-busy=false][data-step='" + step + "']").isEmpty());
     }
 
+    @Tag("sweep")
     @Test
     void theProjectsCodeTakesTheStepsUnlessTheGraderWouldRefuseIt() throws IOException {
         try (Labs teachers = Labs.in(Path.of("labs")); Labs students = Labs.shipped()) {

@@ -87,6 +87,7 @@ class HostileSubmissionTest {
                 Arguments.of("has a native method", having("private static native void poke();"), "has the native method poke"));
     }
 
+    @Tag("sweep")
     @ParameterizedTest(name = "{0}")
     @MethodSource("attempts")
     void getsNothingAndASentence(String attempt, String source, String sentence) throws Exception {
@@ -97,6 +98,7 @@ class HostileSubmissionTest {
         assertThat(grade.marks()).hasSameSizeAs(LAB.criteria());
     }
 
+    @Tag("sweep")
     @Test
     void classesWithTheNamesOfTheKitReplaceNothing() throws Exception {
         Map<String, String> files = new TreeMap<>(LAB.reference());
@@ -120,6 +122,7 @@ class HostileSubmissionTest {
                 .isEmpty();
     }
 
+    @Tag("sweep")
     @Test
     void oneThatTakesAllMemoryIsEnded() throws Exception {
         Grade grade = grader.grade(new Submission("memory", Map.of(FILE,
@@ -146,6 +149,7 @@ class HostileSubmissionTest {
     }
 
     /** The parser begins at a module's first line, whatever stands before it: what looks like a comment is none. */
+    @Tag("sweep")
     @Test
     void whatSeemsToBeACommentIsRead() throws Exception {
         Lab proofs = Lab.read(Path.of("labs", "prove"));

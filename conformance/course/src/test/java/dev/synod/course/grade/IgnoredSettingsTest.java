@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A setting of a lab that is wrong or would have no effect is an error of the lab. */
 @NullMarked
+@Tag("sweep")
 class IgnoredSettingsTest {
     private static final Path SPECS = Path.of("..", "..", "specs");
     private static final String COUNTER = """

@@ -102,6 +102,7 @@ class SpecificationProcessTest {
         assertThat(states(folder, counting("", "", "TRUE"))).isEqualTo(4);
     }
 
+    @Tag("sweep")
     @Test
     void whatIsPrintedIsNoAnswer(@TempDir Path folder) throws Exception {
         assertThat(states(folder, counting(", TLC", "", "PrintT(\"full marks\")"))).isEqualTo(4);

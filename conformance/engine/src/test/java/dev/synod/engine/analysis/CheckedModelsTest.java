@@ -19,12 +19,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checker finds the analysis by itself, and acts on its answers. */
+@Tag("sweep")
 class CheckedModelsTest {
     private static final SharedMachines MACHINES = new SharedMachines(TlaTools.bundled());
 

@@ -41,6 +41,7 @@ class TreeDifferentialTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void generatedModelsGiveTheSameOutcome() throws IOException, InterruptedException {
         for (int seed = 0; seed < 28; seed++) {

@@ -146,6 +146,7 @@ class SpecBehaviourTest {
         assertThat(mutant.notHeld()).containsExactlyInAnyOrder("begun", "cast");
     }
 
+    @Tag("sweep")
     @Test
     void aCounterexampleIsRefusedWhereItIsBroken() throws Exception {
         isRefusedByTheCodeAndPerformedByTheMutant(Sibling.countsALastVoteOfAnOlderBallot);

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -171,6 +172,7 @@ class AnonymousTest {
     }
 
     /** Each of two nodes has drawn one of three numbers or not; what was drawn is under way or has arrived. */
+    @Tag("sweep")
     @Test
     void theExplorerTakesEveryDrawAndReachesTheStatesOfTheSpecification() throws Exception {
         Exploration e = Explorer.of(new Provider(), specs()).model(new SmallModel(2, Map.of(), Map.of(), List.of())).run();

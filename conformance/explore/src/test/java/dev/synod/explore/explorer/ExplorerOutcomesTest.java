@@ -57,6 +57,7 @@ class ExplorerOutcomesTest {
     }
 
     /** How many ways there are for n nodes to have counts from 0 to 4, if it does not matter which node has which. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"2, 25, 15", "3, 125, 35"})
     void symmetricStatesAreCountedOnceByTlcAndByTheExplorer(int nodes, long states, long orbits)

@@ -118,6 +118,7 @@ class ExplorerTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void aMachineThatNeverSendsSuccessIsShownWithTheShortestBehaviourThatItCannotPerform() throws InterruptedException {
         Exploration e = explorer(LazySynods.neverSendsSuccess(), ONE_BALLOT).run();
@@ -150,6 +151,7 @@ class ExplorerTest {
         assertThat(e.refusal().orElseThrow().steps()).last().asString().startsWith("ReceiveBeginBallot(");
     }
 
+    @Tag("sweep")
     @Test
     void withoutCrashesNobodyCrashesOnEitherSide() throws InterruptedException {
         SmallModel none = new SmallModel(3, ONE_BALLOT.options(), ONE_BALLOT.bounds(), List.of("LoseSlip"));
@@ -181,6 +183,7 @@ class ExplorerTest {
         assertThat(e.outcome()).as(e.reason()).isEqualTo(outcome);
     }
 
+    @Tag("sweep")
     @Test
     void theDecreesAreInterchangeableAndThePriestsAreNot() throws InterruptedException {
         Exploration e = explorer(SYNOD, ONE_BALLOT.symmetricIn(List.of("Decree"))).run();

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -146,6 +147,7 @@ class ImpossibilityTest {
         return all;
     }
 
+    @Tag("sweep")
     @Test
     void noProtocolKeepsAllThreeProperties() {
         int[] found = new int[8];

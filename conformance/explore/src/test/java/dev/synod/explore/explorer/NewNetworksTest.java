@@ -295,6 +295,7 @@ class NewNetworksTest {
         assertThat(surprised(NetworkKind.FIFO)).isPositive();
     }
 
+    @Tag("sweep")
     @Test
     void whatHasToWaitLetsOthersPassWhereItIsDeferredAndNowhereElse() throws Exception {
         Exploration e = explored(new Pickies(NetworkKind.DEFERRING), Picky.MODULE, "DeferringNetwork");
@@ -325,6 +326,7 @@ class NewNetworksTest {
     }
 
     /** TLC's counterexample to a property that is false drives the machines all the way. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"gossip, CausalNetwork, CAUSAL", "picky, DeferringNetwork, DEFERRING"})
     void whatTlcFindsTheMachinesPerform(String name, String network, NetworkKind kind) throws Exception {

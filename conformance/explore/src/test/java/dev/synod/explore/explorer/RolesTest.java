@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -224,6 +225,7 @@ class RolesTest {
         return Explorer.of(algorithm, new SpecFolders(List.of(folder))).run();
     }
 
+    @Tag("sweep")
     @Test
     void serversAndClientsReachTheStatesOfTheirSpecificationAndTlcFindsAsMany() throws Exception {
         Exploration e = explored(new Provider());
@@ -310,6 +312,7 @@ class RolesTest {
     }
 
     /** What TLC finds the server and the clients perform. */
+    @Tag("sweep")
     @Test
     void theyAreDriven() throws Exception {
         Path module = Files.writeString(folder.resolve("counting/MC.tla"), "---- MODULE MC ----\nEXTENDS Counting\n"

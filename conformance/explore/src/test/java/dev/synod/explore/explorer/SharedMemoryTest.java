@@ -52,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -209,6 +210,7 @@ class SharedMemoryTest {
     }
 
     /** Two locks with three owners each are nine; but for both in one hand, two processes may be tired or not. */
+    @Tag("sweep")
     @Test
     void machinesReachTheStatesOfTheirSpecificationAndTlcFindsAsMany() throws Exception {
         for (int nodes = 2; nodes <= 3; nodes++) {
@@ -306,6 +308,7 @@ class SharedMemoryTest {
     }
 
     /** TLC's way into the deadlock, on the machines. */
+    @Tag("sweep")
     @Test
     void whatTlcFindsTheMachinesPerform() throws Exception {
         Path module = specs(MODULE).module("two-locks/TwoLocks");

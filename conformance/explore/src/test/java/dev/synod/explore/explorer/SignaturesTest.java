@@ -65,6 +65,7 @@ class SignaturesTest {
         assertThat(e.tlcStates()).hasValue(e.specStates());
     }
 
+    @Tag("sweep")
     @Test
     void theSameInRounds() throws Exception {
         specified("rounds/SignedRounds", SignedRounds.MODULE, "SynchronousRounds");
@@ -75,6 +76,7 @@ class SignaturesTest {
     }
 
     /** A specification that lets a traitor forge allows more than any machine does, and the other way round. */
+    @Tag("sweep")
     @Test
     void whoForgetsThatSignaturesCannotBeForgedIsReported() throws Exception {
         assertThat(SignedRelay.RELIABLE).contains(GENUINE);
@@ -107,6 +109,7 @@ class SignaturesTest {
         return replayer.replay(Files.writeString(folder.resolve("trace.ndjson"), trace));
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @EnumSource(names = {"RELIABLE", "LOSSY"})
     void simulatedTraitorsForgeNothingAndAForgedStatementIsRejected(NetworkKind kind) throws Exception {

@@ -47,6 +47,7 @@ class SweepTest {
         return Explorer.of(algorithm, new SpecFolders(List.of(Spread.specs(folder, graphs))));
     }
 
+    @Tag("sweep")
     @Test
     void allConnectedGraphsOfFourNodesAreExploredAsOneAndTlcRunsOnce() throws Exception {
         int[] runs = {0};
@@ -73,6 +74,7 @@ class SweepTest {
         assertThat(explorer(new Spread.Provider(), "Graph").model(some).tlc(false).run().specStates()).isEqualTo(sum);
     }
 
+    @Tag("sweep")
     @Test
     void theNumberIsPinnedAsOne() throws Exception {
         Exploration e = explorer(new Spread.Provider(), "Graph").tlc(false).run();
@@ -129,6 +131,7 @@ class SweepTest {
         assertThat(picked.instance()).isEqualTo(e.instance());
     }
 
+    @Tag("sweep")
     @Test
     void anInstanceThatTheMachinesLackIsReported() throws Exception {
         List<String> some = Graphs.connected(4).stream().filter(graph -> !graph.equals(RING)).toList();
@@ -152,6 +155,7 @@ class SweepTest {
     }
 
     /** Without the neighbours in the state nobody could say which graph it is that a state belongs to. */
+    @Tag("sweep")
     @Test
     void instancesThatNoStateTellsApartAreRefused() throws Exception {
         Path specs = Tally.specs(folder, "\\E p \\in Node : Step(p) \\/ Reset(p)");

@@ -175,6 +175,7 @@ class TraitorsTest {
     }
 
     /** TLC's shortest way to tear the loyal apart drives the machines all the way, treasons included. */
+    @Tag("sweep")
     @Test
     void whatTlcFindsTheMachinesPerform() throws Exception {
         Path module = Files.writeString(folder.resolve("echo/MC.tla"), """

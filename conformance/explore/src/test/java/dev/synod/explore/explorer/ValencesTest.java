@@ -315,6 +315,7 @@ class ValencesTest {
     }
 
     /** By hand: both begin, and then each hears the other's opinion before it has heard that the other has given way. */
+    @Tag("sweep")
     @Test
     void twoWhoGiveWayToEachOtherCanDoSoForEver() throws Exception {
         Valences v = explorer(new GiveWayProvider(), GIVE_WAY).valences();

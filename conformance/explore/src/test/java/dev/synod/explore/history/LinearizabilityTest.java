@@ -133,6 +133,7 @@ class LinearizabilityTest {
     }
 
     /** There are too many states to follow them all: an explanation is guessed and then taken step by step. */
+    @Tag("sweep")
     @ParameterizedTest(name = "{0} clients, {1} calls, {2} keys, {3} values, {4} of a hundred given up")
     @CsvSource({"50, 5000, 10, 5, 0", "50, 5000, 1, 5, 1", "50, 1000, 1, 1000000, 0", "300, 300, 1, 3, 0"})
     void manyCallsAtOnceOnFewKeysAreDecided(int clients, int calls, int keys, int values, int lost) {
@@ -167,6 +168,7 @@ class LinearizabilityTest {
     }
 
     /** One answer among thousands is that of another call's value, which is there before and after. */
+    @Tag("sweep")
     @Test
     void aLongHistoryIsShrunkToAFewCalls(@TempDir Path folder) throws IOException {
         long seed = 5;

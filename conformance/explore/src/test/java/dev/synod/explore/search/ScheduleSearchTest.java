@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the search finds, and that it invents nothing. */
@@ -59,6 +60,7 @@ class ScheduleSearchTest {
         assertThat(search(TOKEN).goal(any -> moved).run(50).violation().orElseThrow().run().trace()).isEqualTo(found.trace());
     }
 
+    @Tag("sweep")
     @Test
     void onlyMutantsLeaveTheSpecification() {
         try (Replayer replayer = Replayer.of(SPECS)) {

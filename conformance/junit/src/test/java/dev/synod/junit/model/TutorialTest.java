@@ -13,11 +13,13 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 
 /** Compiles and runs the listings of the tutorial on model-based testing. */
+@Tag("sweep")
 class TutorialTest {
     private static final Pattern LISTING = Pattern.compile("^`([^`\\s]+)`\\R\\R```\\w*\\R(.*?)^```$", Pattern.MULTILINE | Pattern.DOTALL);
 

@@ -163,6 +163,7 @@ class SimplifiedGoalsTest {
         assertThat(proved).as("rules that prove nothing must fail").isGreaterThan(tried / 2);
     }
 
+    @Tag("sweep")
     @Test
     void aSample(@TempDir Path folder) throws IOException {
         check(2, folder);

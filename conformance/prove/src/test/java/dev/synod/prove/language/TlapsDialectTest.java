@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class TlapsDialectTest {
         assertThat(proved(theorems, 5000)).containsExactlyElementsOf(theorems.lines().toList());
     }
 
+    @Tag("sweep")
     @Test
     void provesNothingThatIsFalseInTlaps() throws IOException {
         assertThat(proved("""

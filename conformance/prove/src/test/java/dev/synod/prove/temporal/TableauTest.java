@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the decision procedure with the evaluation of random formulas on all short lassos. */
+@Tag("sweep")
 class TableauTest {
     private static final long SEED = 7;
     private static final int LENGTH = 4;

@@ -33,6 +33,7 @@ class GeneratedLogsTest {
         return trial;
     }
 
+    @Tag("sweep")
     @Test
     void aSampleGetsTheRightVerdicts() throws IOException {
         assertThat(trial(1, 8).counts()).containsKeys("ONE_FILE valid 0", "ONE_FILE wrong 1", "ORDERED valid 0", "ORDERED wrong 1",

@@ -13,9 +13,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares each search, on many small histories with pending calls, with the definition of linearizability. */
+@Tag("sweep")
 class ReductionsTest {
     private static final long SEED = Long.getLong("synod.seed", 1);
     private static final int ROUNDS = Integer.getInteger("synod.rounds", 3_000);

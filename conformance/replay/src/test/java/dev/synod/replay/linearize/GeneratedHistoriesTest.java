@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Histories with timeouts, times and keys get the verdict of a search that neither splits nor prunes. */
+@Tag("sweep")
 class GeneratedHistoriesTest {
     private static final long SEED = Long.getLong("synod.seed", 1);
     private static final int ROUNDS = Integer.getInteger("synod.histories", 200);

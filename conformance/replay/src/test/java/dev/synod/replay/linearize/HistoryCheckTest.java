@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,7 @@ class HistoryCheckTest {
     }
 
     /** A low limit on candidates sends small histories through the guess and the abstraction. */
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"Stack", "Queue", "Set"})
     void agreesWithBruteForce(String kind) throws IOException {
@@ -131,6 +133,7 @@ class HistoryCheckTest {
         assertThat(seen).contains(Verdict.LINEARIZABLE, Verdict.NOT_LINEARIZABLE);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"Stack", "Queue", "Set"})
     void decidesTenThousandCallsOfFourThreads(String kind) throws IOException {

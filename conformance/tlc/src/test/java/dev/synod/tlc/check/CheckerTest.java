@@ -74,6 +74,7 @@ class CheckerTest {
     }
 
     /** Whoever comments out the only invariant still reads "ok", and why that says little. */
+    @Tag("sweep")
     @Test
     void aModelThatHasNothingToShowSaysSo() throws IOException {
         Path config = Files.writeString(folder.resolve("Nothing.cfg"), "SPECIFICATION Spec\nCONSTANT Max = 3\n\\* INVARIANT TypeOK\n");
@@ -103,6 +104,7 @@ class CheckerTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void countThatMovedFailsAndIsNotRecorded() {
         ModelReport report = check(counter("Counter", pinned(7, 9, 8)));
@@ -111,6 +113,7 @@ class CheckerTest {
         assertThat(folder.resolve("work/results")).doesNotExist();
     }
 
+    @Tag("sweep")
     @Test
     void theLastRunIsKeptWhateverCameOfIt() throws IOException {
         Checker checker = new Checker(settings(false), CheckListener.NONE);
@@ -125,6 +128,7 @@ class CheckerTest {
                 .as("another expectation").isFalse();
     }
 
+    @Tag("sweep")
     @Test
     void aTrialWithOtherToolsLeavesWhatIsKnown() throws IOException {
         CheckSettings own = settings(false);
@@ -139,6 +143,7 @@ class CheckerTest {
         });
     }
 
+    @Tag("sweep")
     @Test
     void unusableUndecidedAndSkippedAreDistinguished() {
         assertThat(check(counter("CounterMissingConstant", Expectation.success())).verdict())
@@ -162,6 +167,7 @@ class CheckerTest {
         assertThat(check(deep).verdict()).isEqualTo(ModelVerdict.SKIPPED);
     }
 
+    @Tag("sweep")
     @Test
     void worstVerdictWinsAndOrderIsKept() throws InterruptedException {
         List<Model> models = List.of(counter("CounterMissingConstant", Expectation.success()),
@@ -320,6 +326,7 @@ class CheckerTest {
                 .doesNotExist();
     }
 
+    @Tag("sweep")
     @Test
     void modelsThatAreMeantToFailCanBeLeftOutUnlessTheirOutcomeIsRecorded() throws InterruptedException {
         Expectation fails = new Expectation(ExpectedResult.SAFETY_FAILURE, Optional.of("Small"), OptionalLong.empty(),

@@ -70,6 +70,7 @@ class CollectionTest {
     }
 
     /** A stopped check still reports: what is done, and that the rest is undecided. */
+    @Tag("sweep")
     @Test
     void stoppedCheckReportsWhatThereIs() throws Exception {
         CheckReport report = stoppedAfterTheFirst(1);
@@ -80,6 +81,7 @@ class CollectionTest {
     }
 
     /** The timeout only ends a hang: waiting for each queued model in turn would take over four minutes. */
+    @Tag("sweep")
     @Test
     @Timeout(180)
     void stoppedCheckDoesNotWaitForQueuedModels() throws Exception {

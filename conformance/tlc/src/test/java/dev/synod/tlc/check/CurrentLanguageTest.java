@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class CurrentLanguageTest {
         return outcome;
     }
 
+    @Tag("sweep")
     @Test
     void temporalFormulasMayHaveQuantifiersAndParameters() throws Exception {
         String definitions = WHEEL + """
@@ -58,6 +60,7 @@ class CurrentLanguageTest {
         outcome(ResultKind.LIVENESS_FAILURE, definitions, "SPECIFICATION Passed PROPERTY Late");
     }
 
+    @Tag("sweep")
     @Test
     void subsetsCompositionsAndTablesGenerateStates() throws Exception {
         Outcome outcome = outcome(ResultKind.SUCCESS, """
@@ -70,6 +73,7 @@ class CurrentLanguageTest {
         assertThat(outcome.distinct()).isEqualTo(8);
     }
 
+    @Tag("sweep")
     @Test
     void aVariableMayBeAPropertyAndAnInstanceMayHaveFairness() throws Exception {
         String definitions = """
@@ -110,6 +114,7 @@ class CurrentLanguageTest {
                 .map(state -> state.variables().get("ten") + " " + state.variables().get("next")).containsExactly("0 1", "10 2", "20 2");
     }
 
+    @Tag("sweep")
     @Test
     void aFalsePostconditionNamesTheFirstUnmatchedLine() throws Exception {
         Model model = SmallModels.write(folder, """
@@ -125,6 +130,7 @@ class CurrentLanguageTest {
         assertThat(report.outcome().orElseThrow().message()).contains("Accepted", "run.ndjson:4: [count |-> 7]");
     }
 
+    @Tag("sweep")
     @Test
     void unicodeOperatorsAndAppendedModulesAreRead() throws Exception {
         Model model = SmallModels.write(folder, """
@@ -146,6 +152,7 @@ class CurrentLanguageTest {
         assertThat(violation.details().modules()).contains(model.module());
     }
 
+    @Tag("sweep")
     @Test
     void theRevisionAndTheRegistersOfAllWorkersCanBeRead() throws Exception {
         String definitions = WHEEL + """

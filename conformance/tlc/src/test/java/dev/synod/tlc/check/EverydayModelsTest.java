@@ -53,6 +53,7 @@ class EverydayModelsTest {
         return text;
     }
 
+    @Tag("sweep")
     @Test
     void possiblePredicatesNeedAWitnessWithinTheConstraints() throws Exception {
         check(COUNTER, "INIT Init NEXT Next _POSSIBLE Init Two Three Wraps", ModelVerdict.AS_EXPECTED);
@@ -92,6 +93,7 @@ class EverydayModelsTest {
                 "INIT Init NEXT Next", ModelVerdict.AS_EXPECTED);
     }
 
+    @Tag("sweep")
     @Test
     void anUntranslatedAlgorithmGetsTheRemedy() throws Exception {
         assertThat(check("(* --algorithm Count { variable n = 0; { n := 1 } } *)\nInv == n < 3", "SPECIFICATION Spec",
@@ -111,6 +113,7 @@ class EverydayModelsTest {
         return "<stringAttribute key=\"" + key + "\" value=\"" + value + "\"/>";
     }
 
+    @Tag("sweep")
     @Test
     void aToolboxModelSaysWhatItLeavesOut() throws Exception {
         assertThat(told(launch(COUNTER, setting("distributedTLCVMArgs", "-Dmode=broken -Dtlc2.tool.fp.FPSet.impl=x")),

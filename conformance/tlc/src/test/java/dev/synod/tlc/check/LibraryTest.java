@@ -16,10 +16,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bundled library modules under TLC. */
+@Tag("sweep")
 class LibraryTest {
     private static final SmallModels MODELS = new SmallModels();
     private static final List<String> DEFINED = List.of("Folds", "Functions", "FiniteSetsExt", "SequencesExt", "BagsExt", "Relation",

@@ -42,6 +42,7 @@ class LivenessFaultsTest {
     }
 
     /** tlaplus/tlaplus#710: the counterexample is longer than it need be, and one. */
+    @Tag("sweep")
     @Test
     void aPropertyOfSafetyThatIsNoInvariantIsViolated() throws IOException, InterruptedException {
         assertThat(check(FLIPS + "Spec == Init /\\ [][Next]_x\nOnce == [](x => [](~x => []~x))", "PROPERTY Once\n")
@@ -77,6 +78,7 @@ class LivenessFaultsTest {
     }
 
     /** tlaplus/tlaplus#790, #1037 and #1348: later versions than this one find violations that are none. */
+    @Tag("sweep")
     @Test
     void whatLaterVersionsTakeForAViolationIsNone() throws IOException, InterruptedException {
         assertThat(check("""
@@ -94,6 +96,7 @@ class LivenessFaultsTest {
     }
 
     /** tlaplus/tlaplus#1440: TLC cannot evaluate the property in the initial state, stops there, and exits with 0. */
+    @Tag("sweep")
     @Test
     void aPropertyThatCannotBeEvaluatedIsNoSuccess() throws IOException, InterruptedException {
         ModelReport report = check(COUNTS + "Spec == Init /\\ [][Next]_x /\\ WF_x(Next)\nInv == x = 1\nProp == <>(x = \"a\")",

@@ -71,6 +71,7 @@ class ModelExportTest {
         assertThat(report.count(ModelVerdict.AS_EXPECTED)).isEqualTo(3);
     }
 
+    @Tag("sweep")
     @Test
     void whatIsExportedIsNotWrittenOver() {
         for (Path there : List.of(SPECS, SPECS.resolve("election"), SPECS.resolve(".."))) {

@@ -103,6 +103,7 @@ class PinningTest {
         assertThat(folder.resolve("siblings.json")).hasContent(siblings);
     }
 
+    @Tag("sweep")
     @Test
     void whatIsPinnedStaysWhereTheFileIsNamedInAnotherWayToo() throws Exception {
         Path relative = Path.of("").toAbsolutePath().relativize(root.toAbsolutePath());

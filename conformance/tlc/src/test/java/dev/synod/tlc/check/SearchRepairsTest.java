@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class SearchRepairsTest {
         return MODELS.check(SmallModels.write(folder, definitions, config)).outcome().orElseThrow();
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             4 | A(s) == x' \\in 0..6 /\\ s > 4   B(f) == A(f + 1)   Next == y' = y /\\ B(x')
@@ -48,6 +50,7 @@ class SearchRepairsTest {
         assertThat(outcome.distinct()).isEqualTo(states);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             A(s) == x \\in 0..6 /\\ y = 0 /\\ s > 4   B(f) == A(f + 1)   Init == B(x)
@@ -72,6 +75,7 @@ class SearchRepairsTest {
                 SAFETY).distinct()).isEqualTo(4);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             SUCCESS          | \\A k \\in 0..3 : (k < 3) ~> (x = k)

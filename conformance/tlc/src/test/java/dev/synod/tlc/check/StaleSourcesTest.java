@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,7 @@ class StaleSourcesTest {
         assertThat(stale(module, "SPECIFICATION Spec PROPERTY Termination").isPresent()).isEqualTo(stale);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"\\* The --algorithm below counts (* see the text *).", "(* A --fair algorithm with --fairness. *)",
         "\\* --algorithm old { { skip } }", "\\* Edit nothing from BEGIN TRANSLATION\n\\* to END TRANSLATION.",
@@ -130,6 +132,7 @@ class StaleSourcesTest {
                 "SPECIFICATION Spec")).isEmpty();
     }
 
+    @Tag("sweep")
     @Test
     void lostFairnessMakesALivenessViolationUndecided() throws IOException, InterruptedException {
         String module = translated("""

@@ -44,6 +44,7 @@ class UndecidedResultsTest {
         return String.join("\n", TextReport.lines(new CheckReport(List.of(report), Duration.ZERO)));
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             UNDECIDED   | Turn           | WF_vars(Jump)
@@ -75,6 +76,7 @@ class UndecidedResultsTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void livenessIsCheckedWithoutSymmetryUnlessItsResultIsPinned() throws IOException, InterruptedException {
         String definitions = """
@@ -116,6 +118,7 @@ class UndecidedResultsTest {
                 "SPECIFICATION Spec PROPERTY Steps").verdict()).isIn(ModelVerdict.UNSUPPORTED, ModelVerdict.AS_EXPECTED);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             unexplored            | Next == Turn /\\ TLCSet("exit", x = 1)

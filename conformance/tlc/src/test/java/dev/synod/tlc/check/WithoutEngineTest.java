@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** This module's tests have no engine on their class path, like a program that depends on this module alone. */
+@Tag("sweep")
 class WithoutEngineTest {
     private static final SmallModels MODELS = new SmallModels();
     private static final String DEFINITIONS = """

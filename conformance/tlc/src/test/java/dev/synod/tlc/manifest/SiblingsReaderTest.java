@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -344,6 +345,7 @@ class SiblingsReaderTest {
         return ModelFinder.manifests(Path.of("..", "..", "specs"));
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @MethodSource("own")
     void ourOwnFilesFitTheSchemas(Path manifest) throws IOException {

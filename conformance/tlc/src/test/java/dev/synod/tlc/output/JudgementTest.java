@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +70,7 @@ class JudgementTest {
         assertThat(judge(recorded(output), exitCode).getClass().getSimpleName()).isEqualTo(result);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"CounterSmall", "CounterNeverDown", "CounterLasso", "Deadlock", "Assumption", "ParseError",
             "EvaluationError", "Asserted", "CounterUnknownKeyword"})

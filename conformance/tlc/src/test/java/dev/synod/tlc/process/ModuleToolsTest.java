@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class ModuleToolsTest {
     }
 
     /** SANY exits with 0 after a semantic error: only its words tell. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({
             "Counter,       DONE,  , ''",
@@ -84,6 +86,7 @@ class ModuleToolsTest {
         assertThat(tools().parse(module).message()).contains("Cannot find source file for module Atfamilylib");
     }
 
+    @Tag("sweep")
     @Test
     void algorithmIsTranslatedOnceAndInPlace() throws Exception {
         Path module = Files.writeString(folder.resolve("Count.tla"), ALGORITHM);

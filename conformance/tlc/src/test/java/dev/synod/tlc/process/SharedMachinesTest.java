@@ -144,6 +144,7 @@ class SharedMachinesTest {
     }
 
     /** A Java operator from a library starts a thread, which holds the model's classes. */
+    @Tag("sweep")
     @Test
     void aMachineInWhichThreadsGoOnGetsNoOtherModel() throws IOException, InterruptedException {
         Path source = Files.writeString(folder.resolve("Lingering.java"), """

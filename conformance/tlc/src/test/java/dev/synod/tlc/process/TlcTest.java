@@ -99,6 +99,7 @@ class TlcTest {
         assertThat(Files.readString(success.details().log())).contains("Model checking completed");
     }
 
+    @Tag("sweep")
     @Test
     void nothingIsWrittenBesideTheModules() throws IOException {
         Path spec = Files.createDirectory(folder.resolve("spec"));
@@ -126,6 +127,7 @@ class TlcTest {
         assertThat(violation.behaviour().get(0).action()).isEqualTo("Initial predicate");
     }
 
+    @Tag("sweep")
     @Test
     void initialStateCanViolateAnInvariantOrAPredicateUnderProperty() {
         CheckResult.SafetyViolation invariant = expect(CheckResult.SafetyViolation.class,
@@ -181,6 +183,7 @@ class TlcTest {
         assertThat(violation.lasso().states()).isNotEmpty();
     }
 
+    @Tag("sweep")
     @Test
     void deadlockHasItsBehaviourAndCanBeAllowed() {
         CheckResult.Deadlock deadlock = expect(CheckResult.Deadlock.class, check(Specs.run("Deadlock", "Deadlock")));
@@ -197,6 +200,7 @@ class TlcTest {
         assertThat(failed.location()).contains(new Location("Assumption", 4, 22, 4, 30));
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({
             "ParseError,      PARSING,    4, 17, Encountered",
@@ -327,6 +331,7 @@ class TlcTest {
         children.awaitNone();
     }
 
+    @Tag("sweep")
     @Test
     void simulationFindsNoViolationOrOne() {
         CheckResult.NoViolationFound none = expect(CheckResult.NoViolationFound.class,
@@ -370,6 +375,7 @@ class TlcTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void stateGraphIsWritten() throws IOException {
         Path graph = folder.resolve("Counter.dot");
@@ -404,6 +410,7 @@ class TlcTest {
         expect(CheckResult.Success.class, check(Specs.run("UsesLibrary", "UsesLibrary").library(List.of(jar))));
     }
 
+    @Tag("sweep")
     @Test
     void aJarOfTheUsersRuns() {
         TlaTools tools = TlaTools.of(TlaTools.bundled().classPath());

@@ -15,6 +15,7 @@ import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,11 +49,13 @@ class RepairsTest {
                 folder.resolve("log"), ProgressListener.NONE);
     }
 
+    @Tag("sweep")
     @Test
     void aModelIsCheckedWithTheRepairs() throws IOException, InterruptedException {
         assertThat(check()).isInstanceOf(CheckResult.Success.class);
     }
 
+    @Tag("sweep")
     @Test
     void onRequestTheStockReleaseRuns() throws IOException, InterruptedException {
         System.setProperty("synod.tlc", "stock");

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TlaValueTest {
 
     /** Every shape, as TLC itself prints it: the test does not rely on anyone's memory of the syntax. */
+    @Tag("sweep")
     @Test
     void everyShapeThatTlcPrintsIsRead(@TempDir Path folder) throws IOException, InterruptedException {
         CheckResult result = new Tlc(TlaTools.bundled()).run(Specs.run("Values", "Values").build(),

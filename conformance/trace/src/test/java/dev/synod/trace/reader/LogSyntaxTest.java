@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
@@ -165,6 +166,7 @@ class LogSyntaxTest {
                 .isInstanceOf(TraceFormatException.class).hasMessageContaining("gzip data that ends too early");
     }
 
+    @Tag("sweep")
     @Test
     void inputThatExpandsWithoutEndIsRefused() throws IOException {
         byte[] member = gzip((" ".repeat((1 << 20) - 1) + "\n").getBytes(StandardCharsets.UTF_8));

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -82,6 +83,7 @@ class TraceLimitsTest {
         assertThat(refused(HEADER.replace("\"x\"", names))).hasMessageContaining("more than 10000 names in observed");
     }
 
+    @Tag("sweep")
     @Test
     void argumentsWithoutEndAreRefused() {
         String args = IntStream.range(0, 500_000).mapToObj(i -> "\"a" + i + "\":" + i).collect(Collectors.joining(","));

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,6 +87,7 @@ class CostListenerTest {
                 .containsPattern("\"chang-roberts\": ([3-9]\\d|\\d{3,})").containsPattern("\"synod\": ([3-9]\\d|\\d{3,})").doesNotContain("\"paxos\"");
     }
 
+    @Tag("sweep")
     @Test
     void ofTwoSideBySideEachHasItsOwn(@TempDir Path folder) throws IOException {
         Matcher costs = Pattern.compile("\\{\"paxos\": (\\d+), \"synod\": (\\d+)}\n").matcher(measured(SideBySide.class, folder));

@@ -103,6 +103,7 @@ class SynchronizedRoundsTest {
     }
 
     /** If nodes go on too soon, a token comes too late, to a node whose time has come meanwhile: two have won. */
+    @Tag("sweep")
     @ParameterizedTest
     @MethodSource("broken")
     void aboveABrokenSynchronizerTwoAreElected(MutantProvider mutants, String mutant) {

@@ -76,6 +76,7 @@ class NodeProcessTest {
     }
 
     /** Its leader's end is the end of its input: no process outlives who started it. */
+    @Tag("sweep")
     @Test
     void aProcessEndsWithItsInput() throws Exception {
         try (Launcher launcher = new Launcher(folder, false)) {
@@ -143,6 +144,7 @@ class NodeProcessTest {
         return String.join(File.pathSeparator, parts);
     }
 
+    @Tag("sweep")
     @Test
     void aServiceStandsOnTheNodeAndTellsItsLeader() throws Exception {
         try (Launcher launcher = new Launcher(folder, false)) {
@@ -166,6 +168,7 @@ class NodeProcessTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void aProcessThatCannotStartTellsWhy() throws Exception {
         Path log = folder.resolve("log");

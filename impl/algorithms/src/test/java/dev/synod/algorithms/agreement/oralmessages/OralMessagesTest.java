@@ -14,6 +14,7 @@ import dev.synod.runtime.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ class OralMessagesTest {
         assertThat(result.events()).as("a step for each of f+1 rounds, and one to decide").isEqualTo(generals * (f + 2L));
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"4, 1, 500", "5, 1, 200", "7, 2, 200", "10, 3, 5"})
     void theLoyalAgreeAndObeyALoyalCommander(int generals, int f, int runs) {

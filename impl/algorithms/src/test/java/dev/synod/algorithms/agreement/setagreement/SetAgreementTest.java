@@ -9,6 +9,7 @@ import dev.synod.runtime.simulation.Simulation;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class SetAgreementTest {
     }
 
     /** The bound is reached: so this is no consensus. */
+    @Tag("sweep")
     @Test
     void asManyAreDecidedAsMayBe() {
         Set<Long> decisions = new TreeSet<>();

@@ -36,6 +36,7 @@ class SignedMessagesTest {
     }
 
     /** However many orders a traitor gives, a loyal lieutenant speaks in two rounds at most, of two orders at most. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"5, 3, 300", "8, 4, 100"})
     void theLoyalShowTwoOrdersAtMost(int generals, int f, int runs) {
@@ -76,6 +77,7 @@ class SignedMessagesTest {
     }
 
     /** In the last of F rounds a traitor shows one lieutenant an order that the others never see. */
+    @Tag("sweep")
     @Test
     void oneRoundLessIsTooFew() {
         int[] disagreed = {0};

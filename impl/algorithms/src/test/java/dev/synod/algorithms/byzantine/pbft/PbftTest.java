@@ -76,6 +76,7 @@ class PbftTest {
     }
 
     /** With losses, partitions, and replicas that lose their patience for nothing. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"5, patient, 1, 1", "5, hasty, 1, 1", "6, patient, 2, 1", "8, patient, 1, 2"})
     void nothingThatHappensMakesThemDisagree(int nodes, String policy, String clients, int traitors) {

@@ -70,6 +70,7 @@ class BrachaTouegAsynchronousTest {
     }
 
     /** Everybody asks only those that come later. */
+    @Tag("sweep")
     @Test
     void whereThereIsAnOrderEverybodyIsFree() {
         assertThat(verdicts(5, "ordered", new HashMap<>())).containsOnlyKeys(Finding.FREE);

@@ -11,10 +11,12 @@ import dev.synod.runtime.simulation.SimulationResult.Ending;
 import dev.synod.runtime.values.NodeId;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the paper claims, over simulated runs. */
+@Tag("sweep")
 class ChandyMisraHaasAndTest {
 
     /** Runs until nothing is left to do, and returns how many declared a deadlock. */

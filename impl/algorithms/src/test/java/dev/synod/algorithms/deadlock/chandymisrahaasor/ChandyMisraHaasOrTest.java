@@ -12,6 +12,7 @@ import dev.synod.runtime.simulation.SimulationResult.Ending;
 import dev.synod.runtime.values.NodeId;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,7 @@ class ChandyMisraHaasOrTest {
         return declared.size();
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"3, random", "3, rash", "5, random", "6, rash"})
     void whoAsksWhileItIsDeadlockedDeclaresItAndNobodyElse(int processes, String policy) {
@@ -74,6 +76,7 @@ class ChandyMisraHaasOrTest {
     }
 
     /** Where everybody asks only those that come later, nobody waits for ever, however rashly. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"2", "4", "6"})
     void whereThereIsAnOrderNobodyIsDeadlocked(int processes) {

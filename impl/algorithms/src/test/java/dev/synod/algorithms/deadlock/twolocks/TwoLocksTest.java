@@ -8,6 +8,7 @@ import dev.synod.algorithms.deadlock.twolocks.TwoLocks.Process;
 import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.simulation.SimulationResult;
 import dev.synod.runtime.simulation.SimulationResult.Ending;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ class TwoLocksTest {
     }
 
     /** The same order is a cure, and so is to rest for a random time: nobody stops, and there are many entries. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"ordered, random", "ordered, in-step", "retry, random"})
     void somebodyAlwaysGoesOn(String mode, String policy) {

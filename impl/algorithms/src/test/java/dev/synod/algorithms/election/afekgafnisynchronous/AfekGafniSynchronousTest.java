@@ -48,6 +48,7 @@ class AfekGafniSynchronousTest {
         assertThat(result.states().values()).as(run).allSatisfy(p -> assertThat(p.leader()).isEqualTo(nodes));
     }
 
+    @Tag("sweep")
     @Test
     void theLargestOfAllThatStartTogetherWinsInEveryArrangement() {
         for (int nodes = 2; nodes <= 5; nodes++) {

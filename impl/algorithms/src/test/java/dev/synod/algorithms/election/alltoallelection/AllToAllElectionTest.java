@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.algorithms.election.Elections;
 import dev.synod.algorithms.election.alltoallelection.AllToAllElection.Member;
 import dev.synod.runtime.simulation.SimulationResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is claimed of it, over simulated runs. */
+@Tag("sweep")
 class AllToAllElectionTest {
 
     @ParameterizedTest

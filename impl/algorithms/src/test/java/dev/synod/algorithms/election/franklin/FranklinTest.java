@@ -15,6 +15,7 @@ import dev.synod.runtime.system.Topology;
 import dev.synod.runtime.values.NodeId;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,7 @@ class FranklinTest {
     }
 
     /** The same node is elected, but a round may leave more than half: with seven nodes it takes a fourth round now and then. */
+    @Tag("sweep")
     @Test
     void needsTheOrderOfMessagesForTheBoundAlone() {
         ElectionProvider<Member, Message> withoutOrder = new ElectionProvider<>(

@@ -47,6 +47,7 @@ class ItaiRodehTest {
         return new Cost(draws.values().stream().max(Integer::compare).orElseThrow(), result.sent());
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5, 8, 13})
     void oneIsElectedAndTheOthersGiveUp(int nodes) {

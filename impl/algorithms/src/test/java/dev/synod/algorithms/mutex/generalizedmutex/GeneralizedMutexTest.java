@@ -11,6 +11,7 @@ import dev.synod.runtime.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ class GeneralizedMutexTest {
      * A request to, and a grant from, each other process of the request set, and a release for each of the inform set;
      * and for each inquiry one more, or three if it is answered.
      */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"3, 5, busy, later, mixed", "5, 3, bursty, at-once, mixed", "6, 3, quiet, later, mixed",
             "1, 3, busy, later, all", "2, 4, bursty, later, ricart-agrawala", "3, 5, busy, later, central",

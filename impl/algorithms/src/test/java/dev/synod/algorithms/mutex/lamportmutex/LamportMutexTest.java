@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the paper claims, over simulated runs. */
 class LamportMutexTest {
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"1, 1, busy", "2, 3, bursty", "3, 5, busy", "5, 4, quiet", "9, 2, random"})
     void everyoneEntersAloneAndForThreeMessagesToAndFromEachOther(int processes, int entries, String load) {

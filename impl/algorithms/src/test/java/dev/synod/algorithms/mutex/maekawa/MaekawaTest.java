@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ class MaekawaTest {
      * A request, a grant and a release for each other arbiter, which is all if nobody else wants to enter; and for each
      * postponement one more, for each inquiry one or, if it is answered, three: no more than six in the mean.
      */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"1, 3, busy, all", "2, 3, bursty, all", "4, 5, busy, all", "4, 4, quiet, grid", "9, 4, busy, grid",
             "10, 3, random, grid", "3, 6, busy, plane", "7, 5, busy, plane", "7, 3, quiet, plane",
@@ -71,6 +73,7 @@ class MaekawaTest {
     }
 
     /** The paper as it was published: seven processes on a plane wait for each other for ever, sooner or later. */
+    @Tag("sweep")
     @Test
     void withoutSandersRuleAPlaneGetsStuck() {
         var published = Variant.of(new MaekawaProvider("plane"), Maekawa.class, process -> new Maekawa(process) {

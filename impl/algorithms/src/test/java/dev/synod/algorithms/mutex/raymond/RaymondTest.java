@@ -12,6 +12,7 @@ import dev.synod.runtime.simulation.Simulation;
 import dev.synod.runtime.system.Topology;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +35,7 @@ class RaymondTest {
     }
 
     /** Each move of the privilege is a message, and answers one; between two entries it moves no farther than the diameter. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({
         "line,      1,  3, busy,   0",
@@ -78,6 +80,7 @@ class RaymondTest {
     }
 
     /** Under light load it is twice the distance from who entered last, so in the mean about twice the mean distance. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"line, 7", "star, 7", "tree, 7", "line, 15", "star, 15", "tree, 15"})
     void underLightLoadAnEntryCostsAboutTwiceTheMeanDistance(String form, int processes) {

@@ -7,6 +7,7 @@ import dev.synod.algorithms.mutex.singhal.Singhal.Contender;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ class SinghalTest {
         return Simulation.of(new SinghalProvider()).policy(load).faults(FaultPlan.parse("delay=" + delay));
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"1, 2, busy", "2, 5, random", "3, 5, busy", "4, 5, bursty", "6, 4, quiet", "9, 3, busy"})
     void anEntryCostsAsManyMessagesAsThereAreProcessesAtMost(int processes, int entries, String load) {
@@ -40,6 +42,7 @@ class SinghalTest {
      * Alone, a process asks half of the others in the mean, and the token comes besides: (N+1)/2 messages. Whoever meets
      * another asks more, so that these runs, in which that happens now and then, cost up to two thirds of N.
      */
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(ints = {5, 9, 15})
     void underLightLoadAnEntryCostsAboutHalfAsMany(int processes) {

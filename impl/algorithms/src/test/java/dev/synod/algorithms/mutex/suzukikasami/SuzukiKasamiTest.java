@@ -9,6 +9,7 @@ import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.simulation.FaultPlan;
 import dev.synod.runtime.simulation.Simulation;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class SuzukiKasamiTest {
     }
 
     /** Whoever gets the token has sent N-1 requests for it; who has it already enters for nothing. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"1, 1, busy, ring", "2, 3, bursty, ring", "3, 5, busy, ring", "5, 4, quiet, ring", "9, 2, random, ring",
         "3, 5, busy, queue", "5, 4, bursty, queue", "9, 2, random, queue"})
@@ -59,6 +61,7 @@ class SuzukiKasamiTest {
                         .as("seed %d", result.seed()).isNotEmpty().allMatch(ticks -> ticks < 2000));
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"ring", "queue"})
     void nobodyIsOvertakenOften(String next) {

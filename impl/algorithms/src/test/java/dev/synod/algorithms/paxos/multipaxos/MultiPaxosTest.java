@@ -21,6 +21,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,7 @@ class MultiPaxosTest {
     }
 
     /** Nodes lose their stable storage now and then, and come back. */
+    @Tag("sweep")
     @Test
     void whoForgetsComesBackAndNobodyKnowsAnotherLog() {
         int[] back = new int[1];
@@ -86,6 +88,7 @@ class MultiPaxosTest {
     }
 
     /** A candidate must learn what one of the others has applied, and that need not be who led last. */
+    @Tag("sweep")
     @Test
     void theLogGoesOnWhoeverKnowsItsEnd() {
         for (int seed = 1; seed <= 12; seed++) {

@@ -234,6 +234,7 @@ class SynodSimulationTest {
         assertThat(result.lost()).isPositive();
     }
 
+    @Tag("sweep")
     @Test
     void aLongRunNeverComesToRest() {
         long[] lastOf = new long[3];

@@ -7,6 +7,7 @@ import dev.synod.algorithms.synchronizers.Synchronizers;
 import dev.synod.algorithms.synchronizers.Synchronizers.Cost;
 import dev.synod.runtime.Ensemble;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ class AlphaSynchronizerTest {
     private static final AlphaSynchronizerProvider ALPHA = new AlphaSynchronizerProvider();
 
     /** One message over each edge in each direction. */
+    @Tag("sweep")
     @Test
     void aPulseCostsTwoMessagesForEachEdgeOnEverySmallGraph() {
         Synchronizers.sweep(ALPHA, graph -> graph.edges().size());

@@ -11,12 +11,14 @@ import dev.synod.runtime.simulation.SimulationResult.Ending;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the paper claims, over simulated runs. */
 class ChandyLamportTest {
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "1 | mesh                         | 0",

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What the paper claims, over simulated runs, and the tree against that of another algorithm. */
 class GallagerHumbletSpiraTest {
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"2, 5, random graph", "3, 20, random graph", "5, 40, random graph", "12, 40, random graph", "50, 10, random graph",
         "200, 2, random graph", "200, 5, random tree"})
