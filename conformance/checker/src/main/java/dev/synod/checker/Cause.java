@@ -163,7 +163,10 @@ final class Cause {
         culprit.callers().forEach(caller -> lines.add("in " + caller));
         lines.add(state);
         return Finding.of(FindingKind.CAUSE, Place.of(culprit.position()), lines.stream().filter(line -> !line.isEmpty())
-                .map(line -> line.length() <= LONGEST_LINE ? line : line.substring(0, LONGEST_LINE) + " ...")
-                .collect(Collectors.joining("\n")), "");
+                .map(Cause::shortened).collect(Collectors.joining("\n")), "");
+    }
+
+    static String shortened(String line) {
+        return line.length() <= LONGEST_LINE ? line : line.substring(0, LONGEST_LINE) + " ...";
     }
 }

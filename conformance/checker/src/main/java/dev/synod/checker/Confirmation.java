@@ -90,6 +90,15 @@ final class Confirmation {
         }
     }
 
+    /** Returns those of some temporal properties that are false of a behaviour which returns to the state at an index. */
+    List<String> violated(List<String> properties, List<State> behaviour, int loop) {
+        List<Map<String, Value>> states = behaviour.stream().map(this::reference).toList();
+        return properties.stream().filter(property -> {
+            Truth truth = evaluator.truth(property, states, loop, false);
+            return truth.open() == null && !truth.isTrue();
+        }).toList();
+    }
+
     private void confirmSteps(List<Map<String, Value>> states, int loop) throws Declined {
         String next = Objects.requireNonNull(configuration.name(Keyword.NEXT));
         String init = Objects.requireNonNull(configuration.name(Keyword.INIT));

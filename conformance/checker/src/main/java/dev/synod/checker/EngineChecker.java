@@ -32,6 +32,7 @@ import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,6 +53,29 @@ public final class EngineChecker implements EngineRunner {
     @Override
     public String fingerprint() {
         return KitFingerprint.of(EngineChecker.class, Engine.class, Libraries.class, dev.synod.evaluate.Evaluator.class);
+    }
+
+    @Override
+    public List<String> violated(ModelRun run, CheckResult.LivenessViolation violation) throws InterruptedException {
+        ExecutorService thread = ModelSearch.threads(1);
+        try {
+            return thread.submit(() -> {
+                Configuration configuration = Configuration.parse(run.config().toString(), SourceText.read(run.config()));
+                Model model = ModelLoader.load(run.module(), configuration, run.library());
+                if (Support.impureOperator(model, configuration).isPresent() || model.asksForLevel()) {
+                    return List.<String>of();
+                }
+                int loop = violation.lasso().loopStart().orElse(violation.lasso().states().size()) - 1;
+                return new PrintedStates(model, violation).only(configuration.name(Configuration.Keyword.ALIAS), states -> true)
+                        .map(states -> new Confirmation(run.module(), run.library(), configuration, model.engine())
+                                .violated(violation.candidates(), states, loop)).orElse(List.of());
+            }).get();
+        } catch (ExecutionException e) {
+            // The caller then lets the checker search for each property.
+            return List.of();
+        } finally {
+            thread.shutdownNow();
+        }
     }
 
     @Override

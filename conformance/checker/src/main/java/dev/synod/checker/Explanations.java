@@ -67,6 +67,14 @@ public final class Explanations {
                 return new PrintedStates(model, result).find(configuration.name(Configuration.Keyword.ALIAS),
                         states -> cause.of(result, outcome.properties(), states));
             }).ifPresent(notes::add);
+        } else if (report.verdict() != ModelVerdict.AS_EXPECTED && Standstill.appliesTo(result) && !result.states().isEmpty()) {
+            examine(report, (model, configuration) -> {
+                PrintedStates printed = new PrintedStates(model, result);
+                String alias = configuration.name(Configuration.Keyword.ALIAS);
+                Standstill standstill = new Standstill(model);
+                return result instanceof CheckResult.Deadlock ? printed.find(alias, states -> standstill.of(result, states))
+                        : printed.only(alias, states -> true).flatMap(states -> standstill.of(result, states));
+            }).ifPresent(notes::add);
         } else if (result instanceof CheckResult.LimitReached && Objects.requireNonNullElse(outcome.distinct(), 0L) >= MANY_STATES) {
             examine(report, (model, configuration) -> new Growth(model).find()).ifPresent(notes::add);
         }

@@ -117,6 +117,9 @@ final class CheckCommand implements Callable<Integer> {
     @Option(names = "--deep", description = "Also run the slow models (marked deep, or over 30 seconds).")
     private boolean deep;
 
+    @Option(names = "--verbose", description = "Also print routine notes on pairing, storage and TLC's repairs.")
+    private boolean verbose;
+
     @Option(names = "--rerun", description = "Also run models that are up to date.")
     private boolean rerun;
 
@@ -338,8 +341,8 @@ final class CheckCommand implements Callable<Integer> {
         if (json) {
             out.println(JsonReport.text(report));
         } else {
-            TextReport.repairs(tools(), report).ifPresent(out::println);
-            TextReport.lines(report, Terminal.width(spec)).forEach(out::println);
+            TextReport.repairs(tools(), report).filter(line -> verbose || !report.failures().isEmpty()).ifPresent(out::println);
+            TextReport.lines(report, Terminal.width(spec), verbose).forEach(out::println);
             CoverageReport.lines(report).forEach(out::println);
             for (ModelReport failure : report.failures()) {
                 out.println();

@@ -59,6 +59,8 @@ class AdoptCommandTest {
         assertThat(manifest).content().contains("\"distinctStates\": 3", "\"../common\"").doesNotContain("failure");
         assertThat(synod(0, "adopt", "", "--no-deadlock", "--accept", "negative/*", "--exclude", "trace=it is generated"))
                 .contains("1 expected failure, 1 excluded, 1 kept");
+        assertThat(new ObjectMapper().readTree(manifest.toFile()).findValuesAsText("distinctStates")).as("only the passing model has counts")
+                .containsExactly("3");
         assertThat(synod(0, "check", "", "--engine", "synod")).contains("2 ok", "excluded: it is generated").doesNotContain("limited");
         assertThat(synod(0, "check", "area/negative", "--engine", "synod")).contains("1 ok");
         assertThat(synod(0, "mutate", "area", "--only", "drop")).contains("Low kills 1");
@@ -96,7 +98,7 @@ class AdoptCommandTest {
         write("MCTank.tla", "EXTENDS Tank");
         write("Larger.tla", "EXTENDS Tank CONSTANT More");
         write("small.cfg", CONFIG + "2 CHECK_DEADLOCK FALSE");
-        assertThat(synod(0, "check", "", "--engine", "synod")).contains("checked with Tank.tla");
+        assertThat(synod(0, "check", "", "--engine", "synod", "--verbose")).contains("checked with Tank.tla");
         for (String twin : List.of(TANK, TANK + " (")) {
             write("Twin.tla", twin);
             assertThat(synod(2, "check", "")).contains("several modules with its names", "Twin.tla");

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -69,6 +70,12 @@ class DeployTest {
 
         assertThat(run(0, synod, "--version")).contains("synod " + VERSION);
         assertThat(installed.resolve("third-party/synod.txt")).content().contains("z3-turnkey");
+        for (String name : List.of("synod", "synod-junit", "synod-agent")) {
+            try (ZipFile jar = new ZipFile(installed.resolve("lib/" + name + ".jar").toFile())) {
+                assertThat(jar.getInputStream(jar.getEntry("META-INF/THIRD-PARTY.txt")))
+                        .hasBinaryContent(Files.readAllBytes(installed.resolve("third-party/" + name + ".txt")));
+            }
+        }
         assertThat(folder.resolve("local/dev/synod/synod-runtime/" + VERSION)).as("the deployment installs nothing").doesNotExist();
 
         run(0, synod, "new", "lock");

@@ -100,7 +100,7 @@ class SynodCommandTest {
         Path sarif = project.resolve("clock.sarif");
         assertThat(synod("check", specs(), "--model", "Clock", "--junit", junit.toString(), "--sarif",
                 sarif.toString())).isEqualTo(1);
-        assertThat(out.toString()).contains("clock/Clock: distinctStates is pinned at 11, found 12")
+        assertThat(out.toString()).contains("clock/Clock: distinctStates is pinned at 11, found 12", "--pin")
                 .contains("rerun     synod check").contains("--model clock/Clock --rerun");
         assertThat(junit.resolve("TEST-synod.clock.xml")).content().contains("<failure");
         assertThat(sarif).content().contains("\"ruleId\" : \"pinned-figure\"").contains("specs/clock/manifest.json");

@@ -158,8 +158,8 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
         if (sarif != null) {
             SarifReport.write(report, this::again, sarif.toPath());
         }
-        TextReport.repairs(settings.tools(), report).ifPresent(brief ? getLog()::debug : getLog()::info);
-        List<String> lines = TextReport.lines(report);
+        TextReport.repairs(settings.tools(), report).ifPresent(brief || report.failures().isEmpty() ? getLog()::debug : getLog()::info);
+        List<String> lines = TextReport.lines(report, Integer.MAX_VALUE, getLog().isDebugEnabled());
         lines.subList(brief ? lines.size() - 1 : 0, lines.size()).forEach(getLog()::info);
     }
 

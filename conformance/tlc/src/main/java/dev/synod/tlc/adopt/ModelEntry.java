@@ -56,7 +56,9 @@ final class ModelEntry {
     static ObjectNode fields(Model model, Outcome outcome, ExpectedResult result, List<Path> library) throws IOException {
         ObjectNode entry = JsonNodeFactory.instance.objectNode().put("runtime", Pinning.runtime(outcome))
                 .put("mode", model.mode().label()).put("result", result.label());
-        if (ModuleScan.texts(model.module(), library).values().stream().map(TlaSource::ofModule).noneMatch(RANDOM.asPredicate())) {
+        // How far a search got before a violation depends on the order of the disjuncts.
+        if (result == ExpectedResult.SUCCESS
+                && ModuleScan.texts(model.module(), library).values().stream().map(TlaSource::ofModule).noneMatch(RANDOM.asPredicate())) {
             Pinning.figures(model, outcome).forEach(entry::put);
         }
         ObjectNode own = entry.putObject("synod");

@@ -404,12 +404,13 @@ public final class Checker {
         if (!stopped && run.search() instanceof Search.Exhaustive && !(mutants && Doubts.hasRecordedResult(model))) {
             attempts = withValidReductions(optioned, run, attempts, new Reductions(model, review), warnings);
         }
-        CheckResult result = attempts.result();
-        if (stopped && result instanceof CheckResult.ToolCrash) {
+        if (stopped && attempts.result() instanceof CheckResult.ToolCrash) {
             return stoppedReport(model);
         }
+        ViolatedProperty violated = violatedProperty(optioned, attempts);
+        CheckResult result = attempts.result() instanceof CheckResult.LivenessViolation lasso ? violated.of(lasso) : attempts.result();
         Outcome found = Outcome.of(result, attempts.run().workers());
-        Outcome outcome = found.with(review.properties(found),
+        Outcome outcome = found.with(found.standsUnderProperty() ? violated.among(review.properties(found)) : found.properties(),
                 Remarks.of(warnings).plus(mutants ? found.warnings() : review.warnings(found)));
         ModelReport report = ModelReport.run(model, outcome, result, Comparison.Figures.of(attempts.run()), review.doubt(outcome));
         if (attempts.note().isPresent()) {
@@ -425,6 +426,21 @@ public final class Checker {
         return run.graph().isPresent() ? report.with(draw(run.graph().get())) : report;
     }
 
+    private ViolatedProperty violatedProperty(OptionedModel optioned, Attempts first) {
+        Model model = optioned.model();
+        return new ViolatedProperty(first.run(), model.expectation().violates(), text -> {
+            ModelConfig config = new ModelConfig(model.shortName() + "_property", model.config().source(), model.config().line(),
+                    Optional.of(text));
+            ModelRun run = runOf(model, config, optioned.options()).timeLimit(limitAfter(first)).build();
+            return runWithinBudget(optioned, first.run().folder().map(run::in).orElse(run),
+                    log(model).resolveSibling(WorkFiles.nameOf(model) + ".property.log")).result();
+        });
+    }
+
+    private Duration limitAfter(Attempts first) {
+        return settings.timeLimit().orElse(first.result().details().statistics().duration().multipliedBy(20).plusMinutes(1));
+    }
+
     /** Repeats a search without the reductions that may have changed its result. Its state space may be far larger. */
     private Attempts withValidReductions(OptionedModel optioned, ModelRun reduced, Attempts first, Reductions reductions,
             List<Finding> warnings) throws IOException, InterruptedException {
@@ -436,8 +452,7 @@ public final class Checker {
         }
         ModelConfig config = new ModelConfig(model.shortName(), model.config().source(), model.config().line(),
                 Optional.of(reductions.without(plan.dropped())));
-        Duration limit = settings.timeLimit().orElse(first.result().details().statistics().duration().multipliedBy(20).plusMinutes(1));
-        ModelRun run = runOf(model, config, optioned.options()).timeLimit(limit).build();
+        ModelRun run = runOf(model, config, optioned.options()).timeLimit(limitAfter(first)).build();
         Path log = log(model).resolveSibling(WorkFiles.nameOf(model) + (plan.required() ? ".log" : ".unreduced.log"));
         Attempts second = runWithinBudget(optioned, reduced.folder().map(run::in).orElse(run), log);
         String dropped = Reductions.named(plan.dropped());

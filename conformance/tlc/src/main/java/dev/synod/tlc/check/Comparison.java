@@ -101,7 +101,7 @@ final class Comparison {
         if (byEngine()) {
             notes.add("checked by " + EngineRunner.TOOL);
             if (outcome.kind() == ResultKind.SUCCESS && Double.valueOf(0).equals(outcome.collision())) {
-                notes.add("states were stored exactly: no collision is possible");
+                notes.add(EngineRunner.STORED_EXACTLY);
             }
         }
         Remarks warnings = Remarks.copyOf(outcome.warnings());
@@ -123,6 +123,11 @@ final class Comparison {
                         notes);
             }
             default -> compareResult();
+        }
+        if (differences.isEmpty() && outcome.properties().size() > 1 && expected.violates().isPresent()) {
+            return new Finding(ModelVerdict.UNDECIDED, List.of("expected a violation of " + expected.violates().get()
+                    + ", and cannot tell which of " + String.join(", ", outcome.properties())
+                    + " is violated; list it alone under PROPERTY"), notes);
         }
         return new Finding(differences.isEmpty() ? ModelVerdict.AS_EXPECTED : ModelVerdict.UNEXPECTED, differences, notes);
     }
@@ -181,8 +186,6 @@ final class Comparison {
         List<String> found = outcome.properties();
         if (!found.contains(name)) {
             differences.add("expected a violation of " + name + ", found one of " + String.join(" or ", found));
-        } else if (found.size() > 1) {
-            notes.add("TLC does not say which of " + String.join(", ", found) + " is violated");
         }
     }
 

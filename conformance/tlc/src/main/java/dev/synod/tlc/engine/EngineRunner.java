@@ -5,6 +5,7 @@ import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.NullMarked;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 public interface EngineRunner {
     /** The tool version of a result of the engine. */
     String TOOL = "Synod's engine";
+    /** The note on a search that needed no fingerprints. */
+    String STORED_EXACTLY = "states were stored exactly: no collision is possible";
 
     /** Returns the runner on the class path, or one that declines every model. */
     static EngineRunner load() {
@@ -25,6 +28,11 @@ public interface EngineRunner {
 
     /** Runs a model in this process, and writes a log. */
     CheckResult run(ModelRun run, Path log, ProgressListener progress) throws Declined, IOException, InterruptedException;
+
+    /** Returns the candidates of a violation that are false of its behaviour, as far as they can be evaluated. */
+    default List<String> violated(ModelRun run, CheckResult.LivenessViolation violation) throws InterruptedException {
+        return List.of();
+    }
 
     /** Returns what changes whenever the engine does, so that recorded results are not reused then. */
     default String fingerprint() {

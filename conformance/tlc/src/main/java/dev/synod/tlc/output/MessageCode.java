@@ -64,7 +64,7 @@ public final class MessageCode {
             SYSTEM_OUT_OF_MEMORY_LIVENESS);
 
     /** Errors in the configuration that TLC finds once the module is parsed: the codes that it exits with 151 for. */
-    private static final Set<Integer> CONFIGURATION = Set.of(2222, 2223, 2224, 2225, 2280, 2281, 2226, 2227, 2228,
+    private static final Set<Integer> CONFIGURATION = Set.of(2222, 2223, 2224, 2225, 2281, 2226, 2227, 2228,
             2229, 2230, 2231, 2232, 2233, 2234, 2235, 2236, 2237, 2238, 2239, 2240, 2241, 2242, 2243, 2245);
 
     /** Writing to the disk failed. */

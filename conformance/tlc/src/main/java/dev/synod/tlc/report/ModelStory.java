@@ -1,11 +1,14 @@
 package dev.synod.tlc.report;
 
 import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
+import dev.synod.tlc.manifest.Expectation;
+import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Lasso;
 import dev.synod.tlc.result.State;
@@ -52,14 +55,29 @@ public final class ModelStory {
             report.reasons().stream().skip(1).forEach(reason -> line("also", reason));
         }
         Remarks.copyOf(report.notes()).findings(FindingKind.CHECKER_NOTE).forEach(note -> {
-            boolean cause = note.kind() == FindingKind.CAUSE;
-            line(cause ? "cause" : "note", cause ? note.place() + "  " + note.message() : note.toString());
+            if (note.kind() != FindingKind.CAUSE) {
+                line("note", note.toString());
+                return;
+            }
+            line("cause", (note.place().equals(Place.NONE) ? "" : note.place() + "  ") + note.message());
+            if (!note.remedy().isEmpty()) {
+                line("fix", note.remedy());
+            }
         });
+        if (onlyCountsDiffer()) {
+            line("fix", "If the change is intended, update the counts with synod check --pin");
+        }
         line("module", Words.path(report.model().module()));
         report.model().sibling().ifPresent(sibling -> line("sibling", "of " + sibling.of() + ": " + sibling.story()));
         line("config", report.model().config().place());
         report.log().ifPresent(log -> line("log", Words.path(log)));
         line("rerun", again);
+    }
+
+    private boolean onlyCountsDiffer() {
+        Expectation expected = report.model().expectation();
+        return report.verdict() == ModelVerdict.UNEXPECTED && !VacuityLines.isOnlyFault(report) && expected.pinsCounts()
+                && expected.result() == ExpectedResult.SUCCESS && report.result().filter(CheckResult.Success.class::isInstance).isPresent();
     }
 
     private String headline() {
@@ -84,6 +102,8 @@ public final class ModelStory {
         } else if (result instanceof CheckResult.Deadlock deadlock) {
             behaviour(deadlock.behaviour());
         } else if (result instanceof CheckResult.SpecError error) {
+            error.location().filter(at -> error.stage() != CheckResult.Stage.EVALUATION)
+                    .flatMap(at -> Remedies.of(error.message(), report.model().module(), at)).ifPresent(fix -> line("fix", fix));
             behaviour(error.behaviour());
         } else if (result instanceof CheckResult.ToolCrash crash) {
             crash.tail().forEach(tail -> lines.add("    " + tail));
@@ -124,17 +144,22 @@ public final class ModelStory {
     }
 
     private void steps(List<State> states) {
-        int hidden = Math.max(0, states.size() - STEPS);
-        if (hidden > 0) {
-            line("steps", hidden + " more before these; see the log");
+        line("steps", step(states.get(0)));
+        if (states.size() > 1) {
+            states.get(0).variables().forEach((name, value) -> line("", "    " + name + " = " + shortened(value.toString())));
         }
-        for (int at = hidden; at < states.size(); at++) {
-            State state = states.get(at);
-            line(at == 0 ? "steps" : "", state.number() + " " + state.action() + state.location().map(place -> "  " + place).orElse(""));
-            if (at > 0) {
-                StateChanges.of(states.get(at - 1), state).forEach(change -> line("", "    " + shortened(change)));
-            }
+        int first = Math.max(1, states.size() - STEPS);
+        if (first > 1) {
+            line("", (first - 1) + " more before these; see the log");
         }
+        for (int at = first; at < states.size(); at++) {
+            line("", step(states.get(at)));
+            StateChanges.of(states.get(at - 1), states.get(at)).forEach(change -> line("", "    " + shortened(change)));
+        }
+    }
+
+    private static String step(State state) {
+        return state.number() + " " + state.action() + state.location().map(place -> "  " + place).orElse("");
     }
 
     private void lasso(Lasso lasso) {

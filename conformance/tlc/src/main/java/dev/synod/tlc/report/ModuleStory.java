@@ -31,6 +31,8 @@ public final class ModuleStory {
         lines.add(name + ": " + report.status().label());
         report.location().ifPresent(at -> lines.add("  at        " + at));
         report.message().lines().filter(line -> !line.isBlank()).forEach(line -> lines.add("  message   " + line));
+        report.location().flatMap(at -> Remedies.of(report.message(), report.module(), at))
+                .ifPresent(fix -> lines.add("  fix       " + fix));
         report.log().ifPresent(log -> lines.add("  log       " + Words.path(log)));
         lines.add("  rerun     " + again);
         return lines;

@@ -55,6 +55,11 @@ public final class TextReport {
      * @return the lines; never null
      */
     public static List<String> lines(CheckReport report, int width) {
+        return lines(report, width, false);
+    }
+
+    /** Writes the same. If asked, it includes the routine notes of models that are ok: their pairing, and how states were stored. */
+    public static List<String> lines(CheckReport report, int width, boolean verbose) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(HEADER);
         report.models().stream().filter(model -> !model.leftOut()).forEach(model -> rows.add(row(model)));
@@ -63,6 +68,8 @@ public final class TextReport {
         for (ModelReport model : report.models()) {
             // The diagnostic of a failure has its cause.
             Remarks.copyOf(model.notes()).findings(FindingKind.CHECKER_NOTE).stream().filter(note -> note.kind() != FindingKind.CAUSE)
+                    .filter(note -> verbose || model.verdict() != ModelVerdict.AS_EXPECTED
+                            || (note.kind() != FindingKind.PAIRED_MODULE && !note.message().equals(EngineRunner.STORED_EXACTLY)))
                     .forEach(note -> {
                         if (note.kind() == FindingKind.COUNTEREXAMPLE) {
                             // It ends with a command, which could not be pasted with the model's name behind it.

@@ -122,11 +122,11 @@ class ComparisonTest {
     }
 
     @Test
-    void violatedTemporalPropertyIsOneOfThoseListed() {
+    void anExpectedPropertyAmongSeveralCandidatesIsUndecided() {
         Outcome either = outcome(ResultKind.LIVENESS_FAILURE, null, List.of("Live", "Fair"));
         Comparison.Finding listed = Comparison.of(model(expect(ExpectedResult.LIVENESS_FAILURE, "Live"), ONE), either);
-        assertThat(listed.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
-        assertThat(listed.notes()).containsExactly("TLC does not say which of Live, Fair is violated");
+        assertThat(listed.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
+        assertThat(listed.reasons()).singleElement().asString().contains("cannot tell which of Live, Fair is violated");
         assertThat(Comparison.of(model(expect(ExpectedResult.LIVENESS_FAILURE, "Absent"), ONE), either).verdict())
                 .isEqualTo(ModelVerdict.UNEXPECTED);
     }

@@ -70,7 +70,7 @@ class ReportsTest {
         assertThat(lines.get(0)).startsWith("model").endsWith("verdict");
         assertThat(lines.get(1)).matches("specs/Counter +success +9 +8 +8 +\\d.* s +ok");
         assertThat(lines.get(2)).contains("safety failure: Small").endsWith("FAILED");
-        assertThat(lines.get(3)).contains("liveness failure: Returns or StaysDown");
+        assertThat(lines.get(3)).contains("liveness failure: StaysDown");
         assertThat(lines.get(4)).contains("configuration error").endsWith("INVALID");
         assertThat(lines.get(5)).endsWith("skipped: deep");
         assertThat(lines.get(6)).startsWith("warning: ").contains("synod-engine is not on the class path");
@@ -89,7 +89,7 @@ class ReportsTest {
     @Test
     void storyOfALassoSaysWhereItGoesBack() {
         assertThat(ModelStory.lines(report.models().get(2), "again"))
-                .contains("  property  one of Returns, StaysDown; TLC does not say which",
+                .contains("  property  StaysDown",
                         "  then      back to state 1 by Reset");
     }
 

@@ -110,8 +110,7 @@ class SarifReportTest {
         }
         assertThat(places).containsExactlyInAnyOrderEntriesOf(Map.of(
                 "specs/CounterSmall safety-failure", "Counter.tla:14:1-6",
-                // TLC does not say which of the two, so the place is where the configuration lists them.
-                "specs/CounterLasso liveness-failure", "CounterLasso.cfg:3:12-19",
+                "specs/CounterLasso liveness-failure", "Counter.tla:18:1-10",
                 "specs/CounterMissingConstant configuration-error", "CounterMissingConstant.cfg::-",
                 "specs/CounterNeverDown safety-failure", "Counter.tla:15:1-10",
                 "specs/ParseError parse-error", "ParseError.tla:4:17-18",

@@ -1,0 +1,119 @@
+package dev.synod.checker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.tlc.check.CheckListener;
+import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.Checker;
+import dev.synod.tlc.check.ModelChecker;
+import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.ModelVerdict;
+import dev.synod.tlc.check.TlcOptions;
+import dev.synod.tlc.manifest.Expectation;
+import dev.synod.tlc.manifest.ExpectedResult;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.manifest.SearchMode;
+import dev.synod.tlc.report.ModelStory;
+import dev.synod.tlc.report.TextReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A failure is reported in the same way with either checker. */
+class FailureReportTest {
+    private static final String MODULE = """
+            ---- MODULE M ----
+            EXTENDS Naturals, TLC
+            VARIABLES x, input
+            vars == <<x, input>>
+            Init == x = 0 /\\ input \\in {7, 97}
+            Up == x < 2 /\\ x' = x + 1 /\\ UNCHANGED input
+            Jump(k) == k > x /\\ x' = k /\\ UNCHANGED input
+            Next == Up \\/ \\E k \\in {1, 2} : Jump(k)
+            Early == x = 1 /\\ input' = x' /\\ x' = 0
+            Hasty == Up \\/ Early
+            Count == x' = x + 1 /\\ UNCHANGED input
+            Spec == Init /\\ [][Next]_vars /\\ WF_vars(x = 0 /\\ Up)
+            Small == x + input < 98
+            Short == x < 30
+            Starts == <>(x > 0)
+            Ends == <>(x = 2)
+            Lingers == []<>(x < 2)
+            Drawn == <>(x > RandomElement({0}))
+            Hidden == [seen |-> x > 0]
+            ====
+            """;
+    /** The configuration, the expected violation, the verdict, and parts of the report in their order. */
+    private static final String FAILURES = """
+            SPEC PROPERTY Starts Ends | | UNEXPECTED | property  Ends & stuttering & are enabled in state 2 & Up & Jump(k = 2) & WF_
+            SPEC PROPERTY Starts Ends | Starts | UNEXPECTED | expected a violation of Starts, found one of Ends
+            SPEC PROPERTY Starts Ends Lingers | Ends | AS_EXPECTED | property  Ends
+            SPEC PROPERTY Starts Ends Lingers | Lingers | AS_EXPECTED | property  Lingers & x = 2
+            SPEC PROPERTY Starts Lingers | | UNEXPECTED | property  Lingers & no action changes state & x < 2
+            SPEC PROPERTY Drawn Ends | Drawn | UNEXPECTED | found one of Ends
+            SPEC PROPERTY Starts Ends ALIAS Hidden | | UNEXPECTED | property  Ends
+            SPEC INVARIANT Small | | UNEXPECTED | 1 Initial predicate & input = 97 & 2 Up
+            INIT Init NEXT Count INVARIANT Short | | UNEXPECTED | 1 Initial predicate & x = 0 & 10 more before these & 12 Count
+            INIT Init NEXT Next | | UNEXPECTED | no action is enabled & Up  M.tla:6:7  x < 2 & 2 < 2 is false & Jump(k = & k > x & CHECK_DEADLOCK
+            INIT Init NEXT Hasty | | UNEXPECTED | found evaluation error & 2 Up & x' is used before it is given a value & in Early
+            """;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theEngineReportsEachFailure() throws IOException, InterruptedException {
+        assertReports(ModelChecker.SYNOD, FAILURES.lines().filter(line -> !line.contains("Drawn")).toList());
+    }
+
+    @Test
+    @Tag("sweep")
+    void tlcReportsEachFailure() throws IOException, InterruptedException {
+        assertReports(ModelChecker.TLC, FAILURES.lines().toList());
+    }
+
+    @Test
+    void aPassingCheckHasRoutineNotesOnlyIfAsked() throws IOException, InterruptedException {
+        CheckReport report = new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE).with(ModelChecker.SYNOD)
+                .check(List.of(model("ok", "SPEC INVARIANT Short", "")));
+
+        assertThat(TextReport.lines(report)).noneMatch(line -> line.contains("stored exactly"));
+        assertThat(TextReport.lines(report, 200, true)).anyMatch(line -> line.contains("stored exactly"));
+    }
+
+    private void assertReports(ModelChecker checker, List<String> lines) throws IOException, InterruptedException {
+        List<String[]> rows = lines.stream().map(line -> line.split(" ?\\| ?", -1)).toList();
+        List<Model> models = new ArrayList<>();
+        for (String[] row : rows) {
+            models.add(model("m" + models.size(), row[0], row[1]));
+        }
+        CheckSettings settings = CheckSettings.defaults(folder.resolve("work"));
+        List<ModelReport> reports = new Checker(settings, CheckListener.NONE).with(checker).check(models).models();
+
+        for (int at = 0; at < rows.size(); at++) {
+            ModelReport report = new Explanations(settings, checker, TlcOptions.NONE).of(reports.get(at));
+            String text = String.join("\n", ModelStory.lines(report, "again"));
+            assertThat(report.verdict()).as(lines.get(at) + "\n" + text).isEqualTo(ModelVerdict.valueOf(rows.get(at)[2]));
+            assertThat(text).as(lines.get(at)).containsSubsequence(rows.get(at)[3].split(" & ", -1));
+        }
+    }
+
+    private Model model(String name, String configuration, String violates) throws IOException {
+        Path own = Files.createDirectories(folder.resolve(name));
+        Path config = Files.writeString(own.resolve("M.cfg"), configuration.replace("SPEC", "CHECK_DEADLOCK FALSE SPECIFICATION Spec"));
+        Expectation expected = violates.isEmpty() ? Expectation.success() : new Expectation(ExpectedResult.LIVENESS_FAILURE,
+                Optional.of(violates), OptionalLong.empty(), OptionalLong.empty(), OptionalInt.empty());
+        return new Model(name + "/M", Files.writeString(own.resolve("M.tla"), MODULE), config, new SearchMode.Exhaustive(), expected,
+                Optional.of(Duration.ofSeconds(1)), Optional.empty(), false, Optional.empty());
+    }
+}

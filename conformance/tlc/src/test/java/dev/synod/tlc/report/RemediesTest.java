@@ -1,0 +1,43 @@
+package dev.synod.tlc.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.synod.tlc.result.Location;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The messages and positions are those that SANY and the translator print for these lines. */
+class RemediesTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '$', textBlock = """
+            Init = x = 0                 | 1 | 1  | Was expecting "==== or more Module body" | To define Init
+            Up(p) = x' = p               | 1 | 1  | Was expecting "==== or more Module body" | To define Up
+            Init == x == 0               | 1 | 9  | Encountered "Beginning of definition"    | write =.
+            Next == x < 3;  /\\ x' == 1  | 2 | 6  | Encountered "Beginning of definition"    | write =.
+            Init == x = 0 /\\;Next == x  | 2 | 1  | Encountered "Beginning of definition"    |
+            Next == x' = x + 1           | 1 | 16 | Could not find declaration or definition of symbol '+'. | Add Naturals
+            Next == Len(x) < 2           | 1 | 9  | Unknown operator: `Len'.                 | Add Sequences
+            Next == Step;Step == x' = x  | 1 | 9  | Unknown operator: `Step'.                | defined only in line 2
+            Next == Len;Len == 1         | 1 | 9  | Unknown operator: `Len'.                 | defined only in line 2
+            Init == y = 0;VARIABLES x, y | 1 | 9  | Unknown operator: `y'.                   | declared only in line 2
+            Sum(n) ==;  Sum(n - 1)       | 2 | 3  | Unknown operator: `Sum'.                 | RECURSIVE
+            Next == Stpe;Step == x' = x  | 1 | 9  | Unknown operator: `Stpe'.                |
+            while x < 3 do               | 1 | 1  | Missing label at the following location: | Put a label
+            """)
+    void aCommonMistakeGetsItsFix(String lines, int line, int column, String message, String fix) throws IOException {
+        Path module = Files.writeString(folder.resolve("M.tla"), lines.replace(';', '\n'));
+
+        Optional<String> remedy = Remedies.of(message, module, Location.at("M", line, column));
+
+        assertThat(remedy.isPresent()).isEqualTo(fix != null);
+        remedy.ifPresent(text -> assertThat(text).contains(fix));
+    }
+}
