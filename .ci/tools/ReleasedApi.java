@@ -52,7 +52,7 @@ final class ReleasedApi {
                 "these types are marked internal in compatible packages; make them package-private, or move them to an internal package");
         for (String commit : List.of(arguments).subList(1, arguments.length)) {
             if (report(breaks(release(commit, work), present),
-                    "the API of release " + commit + " is broken; keep the old signatures, deprecated if need be, and put new data elsewhere")) {
+                    "the API of release " + commit + " is broken; keep the old signatures and components, deprecated if need be")) {
                 failed = true;
             } else {
                 System.out.println("compatibility: the API of release " + commit + " is intact");
@@ -133,14 +133,16 @@ final class ReleasedApi {
                 public record Grown(int a, int b) { public Grown(int a) { this(a, 0); } }
                 """ + internal + "public static class Added { }");
         String found = breaks(before, after) + " " + newInternalTypes(before, after);
-        if (!found.matches("(?s).*REMOVED METHOD.*removed.*Grown had the components.*\\[dev.synod.Seeded\\$Added]") || found.contains("Inner")) {
+        if (!found.matches("(?s).*REMOVED METHOD.*removed.*Grown had the components.*\\[dev.synod.Seeded\\$Added]")
+                || found.contains("Inner")) {
             System.err.println("compatibility: the seeded breaks were not reported as expected: " + found);
             System.exit(1);
         }
     }
 
     private static Build seeded(Path work, String name, String members) throws IOException {
-        Path classes = Signatures.compile(Map.of("dev/synod/Seeded.java", "package dev.synod; public class Seeded {" + members + "}"), work);
+        String source = "package dev.synod; public class Seeded {" + members + "}";
+        Path classes = Signatures.compile(Map.of("dev/synod/Seeded.java", source), work);
         return new Build(name, Signatures.jar(List.of(classes), work.resolve("seeded-" + name + ".jar")));
     }
 }

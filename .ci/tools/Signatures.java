@@ -59,7 +59,8 @@ final class Signatures {
         JavacTask parser = (JavacTask) COMPILER.getTask(null, null, null, List.of("-proc:none"), null, whole);
         List<JavaFileObject> hollow = new ArrayList<>();
         for (CompilationUnitTree unit : parser.parse()) {
-            hollow.add(source(unit.getSourceFile().getName().substring(1), withoutBodies(unit, Trees.instance(parser).getSourcePositions())));
+            String text = withoutBodies(unit, Trees.instance(parser).getSourcePositions());
+            hollow.add(source(unit.getSourceFile().getName().substring(1), text));
         }
         List<String> options = List.of("-nowarn", "-g:none", "-AprefixEnclosingClassNames=false", "-d", classes.toString());
         if (!COMPILER.getTask(null, null, null, options, null, hollow).call()) {
@@ -100,8 +101,8 @@ final class Signatures {
         Map<String, Path> classes = new TreeMap<>();
         for (Path directory : directories) {
             try (Stream<Path> files = Files.walk(directory.resolve("dev"))) {
-                files.filter(file -> file.toString().endsWith(".class")).forEach(file -> classes.merge(directory.relativize(file).toString(),
-                        file, (first, second) -> ApiTypes.hasStatus(first) ? first : second));
+                files.filter(file -> file.toString().endsWith(".class")).forEach(file -> classes.merge(
+                        directory.relativize(file).toString(), file, (first, second) -> ApiTypes.hasStatus(first) ? first : second));
             }
         }
         try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)))) {

@@ -64,7 +64,7 @@ class FailureReportTest {
             SPEC PROPERTY Starts Ends ALIAS Hidden | | UNEXPECTED | property  Ends
             SPEC INVARIANT Small | | UNEXPECTED | 1 Initial predicate & input = 97 & 2 Up
             INIT Init NEXT Count INVARIANT Short | | UNEXPECTED | 1 Initial predicate & x = 0 & 10 more before these & 12 Count
-            INIT Init NEXT Next | | UNEXPECTED | no action is enabled & Up  M.tla:6:7  x < 2 & 2 < 2 is false & Jump(k = & k > x & CHECK_DEADLOCK
+            INIT Init NEXT Next | | UNEXPECTED | no action is enabled & Up  M.tla:6:7  x < 2 & 2 < 2 & Jump(k & k > x & CHECK_DEADLOCK
             INIT Init NEXT Hasty | | UNEXPECTED | found evaluation error & 2 Up & x' is used before it is given a value & in Early
             """;
 

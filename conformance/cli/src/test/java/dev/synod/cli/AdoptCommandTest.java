@@ -59,7 +59,7 @@ class AdoptCommandTest {
         assertThat(manifest).content().contains("\"distinctStates\": 3", "\"../common\"").doesNotContain("failure");
         assertThat(synod(0, "adopt", "", "--no-deadlock", "--accept", "negative/*", "--exclude", "trace=it is generated"))
                 .contains("1 expected failure, 1 excluded, 1 kept");
-        assertThat(new ObjectMapper().readTree(manifest.toFile()).findValuesAsText("distinctStates")).as("only the passing model has counts")
+        assertThat(new ObjectMapper().readTree(manifest.toFile()).findValuesAsText("distinctStates")).as("of the passing model")
                 .containsExactly("3");
         assertThat(synod(0, "check", "", "--engine", "synod")).contains("2 ok", "excluded: it is generated").doesNotContain("limited");
         assertThat(synod(0, "check", "area/negative", "--engine", "synod")).contains("1 ok");

@@ -21,7 +21,8 @@ import org.w3c.dom.NodeList;
 /** Each artifact has the notices of all libraries that it bundles. Run with {@code -Dsynod.write=true} to write them anew. */
 class NoticesTest {
     private static final Path ENTRIES = Notices.FOLDER.resolve("libraries.txt");
-    private static final Pattern BUNDLES = Pattern.compile("<goal>(shade|unpack|\\w+-dependencies)</goal>|<outputDirectory>.*outputDirectory}");
+    private static final Pattern BUNDLES =
+            Pattern.compile("<goal>(shade|unpack|\\w+-dependencies)</goal>|<outputDirectory>.*outputDirectory}");
 
     /** The artifacts that contain other projects' code. */
     enum Bundle {

@@ -57,7 +57,8 @@ final class Remedies {
         // A definition at the start of a line is right, and the expression before it is unfinished.
         boolean inside = !before.isBlank() || rest.matches("\\w+'.*");
         return inside && rest.contains("==") && (message.contains("Beginning of definition") || rest.startsWith("=="))
-                ? Optional.of("To compare, or to give a variable its next value, write =. A double == begins a definition") : Optional.empty();
+                ? Optional.of("To compare, or to give a variable its next value, write =. A double == begins a definition")
+                : Optional.empty();
     }
 
     private static Optional<String> misplaced(String name, List<String> lines, int used) {
