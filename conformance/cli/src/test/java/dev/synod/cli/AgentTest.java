@@ -145,6 +145,7 @@ class AgentTest {
     }
 
     /** The program goes on; the trace has no footer and is not taken for the whole run. */
+    @Tag("sweep")
     @Test
     void whatCannotBeLoggedIsReportedAndLeavesTheTraceUnfinished() throws Exception {
         Files.writeString(folder.resolve("steps.txt"), STEPS.replace("set     votes this.votes", "set     votes this.ballots"));
@@ -160,6 +161,7 @@ class AgentTest {
         assertThat(replay(3)).contains("no footer");
     }
 
+    @Tag("sweep")
     @Test
     void aSignatureSelectsAnOverloadAndAnAmbiguousNameIsReported() throws Exception {
         Files.writeString(folder.resolve("Untouched.java"), """
@@ -189,6 +191,7 @@ class AgentTest {
         assertThat(run(0)).contains("declares no method add(long) with code. It declares add(int), add(");
     }
 
+    @Tag("sweep")
     @Test
     void nestedStepsConditionsProjectionsAndNullAreLogged() throws Exception {
         Files.writeString(folder.resolve("Untouched.java"), """

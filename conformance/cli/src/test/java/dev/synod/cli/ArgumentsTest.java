@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -42,6 +43,7 @@ class ArgumentsTest {
     }
 
     /** The shell writes the bytes, so that this test's own locale does not matter. */
+    @Tag("sweep")
     @Test
     @EnabledOnOs(OS.LINUX)
     void textThatTheLocaleCannotDecodeIsNotStored() throws Exception {

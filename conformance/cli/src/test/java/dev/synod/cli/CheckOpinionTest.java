@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fault of TLC is seeded by changing the specification between TLC's search and the engine's. */
+@Tag("sweep")
 class CheckOpinionTest {
     private static final String SPEC = """
             ---- MODULE Ring ----

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class CourseCommandTest {
         assertThat(project.resolve("pom.xml")).content().doesNotContain("@");
     }
 
+    @Tag("sweep")
     @Test
     void aTeacherMakesALabWithSomeActionsOpen(@TempDir Path folder) {
         Path lab = folder.resolve("tokens");

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ class DraftCommandTest {
     @TempDir
     private Path folder;
 
+    @Tag("sweep")
     @Test
     void namesAndArgumentsThatMatchNothingAreFoundByReplay() throws IOException {
         Path module = Files.writeString(folder.resolve("Shelf.tla"), """
@@ -73,6 +75,7 @@ class DraftCommandTest {
                 """)).containsPattern("not checked: .*/k \\(in \"(Add|Take)\"\\)").contains("/host", "lines of other text");
     }
 
+    @Tag("sweep")
     @Test
     void aSortedLogIsNotSaidToBeExplainedFurtherThanItWasReplayed() throws IOException {
         StringBuilder log = new StringBuilder();

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -43,6 +44,7 @@ class FacesTest {
         assertThat(Main.commandLine().getSubcommands().keySet()).allSatisfy(name -> assertThat(page).contains("`synod " + name));
     }
 
+    @Tag("sweep")
     @Test
     void commandsOnThePageAreThere() throws IOException {
         Set<String> commands = column(COMMANDS, "| Task |", "[a-z]+(?: --[a-z]+)?");

@@ -54,6 +54,7 @@ class FileWritingTest {
         RULE.check(imported);
     }
 
+    @Tag("sweep")
     @Test
     void theRuleFindsSeededWrites() {
         assertThat(RULE.evaluate(new ClassFileImporter().importClasses(Seeded.class)).getFailureReport().getDetails()).hasSize(4);

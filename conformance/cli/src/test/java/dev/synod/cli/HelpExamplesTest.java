@@ -81,6 +81,25 @@ class HelpExamplesTest {
                 """);
     }
 
+    /** One short run of each command. The lab is the skeleton that {@code course author} writes. */
+    @Test
+    void everyCommandRunsFromEndToEnd() throws Exception {
+        List<String> runs = Stream.of("check Lock.tla", "list", "run tarry --seed 1 --out run.ndjson", "report run.ndjson",
+                "convert run.ndjson --to shiviz --out run.log", "draft app.log --spec Lock.tla --cfg Lock.cfg --out map.json",
+                "replay lock.ndjson --spec Lock.tla", "prove Lock_proof.tla", "step Lock.tla", "adopt models",
+                "mutate Lock.tla --threshold 20", "eval 1+1", "parse Lock.tla", "translate Counter.tla", "typeset Lock.tla --out pdf",
+                "tlc -deadlock -config safety.cfg Lock.tla", "worker server1", "linearize history.json --spec Register.tla",
+                "explore chang-roberts --no-tlc", "audit chang-roberts --mutant letsSmallerIdentitiesPass",
+                "record chang-roberts --specs synod/specs --traces recorded", "cluster paxos --for 1s --seed 1 --out cluster",
+                "kv --dir store", "kv put colour red", "kv get colour", "bench messages chang-roberts --nodes 4", "new token-lock",
+                "course author labs/lock", "course new lock --labs labs", "watch lock --once",
+                "grade submissions/ada --lab lock --labs labs", "generate-completion")
+                .map(arguments -> "synod " + arguments).toList();
+
+        assertThat(runs).map(run -> run.split(" ")[1]).containsAll(Main.commandLine().getSubcommands().keySet());
+        runInstalled(runs);
+    }
+
     @Test
     @Tag("sweep")
     void theQuickExamplesWork() throws Exception {

@@ -37,6 +37,7 @@ class HelpTest {
         return parsed.get(parsed.size() - 1).getCommandSpec();
     }
 
+    @Tag("sweep")
     @Test
     void everyHelpOpensWithExamplesAndShowsEachOptionOnce() {
         assertThat(commands()).hasSizeGreaterThan(45).allSatisfy(command -> {

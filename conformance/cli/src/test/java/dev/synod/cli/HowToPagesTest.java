@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class HowToPagesTest {
         assertThat(run(transcript.get(0), status)).containsSubsequence(transcript.subList(1, transcript.size()));
     }
 
+    @Tag("sweep")
     @Test
     void theLockFailsWithoutItsGuard() throws IOException {
         String page = page("model-checking.md");

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,7 @@ class ImportsTest {
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package ([\\w.]+);");
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?(dev\\.synod(?:\\.[a-z]\\w*)+)\\.[A-Z]");
 
+    @Tag("sweep")
     @Test
     void noPackagesImportEachOtherInACircle() throws IOException {
         Map<String, Set<String>> imports = new TreeMap<>();

@@ -20,6 +20,7 @@ class InstalledTest {
     @TempDir
     Path folder;
 
+    @Tag("sweep")
     @Test
     void listShowsTheBundledAlgorithmsWithTheirTraces() throws IOException {
         JsonNode all = new ObjectMapper().readTree(CommandRun.of("list", "--json").ending(0));
@@ -45,6 +46,7 @@ class InstalledTest {
                 .satisfies(lab -> assertThat(lab.get("points").asInt()).isEqualTo(100));
     }
 
+    @Tag("sweep")
     @Test
     void theClassPathAddsAnAlgorithmForOneCommand() throws IOException {
         CommandRun.of(List.of("new", "lock", "--in", folder)).ending(0);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class InstrumentPageTest {
         return CommandRun.of(List.of(arguments)).ending(status);
     }
 
+    @Tag("sweep")
     @Test
     void itsPropertyIsProvedForAnyNumberOfManagersAndEachPartOfTheInvariantIsNeeded() throws IOException {
         Path specs = folder.resolve("specs");
@@ -99,6 +101,7 @@ class InstrumentPageTest {
                 .filter(line -> !line.contains("=")).map(String::strip)).hasSize(4).allMatch(refuted::contains);
     }
 
+    @Tag("sweep")
     @Test
     void theProgramObeysItsSpecificationUntilItsCoordinatorIsImpatient() throws Exception {
         assertThat(run("TwoPhaseCommit.java")).isIn("commit", "abort");
@@ -155,6 +158,7 @@ class InstrumentPageTest {
                 "--specs", folder.resolve("specs").toString());
     }
 
+    @Tag("sweep")
     @Test
     void threadsThatTakeTheirLocksCrosswiseAreDeadlockedAndKeepToTheSpecification() throws Exception {
         Path specs = Path.of("../../specs");

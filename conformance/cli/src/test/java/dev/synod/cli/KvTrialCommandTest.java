@@ -135,6 +135,7 @@ class KvTrialCommandTest {
         return last;
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             kv trial --clients 0                | needs clients and keys

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class LoadingTest {
                 .containsExactly("constant-property");
     }
 
+    @Tag("sweep")
     @Test
     void theDefaultInitialValueOfPlusCalIsAModelValue() throws IOException {
         edit("Extra.tla", "====", "CONSTANT defaultInitValue\n====");
@@ -99,6 +101,7 @@ class LoadingTest {
                 .hasMessageContaining("a violation of Up");
     }
 
+    @Tag("sweep")
     @Test
     void testsWithThreadsCheckActionProperties() throws IOException {
         edit("Steps.tla", "====", "Still == [][FALSE]_inside\n====");
@@ -122,6 +125,7 @@ class LoadingTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void modulesMayComeFromAJar() throws IOException {
         try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(folder.resolve("rules.jar")))) {

@@ -8,11 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the tutorials on logs: runs the command, makes the edit that the page asks for, and runs it again. */
+@Tag("sweep")
 class LogPagesTest {
     @ParameterizedTest
     @ValueSource(strings = {"existing-logs.md", "raft-log.md"})

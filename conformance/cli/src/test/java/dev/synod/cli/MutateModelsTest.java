@@ -64,6 +64,7 @@ class MutateModelsTest {
         return results;
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"EXTENDS Lock", "VARIABLES a, b INSTANCE Lock WITH inside <- a, used <- b"})
     void guardsUpdatesAndFairnessAreMutatedWhereTheyAreWritten(String wrapper) throws IOException {
@@ -114,6 +115,7 @@ class MutateModelsTest {
         assertThat(results()).containsEntry("Set: drop x = 0", "guard equivalent").containsEntry("Both: never x' = 1", "update survived");
     }
 
+    @Tag("sweep")
     @Test
     void aLimitOrAnErrorIsNeverAKill() throws IOException {
         model(COUNTER + "Next == x < 2 /\\ x' = x + <<1>>[1]\nSmall == x < 1000 /\\ x >= 0", STEPS + "INVARIANT Small");
@@ -124,6 +126,7 @@ class MutateModelsTest {
         assertThat(mutate("--only", "drop", "--only", "+ to -", "--threshold", "50").status()).isZero();
     }
 
+    @Tag("sweep")
     @Test
     void editsKeepBulletedListsAligned() throws IOException {
         model(COUNTER + """

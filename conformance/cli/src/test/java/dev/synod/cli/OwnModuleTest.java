@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class OwnModuleTest {
     }
 
     /** A step is taken out of the middle: what follows it is not allowed, or nobody could tell that the traces mean anything. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"Lease, 5, 2", "token_ring, 3, 1", "Turnstile, 3, 1"})
     void itsTracesAreAllowedAndNotWithoutAStepAndWhatLogsThemCompiles(String module, int steps, int without) throws IOException {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class ProofJsonTest {
         assertThat(result.at("/modules/0/obligations/0/counterexample/before/x").asText()).isEqualTo("9");
     }
 
+    @Tag("sweep")
     @Test
     void aProofSaysWhatItDidNotCheck() throws IOException {
         JsonNode module = prove(0, "Invariant == x \\in Nat /\\ \\E y : y = x THEOREM Spec => []Invariant", "--kernel-only")
@@ -48,6 +50,7 @@ class ProofJsonTest {
         assertThat(module.get("findings").toString()).contains("unchecked-definedness");
     }
 
+    @Tag("sweep")
     @Test
     void theOtherModesHaveTheirResults() throws IOException {
         assertThat(prove(0, "THEOREM 1 < 2 OBVIOUS", "--kernel-only").at("/modules/0/theorems/0/leaves/0/status").asText())

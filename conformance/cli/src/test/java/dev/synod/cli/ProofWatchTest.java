@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -34,6 +35,7 @@ class ProofWatchTest {
     @TempDir
     private Path folder;
 
+    @Tag("sweep")
     @Test
     @Timeout(600)
     void checksWhatEachSaveChanges() throws IOException, InterruptedException {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -26,6 +27,7 @@ class QuotedCommandsTest {
     private static final Pattern SHELL_OPERATOR = Pattern.compile("[#|>;]|&&");
     private static final Pattern PLACEHOLDER = Pattern.compile(".*'[A-Z]+'.*", Pattern.DOTALL);
 
+    @Tag("sweep")
     @Test
     void everyQuotedCommandParses() throws IOException {
         List<Path> pages = new ArrayList<>(PagesTest.pages(ROOT.resolve("conformance/docs")));

@@ -16,11 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Checks that the classes, members, packages and options that the documentation names exist. */
 @NullMarked
+@Tag("sweep")
 class QuotedNamesTest {
 
     private static final Path ROOT = Path.of("../..");

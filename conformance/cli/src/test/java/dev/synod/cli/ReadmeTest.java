@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the manual's table of algorithms against the specifications and machines. */
+@Tag("sweep")
 class ReadmeTest {
 
     private static final Path ROOT = Path.of("../..");

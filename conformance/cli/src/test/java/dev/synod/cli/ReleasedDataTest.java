@@ -34,6 +34,7 @@ class ReleasedDataTest {
     @TempDir
     Path folder;
 
+    @Tag("sweep")
     @ParameterizedTest
     @EnumSource
     void manifestsAndSpecificationMutantsAreRead(Release release) throws Exception {

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class ReleasedInterfaceTest {
     }
 
     /** In {@code json-keys.txt} a line with "$" is a command, and the lines after it are the paths and types of what it printed. */
+    @Tag("sweep")
     @Test
     void commandsPrintEveryReleasedKeyInItsPlaceAndWithItsType() throws IOException {
         for (Path input : Release.files(Release.RESOURCES.resolve("inputs"), ".in")) {
@@ -126,6 +128,7 @@ class ReleasedInterfaceTest {
         }
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH"})
     void everyKeyThatAReleasedWriterHasIsStillWrittenByItsModule(Release release) throws Exception {

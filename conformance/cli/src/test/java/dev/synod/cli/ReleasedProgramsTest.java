@@ -45,6 +45,7 @@ class ReleasedProgramsTest {
         assertThat(program.waitFor()).isZero();
     }
 
+    @Tag("sweep")
     @Test
     void theRecipeUpgradesTheFirstStarter() throws Exception {
         Map<String, String> starter = starter(Release.FIRST);
@@ -53,6 +54,7 @@ class ReleasedProgramsTest {
         assertThat(compile(starter, ReleasedProgramsTest::upgraded)).isEmpty();
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH"})
     void aLaterStarterCompilesUnchanged(Release release) throws Exception {

@@ -19,6 +19,7 @@ import java.util.List;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,6 +180,7 @@ class ReplayExaminationTest {
         assertThat(synod(cut, "--allow", known(""), "--incomplete").status()).isZero();
     }
 
+    @Tag("sweep")
     @Test
     void shrinking() throws Exception {
         Path bad = trace("bad", 1, 2, -1, 3, 4, -2, 5, -5, 6);

@@ -61,6 +61,7 @@ class ReportCommandTest {
         assertThat(err.toString()).doesNotContain("\tat ");
     }
 
+    @Tag("sweep")
     @Test
     void leavesOutWhatIsNotAskedFor() throws IOException {
         assertThat(report("--algorithm", "chang-roberts", "--first", "10", "--events", "5",
@@ -81,6 +82,7 @@ class ReportCommandTest {
         assertThat(data().at("/traces/0/again").asText()).contains(" --cfg " + Words.shell(cfg), " --specs ", " --allow-java IOUtils");
     }
 
+    @Tag("sweep")
     @Test
     void aSuggestedInvariantProvesTheTheoremButEarnsNoBadge() throws IOException {
         Files.writeString(folder.resolve("pom.xml"), "<project/>");
@@ -145,6 +147,7 @@ class ReportCommandTest {
         assertThat(data().get("traces")).isEmpty();
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "nowhere.ndjson | nowhere.ndjson found no such file expected a trace",

@@ -46,6 +46,7 @@ class ServiceLogsTest {
         return CommandRun.of(arguments);
     }
 
+    @Tag("sweep")
     @Test
     void aFailureAmongManyRunsComesFirstAndEachWarningOnce() throws IOException {
         String log = IntStream.range(0, 3_000).mapToObj(id -> WHOLE.replace("1", Integer.toString(id)) + "{'e':'View'}|")

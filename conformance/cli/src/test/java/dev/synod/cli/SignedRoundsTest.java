@@ -19,10 +19,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rounds on real connections, whose messages are signed: a forged signature is refused and counted, and nobody waits for it. */
+@Tag("sweep")
 class SignedRoundsTest {
 
     private static final NodeId FORGER = NodeId.of("p2");

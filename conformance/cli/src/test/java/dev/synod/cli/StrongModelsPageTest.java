@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the tutorial: writes its files, applies its edits, and looks for its excerpts in the output of its commands. */
+@Tag("sweep")
 class StrongModelsPageTest {
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)(?:^`[^`\\s]+`\\n\\n)?^```(\\w*)\\n(.*?)^```$");

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,7 @@ class SynodCommandTest {
         assertThat(Main.commandLine("reply").getSubcommands()).hasSameSizeAs(all.getSubcommands());
     }
 
+    @Tag("sweep")
     @Test
     void checkTellsEveryModelAndWritesNothingIntoTheSources() throws IOException {
         assertThat(synod("check", specs())).isZero();
@@ -93,6 +95,7 @@ class SynodCommandTest {
         assertThat(out.toString()).contains("(2 up to date)");
     }
 
+    @Tag("sweep")
     @Test
     void unexpectedResultExitsWith1AndTellsTheStory() throws IOException {
         Files.writeString(project.resolve("specs/clock/manifest.json"), MANIFEST.replace("12,", "11,"));
@@ -106,6 +109,7 @@ class SynodCommandTest {
         assertThat(sarif).content().contains("\"ruleId\" : \"pinned-figure\"").contains("specs/clock/manifest.json");
     }
 
+    @Tag("sweep")
     @Test
     void jsonIsAllThereIsOnStandardOutput() throws IOException {
         assertThat(synod("check", specs(), "--model", "clock/Broken", "--json")).isZero();
@@ -116,6 +120,7 @@ class SynodCommandTest {
         assertThat(err.toString()).isEmpty();
     }
 
+    @Tag("sweep")
     @Test
     void aRunWithoutAnyModelIsUndecided() {
         assertThat(synod("check", specs(), "--model", "Long")).isEqualTo(3);
@@ -169,6 +174,7 @@ class SynodCommandTest {
         assertThat(out.toString()).contains("complete -F", "--coverage-threshold");
     }
 
+    @Tag("sweep")
     @Test
     void modulesAreParsedAndTranslated() throws IOException {
         assertThat(synod("parse", specs())).isZero();
@@ -182,6 +188,7 @@ class SynodCommandTest {
         assertThat(synod("parse", specs(), "--module", "Absent")).isEqualTo(2);
     }
 
+    @Tag("sweep")
     @Test
     void syntaxErrorExitsWith2() throws IOException {
         Files.writeString(project.resolve("specs/clock/Clock.tla"), "---- MODULE Clock ----\nInit == )\n====\n");

@@ -54,6 +54,7 @@ class TlcOptionsTest {
         Files.writeString(config, "");
     }
 
+    @Tag("sweep")
     @Test
     void aResultWithoutTheDeadlockCheckSaysSoAndIsNotReusedWithIt() {
         assertThat(check(0, "--no-deadlock")).contains("ok, limited", "deadlock was not checked");
@@ -61,6 +62,7 @@ class TlcOptionsTest {
         assertThat(check(1)).contains("found deadlock failure", "--cfg");
     }
 
+    @Tag("sweep")
     @Test
     void aWeakerCheckNeitherConfirmsNorPinsAManifest() throws IOException {
         Files.writeString(folder.resolve("manifest.json"), MANIFEST);
@@ -69,6 +71,7 @@ class TlcOptionsTest {
         assertThat(check(2, "--no-deadlock", "--pin")).contains("--pin", "-deadlock");
     }
 
+    @Tag("sweep")
     @Test
     void aCounterexampleShowsItsChangesAndCanBeReplayed() {
         Path out = folder.resolve("out");
@@ -220,6 +223,7 @@ class TlcOptionsTest {
         assertThat(check(3, "--max-set-size", "10")).contains("--max-set-size 10", "Raise the limit");
     }
 
+    @Tag("sweep")
     @Test
     void tlcTakesItsOwnArgumentsAndGivesItsOwnStatus() throws IOException {
         Path states = folder.resolve("states");
@@ -246,6 +250,7 @@ class TlcOptionsTest {
         assertThat(CommandRun.of(List.of("tlc", "-deadlock", "-config", config, module)).ending(0)).containsOnlyOnce("TLC2 Version");
     }
 
+    @Tag("sweep")
     @Test
     void stringsHoldAnyUnicodeText() throws IOException {
         Files.writeString(module, SPEC.replace("\"a\"", "\"\u0434\u0430 \u4e22\u0122\ud83d\ude00\"").replace("\"b\"", "\"\u0134\u0430\""));

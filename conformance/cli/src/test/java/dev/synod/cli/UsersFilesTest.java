@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -43,6 +44,7 @@ class UsersFilesTest {
         Files.createSymbolicLink(folder.resolve("link.ndjson"), Path.of("good.ndjson"));
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {
         "convert @good.ndjson --spec @Count.tla --to tla --out @Count.tla",
@@ -104,6 +106,7 @@ class UsersFilesTest {
         assertThat(files().get("real.txt")).contains(comment, "BEGIN TRANSLATION").doesNotContainPattern("[^\r]\n");
     }
 
+    @Tag("sweep")
     @Test
     @EnabledOnOs(OS.LINUX)
     void outputThatCannotBeWrittenIsAFailure() throws Exception {

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +144,7 @@ class VacuityCommandTest {
         check("--strict").ending(1);
     }
 
+    @Tag("sweep")
     @Test
     void anAcceptanceInAModuleIsObsoleteOnceAnyModelHasAWitness() throws IOException {
         module("(* synod: accept dead-action Spill: the tank is small *)");
@@ -158,6 +160,7 @@ class VacuityCommandTest {
         assertThat(check("--strict").ending(1)).contains("[invalid-acceptance]", DEAD);
     }
 
+    @Tag("sweep")
     @Test
     void aStrictCheckIsUndecidedWithoutACompleteAnalysis() throws IOException {
         assertThat(check("--simulate", 5, "--strict").ending(3)).contains("Spill is not taken", "2 states").doesNotContain("never");
@@ -167,6 +170,7 @@ class VacuityCommandTest {
         assertThat(check("--strict").ending(3)).contains("accept vacuity-undecided Tank");
     }
 
+    @Tag("sweep")
     @Test
     void aStrictCheckFinishesTheSearchOfALargeModel() throws IOException {
         module("Late == (level = 149999 => level > 0) /\\ (level = 150000 => level > 0)");

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keeps unusual phrases, second words for one thing, and the aliases of options out of the text that users see. */
@@ -23,6 +24,7 @@ class WordingTest {
             + "|broken siblings?|[Uu]nusable|(?<!stay )[Uu]ndecided|UNDECIDED|UNUSABLE)\\b|(?:weaker|again|remedy) {4})"
             + "|--(?:config|timeout|within|junit|patience|class-path|failures|states|time)(?![\\w-])");
 
+    @Tag("sweep")
     @Test
     void messagesAndTemplatesUseOrdinaryEnglish() throws IOException {
         List<Path> sources = new ArrayList<>();
