@@ -3,6 +3,7 @@ package dev.synod.threads;
 import dev.synod.junit.threads.Program;
 import dev.synod.junit.threads.Schedules;
 import dev.synod.replay.history.Timeline;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -132,6 +133,9 @@ final class LincheckSchedules implements Schedules {
             return trace == null ? List.of() : new TraceSteps(trace, program).steps();
         } catch (IllegalStateException e) {
             // The second execution has ended otherwise, so the program is not deterministic.
+            return List.of();
+        } catch (IndexOutOfBoundsException | ConcurrentModificationException e) {
+            // Lincheck lists the threads while a pool of the aborted execution replaces its worker. The failure stands without its steps.
             return List.of();
         }
     }
