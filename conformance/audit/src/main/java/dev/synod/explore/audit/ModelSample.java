@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 final class ModelSample {
 
     /** TLC generates about so many states in the time that it takes to start. */
-    private static final long SMALL = 2_500;
+    private static final long SMALL = 1_000;
 
     /** Up to this size, the checker gives a model one worker and a shared JVM. */
     private static final long BRIEF = 50_000;
