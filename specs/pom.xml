@@ -17,6 +17,7 @@
     <!-- The brief report would not show the findings. Run synod check with the strict option after changing a specification. -->
     <synod.vacuity>false</synod.vacuity>
     <synod.failing>${models.failing}</synod.failing>
+    <synod.kernelOnly>true</synod.kernelOnly>
   </properties>
   <build>
     <plugins>

@@ -3,6 +3,7 @@ package dev.synod.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.cli.terminal.ExitCode;
 import dev.synod.prove.Counterexample;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
@@ -12,6 +13,8 @@ import dev.synod.prove.instance.Walks;
 import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
+import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.Remarks;
 import dev.synod.trace.Value;
@@ -25,39 +28,74 @@ import org.jspecify.annotations.NullMarked;
 /** The results of {@code synod prove} as JSON. Each result belongs to the module that was begun last. */
 @NullMarked
 final class ProofJson {
+    private static final String UNCONFIRMED = "unconfirmed";
+
     private final ArrayNode modules = JsonNodeFactory.instance.arrayNode();
     private ObjectNode module = modules.objectNode();
+    private boolean unconfirmed;
+    private boolean anyUnconfirmed;
 
     void begin(String name, Path file) {
+        unconfirmed = false;
         module = modules.addObject().put("module", name).put("file", file.toString()).put("verdict", "skipped");
     }
 
     void end(ProofVerdict verdict) {
-        module.put("verdict", word(verdict));
+        module.put("verdict", verdict(verdict));
+        anyUnconfirmed |= unconfirmed;
+    }
+
+    void invalid(String error) {
+        module.put("verdict", "invalid").put("error", error);
+    }
+
+    /** Returns whether the result of the current module rests on the sorted encoding. */
+    boolean isUnconfirmed() {
+        return unconfirmed;
+    }
+
+    private String verdict(ProofVerdict verdict) {
+        return verdict == ProofVerdict.PROVED && unconfirmed ? UNCONFIRMED : word(verdict);
     }
 
     void add(ProofResult result) {
+        unconfirmed = Unconfirmed.isIn(result.rests());
         module.putArray("obligations").addAll(result.obligations().stream().map(this::obligation).toList());
         remarks(result.rests(), result.notes());
     }
 
-    void add(CheckedProof proof, List<String> notes) {
+    void add(CheckedProof proof, ProofSession session) {
+        unconfirmed = Unconfirmed.isIn(proof.rests());
         ArrayNode theorems = module.putArray("theorems");
         for (CheckedTheorem theorem : proof.theorems()) {
             ObjectNode node = theorems.addObject().put("name", theorem.name())
-                    .put("proved", theorem.isProved() && theorem.upTo().isEmpty());
+                    .put("proved", theorem.isProved() && theorem.upTo().isEmpty() && !session.isUnconfirmed(theorem.name()));
             new TreeSet<>(theorem.upTo()).forEach(node.putArray("unproved")::add);
             ArrayNode leaves = node.putArray("leaves");
             for (CheckedLeaf leaf : theorem.leaves()) {
-                leaf.story().forEach(leaves.addObject().put("step", leaf.step()).put("line", leaf.place().beginLine())
-                        .put("status", word(leaf.standing())).putArray("explanation")::add);
+                add(leaf, session, leaves.addObject());
             }
         }
-        remarks(proof.rests(), notes);
+        remarks(proof.rests(), session.warnings());
+    }
+
+    private static void add(CheckedLeaf leaf, ProofSession session, ObjectNode node) {
+        node.put("step", leaf.step()).put("line", leaf.place().beginLine()).put("status", status(leaf, session));
+        leaf.story().forEach(node.putArray("explanation")::add);
+        session.edit(leaf.place()).filter(edit -> leaf.standing() != CheckedLeaf.Standing.PROVED).ifPresent(edit -> node.putObject("edit")
+                .put("line", edit.range().line()).put("column", edit.range().column()).put("endLine", edit.range().endLine())
+                .put("endColumn", edit.range().endColumn()).put("text", edit.text()));
+    }
+
+    /** Returns the word for the result of a leaf. */
+    static String status(CheckedLeaf leaf, ProofSession session) {
+        return leaf.standing() == CheckedLeaf.Standing.PROVED && session.isUnconfirmed(leaf.place()) ? UNCONFIRMED
+                : word(leaf.standing());
     }
 
     void add(Suggestion found, List<String> reasons) {
-        ObjectNode node = module.putObject("suggestion").put("proved", found.proved()).put("seed", Walks.SEED);
+        unconfirmed = reasons.contains(Unconfirmed.WARNING);
+        ObjectNode node = module.putObject("suggestion").put("proved", found.proved() && !unconfirmed).put("seed", Walks.SEED);
         found.invariant().forEach(node.putArray("invariant")::add);
         found.conjuncts().forEach(node.putArray("added")::add);
         found.unchecked().forEach(node.putArray("unchecked")::add);
@@ -75,8 +113,14 @@ final class ProofJson {
         module.put("provedByTlapm", proved);
     }
 
-    String text(ProofVerdict verdict) {
-        return modules.objectNode().put("verdict", word(verdict)).set("modules", modules).toPrettyString();
+    String text(ExitCode status) {
+        String verdict = switch (status) {
+            case AS_EXPECTED -> anyUnconfirmed ? UNCONFIRMED : "proved";
+            case WRONG -> "refuted";
+            case UNUSABLE -> "invalid";
+            case UNDECIDED -> "unknown";
+        };
+        return modules.objectNode().put("verdict", verdict).set("modules", modules).toPrettyString();
     }
 
     private void remarks(List<String> rests, List<String> notes) {
@@ -87,7 +131,7 @@ final class ProofJson {
 
     private ObjectNode obligation(ProofResult.Judged judged) {
         ObjectNode node = modules.objectNode().put("name", judged.name()).put("action", judged.step()).put("goal", judged.goal())
-                .put("verdict", word(judged.verdict())).put("reason", judged.reason());
+                .put("verdict", verdict(judged.verdict())).put("reason", judged.reason());
         judged.against().ifPresent(step -> node.set("counterexample", counterexample(step)));
         return node;
     }

@@ -14,16 +14,18 @@ import dev.synod.prove.instance.Walks;
 import dev.synod.prove.language.Outlines;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.WorkFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,7 +55,7 @@ final class ProveCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Parameters(paramLabel = "PATH", arity = "0..*",
-            description = "A proof module, a directory with proof modules below it, or the name of an algorithm. Default: specs")
+            description = "A module with proofs, a directory with such modules below it, or the name of an algorithm. Default: specs")
     private List<String> paths = new ArrayList<>();
 
     @Mixin
@@ -61,6 +64,10 @@ final class ProveCommand implements Callable<Integer> {
     @Option(names = "--library", paramLabel = "DIR",
             description = "A directory with modules that a proof module extends or instantiates. Repeatable.")
     private List<Path> library = new ArrayList<>();
+
+    @Option(names = "--exclude", paramLabel = "PATTERN",
+            description = "Do not check the modules or directories that match this name or pattern. Repeatable.")
+    private List<String> exclusions = new ArrayList<>();
 
     @Option(names = "--without", paramLabel = "CONJUNCT",
             description = "Leave this conjunct out of the invariant, to see why it is needed. Repeatable.")
@@ -128,13 +135,16 @@ final class ProveCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--json prints one result, so it cannot be combined with --watch. "
                     + "Leave out one of them");
         }
+        ProofSelection selection = new ProofSelection(paths, exclusions, specs);
+        selection.omissions().forEach(notices()::println);
+        notices().flush();
         if (watch) {
             // An invalid limit ends the command, unlike an invalid module.
             timeLimit();
-            new ProofWatch(modules(), library, module -> check(List.of(module)), spec.commandLine().getOut()).run();
+            new ProofWatch(selection.modules(), library, module -> check(List.of(module)), spec.commandLine().getOut()).run();
             return ExitCode.UNDECIDED.status();
         }
-        return check(modules());
+        return check(selection.modules());
     }
 
     private Duration timeLimit() {
@@ -146,28 +156,62 @@ final class ProveCommand implements Callable<Integer> {
                 .bounded(bounds).of(invariant).remembering(WorkFiles.defaultFolder(specs.named()).resolve("proofs"));
         PrintWriter out = json ? new PrintWriter(Writer.nullWriter()) : spec.commandLine().getOut();
         report = new ProofJson();
-        ProofVerdict worst = ProofVerdict.PROVED;
+        Set<ExitCode> statuses = EnumSet.noneOf(ExitCode.class);
         List<Path> written = (needed || refute || suggest) && modules.size() > 1
-                ? modules.stream().filter(module -> ProofChecker.isFor(module, library)).toList() : List.of();
+                ? modules.stream().filter(this::hasWrittenProofs).toList() : List.of();
         for (Path module : modules) {
-            String name = module.getFileName().toString().replace(".tla", "");
+            String name = ProofSelection.name(module);
             out.println(name);
             report.begin(name, module);
             if (written.contains(module) && written.size() < modules.size() && !paths.contains(module.toString())) {
                 out.println("  skipped, because it has written proofs and the options are for automatic induction");
                 continue;
             }
-            ProofVerdict verdict = needed ? needed(prover, module, out) : refute ? refute(prover, module, out)
-                    : suggest ? suggest(prover, module, out) : prove(prover, module, out);
-            report.end(verdict);
-            worst = worse(worst, verdict);
+            try {
+                statuses.add(check(prover, module, out));
+            } catch (UnusableInputException e) {
+                if (modules.size() == 1) {
+                    throw e;
+                }
+                out.flush();
+                spec.commandLine().getErr().println(e.getMessage());
+                spec.commandLine().getErr().flush();
+                report.invalid(e.getMessage());
+                statuses.add(ExitCode.UNUSABLE);
+            }
         }
+        ExitCode worst = Stream.of(ExitCode.WRONG, ExitCode.UNUSABLE, ExitCode.UNDECIDED).filter(statuses::contains).findFirst()
+                .orElse(ExitCode.AS_EXPECTED);
         if (json) {
             spec.commandLine().getOut().println(report.text(worst));
             spec.commandLine().getOut().flush();
         }
-        return (worst == ProofVerdict.PROVED ? ExitCode.AS_EXPECTED : worst == ProofVerdict.REFUTED ? ExitCode.WRONG
-                : ExitCode.UNDECIDED).status();
+        return worst.status();
+    }
+
+    private boolean hasWrittenProofs(Path module) {
+        try {
+            return ProofChecker.isFor(module, library);
+        } catch (UnusableInputException e) {
+            // It is reported in its turn.
+            return false;
+        }
+    }
+
+    private ExitCode check(Prover prover, Path module, PrintWriter out) throws IOException {
+        ProofVerdict verdict = needed ? needed(prover, module, out) : refute ? refute(prover, module, out)
+                : suggest ? suggest(prover, module, out) : prove(prover, module, out);
+        report.end(verdict);
+        return switch (verdict) {
+            case PROVED -> ExitCode.AS_EXPECTED;
+            case REFUTED -> ExitCode.WRONG;
+            case UNKNOWN -> ExitCode.UNDECIDED;
+        };
+    }
+
+    private ProofResults.Result recorded(ProofVerdict verdict) {
+        return verdict == ProofVerdict.PROVED && report.isUnconfirmed() ? ProofResults.Result.UNCONFIRMED
+                : ProofResults.Result.valueOf(verdict.name());
     }
 
     private ProofVerdict prove(Prover prover, Path module, PrintWriter out) throws IOException {
@@ -182,7 +226,7 @@ final class ProveCommand implements Callable<Integer> {
                 notices().println("  warning: --counterexamples writes no trace for a written proof");
             }
             attempt.outline(session.outline());
-            attempt.record(ProofResults.Result.valueOf(verdict.name()));
+            attempt.record(recorded(verdict));
             return verdict;
         } else if (tlapm != null) {
             notices().println("  warning: " + tlapm + " is not run, because the module has no written proofs");
@@ -194,31 +238,33 @@ final class ProveCommand implements Callable<Integer> {
         Set<String> reasons = new HashSet<>();
         ProofResult result = prover.prove(module, library, each -> tell(each, reasons, out));
         report.add(result);
+        boolean unconfirmed = Unconfirmed.isIn(result.rests());
+        Map<Boolean, List<Remarks>> notes = Remarks.copyOf(result.notes()).each().collect(Collectors.partitioningBy(
+                note -> note.findings().stream().anyMatch(finding -> finding.severity() == Severity.WARNING)));
+        notes.get(true).forEach(warning -> out.println("  warning: " + warning.get(0)));
         if (result.verdict() == ProofVerdict.PROVED) {
-            out.println("  Always true, " + (bounds.isEmpty() ? "for any number of processes" : "where "
+            if (unconfirmed) {
+                out.println("  " + Unconfirmed.WARNING);
+            }
+            out.println((unconfirmed ? "  Unconfirmed, " : "  Always true, ") + (bounds.isEmpty() ? "for any number of processes" : "where "
                     + String.join(", ", bounds.entrySet().stream().map(b -> b.getKey() + " has " + b.getValue() + " elements").toList()))
                     + ": " + String.join(", ", result.obligations().stream().filter(Obligations::isProperty)
                             .map(ProofResult.Judged::goal).toList()));
         }
-        out.println("  " + result.proved() + " of " + result.obligations().size() + " obligations proved"
+        out.println("  " + result.proved() + " of " + result.obligations().size() + (unconfirmed ? " obligations accepted" : " obligations proved")
                 + (result.rests().isEmpty() ? "" : ". The proof relies on " + String.join("; ", result.rests())));
         if (result.obligations().stream().anyMatch(o -> o.verdict() == ProofVerdict.REFUTED)) {
             out.println("  A counterexample to induction is not a run of the algorithm: its first state only has to satisfy the invariant");
         }
         writeCounterexamples(module, result);
-        result.notes().forEach(n -> out.println("  " + n));
+        notes.get(false).forEach(note -> out.println("  " + note.get(0)));
         out.flush();
         // With these options something else is proved than the module states.
         if (without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || result.verdict() == ProofVerdict.PROVED)) {
             attempt.outline(Outlines.of(result));
-            attempt.record(ProofResults.Result.valueOf(result.verdict().name()));
+            attempt.record(recorded(result.verdict()));
         }
         return result.verdict();
-    }
-
-    private static ProofVerdict worse(ProofVerdict a, ProofVerdict b) {
-        return a == ProofVerdict.REFUTED || b == ProofVerdict.REFUTED ? ProofVerdict.REFUTED
-                : a == ProofVerdict.UNKNOWN || b == ProofVerdict.UNKNOWN ? ProofVerdict.UNKNOWN : ProofVerdict.PROVED;
     }
 
     /** Returns the writer for lines that the JSON has no key for. */
@@ -251,11 +297,14 @@ final class ProveCommand implements Callable<Integer> {
         report.add(found, reasons);
         out.println("  " + found.candidates() + " formulas were tried, and " + found.reached()
                 + " of them hold in the sampled reachable states (seed " + Walks.SEED + ")");
-        if (found.conjuncts().isEmpty()) {
+        if (report.isUnconfirmed() && found.conjuncts().isEmpty()) {
+            out.println("  Nothing seems to be missing");
+        } else if (found.conjuncts().isEmpty()) {
             out.println(found.proved() ? "  Nothing is missing: the invariant is inductive and implies the properties"
                     : "  No missing conjunct was found, and the invariant is not proved");
         } else {
-            out.println(found.proved() ? "  This invariant is proved to be inductive and to imply the properties:"
+            String accepted = report.isUnconfirmed() ? "seems" : "is proved";
+            out.println(found.proved() ? "  This invariant " + accepted + " to be inductive and to imply the properties:"
                     : "  This invariant excludes more counterexamples, but is not proved:");
             out.println("    " + invariant + " ==");
             found.invariant().forEach(c -> out.print("      /\\ " + c.indent(9).stripLeading()));
@@ -309,34 +358,5 @@ final class ProveCommand implements Callable<Integer> {
         }
         story.forEach(line -> out.println("  " + line));
         out.flush();
-    }
-
-    private List<Path> modules() throws IOException {
-        List<Path> found = new ArrayList<>();
-        for (String path : paths.isEmpty() ? List.of(specs.named().toString()) : paths) {
-            if (Files.isRegularFile(Path.of(path))) {
-                found.add(Path.of(path));
-                continue;
-            }
-            List<Path> below = Files.isDirectory(Path.of(path)) ? below(Path.of(path)) : below(specs.folder(List.of(path))).stream()
-                    .filter(m -> m.getParent().getFileName().toString().equals(path)
-                            || m.getFileName().toString().equals(path + Prover.PROOF)).toList();
-            if (below.isEmpty()) {
-                String known = String.join(", ", below(specs.folder(List.of(path))).stream().map(m -> m.getFileName().toString().replace(Prover.PROOF, "")).toList());
-                throw new UnusableInputException(path, "no proof there", "a module whose name ends in " + Prover.PROOF
-                        + ", or a directory with such modules" + (known.isEmpty() ? "" : ", or one of " + known), "name one, or write it");
-            }
-            found.addAll(below);
-        }
-        return found;
-    }
-
-    private static List<Path> below(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(f -> f.getFileName().toString().endsWith(Prover.PROOF)).sorted().toList();
-        }
     }
 }

@@ -7,12 +7,12 @@ import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.language.Tlapm;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.reports.Unconfirmed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -34,17 +34,15 @@ final class WrittenProofs {
         if (session.reused() > 0) {
             out.println("  Failed leaves that are unchanged, and were not tried again: " + session.reused());
         }
-        for (CheckedTheorem theorem : proof.theorems()) {
-            long proved = theorem.leaves().stream().filter(l -> l.standing() == CheckedLeaf.Standing.PROVED).count();
-            out.println("  " + theorem.name() + (!theorem.isProved() ? " is not proved: " + proved + " of " + theorem.leaves().size()
-                    + " leaves are" : theorem.upTo().isEmpty() ? " is proved" : " is proved up to " + String.join(", ", theorem.upTo())
-                            + ", which is not"));
+        proof.theorems().forEach(theorem -> out.println("  " + theorem.name() + " " + result(theorem, session)));
+        if (Unconfirmed.isIn(proof.rests())) {
+            out.println("  " + Unconfirmed.WARNING);
         }
         if (!proof.rests().isEmpty()) {
             out.println("  Apart from the solver, this relies on " + String.join(", ", proof.rests()));
         }
-        boolean confirmed = tlapm == null || compare(proof, tlapm, module, library, out);
-        report.add(proof, session.warnings());
+        boolean confirmed = tlapm == null || compare(proof, session, tlapm, module, library, out);
+        report.add(proof, session);
         if (tlapm != null) {
             report.tlapm(confirmed);
         }
@@ -52,8 +50,21 @@ final class WrittenProofs {
         return confirmed || proof.verdict() == ProofVerdict.REFUTED ? proof.verdict() : ProofVerdict.UNKNOWN;
     }
 
+    private static String result(CheckedTheorem theorem, ProofSession session) {
+        if (!theorem.isProved()) {
+            long proved = theorem.leaves().stream().filter(leaf -> ProofJson.status(leaf, session).equals("proved")).count();
+            return "is not proved: " + proved + " of " + theorem.leaves().size() + " leaves are";
+        }
+        String unproved = String.join(", ", theorem.upTo());
+        if (session.isUnconfirmed(theorem.name())) {
+            return "is unconfirmed" + (unproved.isEmpty() ? "" : ", and uses " + unproved + ", which is not proved");
+        }
+        return "is proved" + (unproved.isEmpty() ? "" : " up to " + unproved + ", which is not");
+    }
+
     /** Prints both verdicts for each leaf, and returns whether tlapm proved the module. */
-    private static boolean compare(CheckedProof proof, String tlapm, Path module, List<Path> library, PrintWriter out) throws IOException {
+    private static boolean compare(CheckedProof proof, ProofSession session, String tlapm, Path module, List<Path> library,
+            PrintWriter out) throws IOException {
         Optional<Tlapm> said;
         try {
             said = Tlapm.ask(tlapm, module, library, LONGEST);
@@ -67,7 +78,7 @@ final class WrittenProofs {
         }
         out.println(String.format("  %-32s %-10s %s", "leaf", "here", "tlapm"));
         proof.theorems().stream().flatMap(t -> t.leaves().stream()).forEach(leaf -> out.println(String.format("  %-32s %-10s %s",
-                leaf.place() + " " + leaf.step(), leaf.standing().name().toLowerCase(Locale.ROOT), said.get().of(leaf).orElse("nothing"))));
+                leaf.place() + " " + leaf.step(), ProofJson.status(leaf, session), said.get().of(leaf).orElse("nothing"))));
         said.get().failure().ifPresent(why -> out.println("  " + tlapm + " did not prove the module: " + why));
         return said.get().failure().isEmpty();
     }

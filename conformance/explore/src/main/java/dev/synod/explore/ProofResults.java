@@ -36,7 +36,9 @@ public final class ProofResults {
         /** A module or Synod has changed since the last proof. */
         STALE,
         /** No proof was recorded. */
-        NOT_RUN
+        NOT_RUN,
+        /** Every theorem was accepted, but the kernel has not confirmed all. */
+        UNCONFIRMED
     }
 
     /** A proof that has begun. Its verdict is about the modules as they were then. */

@@ -9,12 +9,15 @@ import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.language.Outlines;
 import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.modules.ProofFiles;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ModuleReport;
 import dev.synod.tlc.ModuleReport.Status;
+import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.process.ModuleTools;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,8 +31,8 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.eclipse.aether.RepositorySystem;
 
 /**
- * Proves the theorems of the modules {@code X_proof.tla} by induction, or checks their structured proofs. Results are cached. Proofs
- * in other modules are checked with the TLA+ proof manager, or reported as skipped if it is not installed.
+ * Checks every module that has a proof: by induction, or step by step. Results are cached. If the TLA+ proof manager is installed, it
+ * checks the written proofs of the modules that are not named {@code X_proof.tla}.
  */
 @Mojo(name = "prove", requiresProject = false, threadSafe = true)
 public final class ProveMojo extends AbstractModulesMojo {
@@ -63,19 +66,37 @@ public final class ProveMojo extends AbstractModulesMojo {
 
     @Override
     ModuleReport apply(ModuleTools tools, Path module) throws IOException, InterruptedException {
-        ProofResults.Attempt attempt = new ProofResults(work()).begin(module, library(List.of(module)));
-        ModuleReport report = module.getFileName().toString().endsWith(Prover.PROOF) ? prove(module, attempt) : tools.prove(module, tlapm);
-        if (report.status() != Status.SKIPPED && report.status() != Status.NOTHING_TO_DO) {
-            attempt.record(report.status() == Status.DONE ? ProofResults.Result.PROVED
-                    : report.status() == Status.WRONG ? ProofResults.Result.REFUTED : ProofResults.Result.UNKNOWN);
+        ProofFiles.Content content = ProofFiles.content(module);
+        if (content != ProofFiles.Content.PROOFS) {
+            return report(module, Status.NOTHING_TO_DO, content == ProofFiles.Content.NOTHING ? "no proof" : "its theorems have no proofs");
         }
-        return report;
-    }
-
-    private ModuleReport prove(Path module, ProofResults.Attempt attempt) throws IOException {
+        ProofResults.Attempt attempt = new ProofResults(work()).begin(module, library(List.of(module)));
+        if (!module.getFileName().toString().endsWith(Prover.PROOF)) {
+            ModuleReport external = tools.prove(module, tlapm);
+            if (external.status() != Status.SKIPPED && external.status() != Status.NOTHING_TO_DO) {
+                attempt.record(result(external.status()));
+                return external;
+            }
+        }
         if (!Z3Download.isPresent()) {
             Z3Download.add(plugin, repositories, session().getRepositorySession(), project().getRemotePluginRepositories());
         }
+        try {
+            return prove(module, attempt);
+        } catch (UnusableInputException e) {
+            return report(module, Status.WRONG, e.getMessage());
+        }
+    }
+
+    private static ProofResults.Result result(Status status) {
+        return switch (status) {
+            case DONE -> ProofResults.Result.PROVED;
+            case WRONG -> ProofResults.Result.REFUTED;
+            default -> ProofResults.Result.UNKNOWN;
+        };
+    }
+
+    private ModuleReport prove(Path module, ProofResults.Attempt attempt) throws IOException {
         Path known = work().resolve("proofs");
         if (ProofChecker.isFor(module, library(List.of(module)))) {
             ProofChecker checker = (kernelOnly ? new ProofChecker().kernelOnly() : new ProofChecker()).remembering(known);
@@ -84,7 +105,7 @@ public final class ProveMojo extends AbstractModulesMojo {
             last.warnings().forEach(getLog()::warn);
             attempt.outline(last.outline());
             List<CheckedLeaf> leaves = proof.theorems().stream().flatMap(t -> t.leaves().stream()).toList();
-            return report(module, proof.verdict(), leaves.size() + " leaves" + unconfirmed(proof.rests()),
+            return conclude(module, attempt, proof.verdict(), proof.rests(), leaves.size() + " leaves",
                     Stream.concat(leaves.stream().flatMap(ProveMojo::lines), proof.theorems().stream().flatMap(ProveMojo::lines)));
         }
         Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).remembering(known);
@@ -93,7 +114,7 @@ public final class ProveMojo extends AbstractModulesMojo {
         if (result.verdict() == ProofVerdict.PROVED) {
             Remarks.copyOf(result.notes()).findings().forEach(warning -> getLog().warn(warning.toString()));
         }
-        return report(module, result.verdict(), result.proved() + " obligations" + unconfirmed(result.rests()),
+        return conclude(module, attempt, result.verdict(), result.rests(), result.proved() + " obligations",
                 Stream.concat(result.obligations().stream().flatMap(o -> o.story().stream()), result.notes().stream()));
     }
 
@@ -114,13 +135,24 @@ public final class ProveMojo extends AbstractModulesMojo {
                 : Stream.of(theorem.name() + " relies on unproved statements: " + String.join(", ", theorem.upTo()));
     }
 
-    private static ModuleReport report(Path module, ProofVerdict verdict, String proved, Stream<String> story) {
+    /** Records a verdict, and returns its report. */
+    private ModuleReport conclude(Path module, ProofResults.Attempt attempt, ProofVerdict verdict, List<String> rests, String extent,
+            Stream<String> story) throws IOException {
         Status status = switch (verdict) {
             case PROVED -> Status.DONE;
             case REFUTED -> Status.WRONG;
             case UNKNOWN -> Status.UNDECIDED;
         };
-        return new ModuleReport(module, status, status == Status.DONE ? proved : String.join("\n", story.toList()), Optional.empty(),
-                Optional.empty());
+        boolean unconfirmed = status == Status.DONE && Unconfirmed.isIn(rests);
+        if (unconfirmed) {
+            getLog().warn(module.getFileName() + ": " + Unconfirmed.FINDING + " [" + FindingKind.UNCONFIRMED_PROOF.id()
+                    + "]. With synod.kernelOnly this fails the build");
+        }
+        attempt.record(unconfirmed ? ProofResults.Result.UNCONFIRMED : result(status));
+        return report(module, status, status == Status.DONE ? extent + unconfirmed(rests) : String.join("\n", story.toList()));
+    }
+
+    private static ModuleReport report(Path module, Status status, String message) {
+        return new ModuleReport(module, status, message, Optional.empty(), Optional.empty());
     }
 }

@@ -65,6 +65,15 @@ class ProveMojoTest {
     }
 
     @Test
+    void everyModuleWithAProofIsCheckedAlsoAfterAnInvalidOne() throws Exception {
+        GoalKit.set(mojo, "tlapm", "no-such-tlapm");
+        Files.writeString(folder.resolve("Cut.tla"), "---- MODULE Cut ----\nTHEOREM ( OBVIOUS\n====\n");
+        Files.writeString(folder.resolve("Steps.tla"), PROOF.formatted("BY DEF Init").replace("Lamp_proof", "Steps"));
+        assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class).hasMessageContaining("Cut.tla, Steps.tla");
+        assertThat(log.lines).anySatisfy(line -> assertThat(line).contains("It follows if you add: DEF Inv"));
+    }
+
+    @Test
     void soDoesAStepWhoseProofIsLeftOut() throws Exception {
         proof("OMITTED");
         assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);

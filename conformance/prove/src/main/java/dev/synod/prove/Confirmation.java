@@ -133,7 +133,8 @@ final class Confirmation {
 
     /**
      * Returns a proved result that says whether the kernel has confirmed it; any other result as it is. A proof that the kernel cannot
-     * confirm stays proved only if a finite instance satisfies the facts that the sorted encoding has added.
+     * confirm keeps its verdict only if it has only listed constructs, and a finite instance satisfies the facts that the sorted
+     * encoding has added.
      */
     ProofResult attempted(ProofResult result, Path module, List<Path> library, Consumer<ProofResult.Judged> each) {
         if (result.verdict() != ProofVerdict.PROVED) {
@@ -150,6 +151,11 @@ final class Confirmation {
         String unconfirmed = "The kernel found no proof that " + open().get(0);
         List<String> rests = rests(result,
                 Remarks.NONE.plus(Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding (unconfirmed)")), listed);
+        Optional<String> unlisted = induction.unlistedConstruct();
+        if (unlisted.isPresent()) {
+            return doubted(result, rests, unconfirmed + ". The sorted encoding may not decide alone, because the proof uses "
+                    + unlisted.get() + ". " + ADVICE, each);
+        }
         AddedFacts.Result facts = AddedFacts.test(induction, module, library);
         if (facts instanceof AddedFacts.Satisfied satisfied) {
             String note = "Unconfirmed: " + unconfirmed + ". The facts that the sorted encoding adds were tested on " + satisfied.states()
@@ -160,8 +166,13 @@ final class Confirmation {
                 ? "The sorted encoding assumes " + wrong.fact() + ", which is false in " + wrong.state() + ". This is an error in Synod"
                 : "No finite instance was found on which to test the sorted encoding. Put a TLC model beside the module: X.cfg, or MCX.tla "
                         + "and MCX.cfg, for a module X";
-        ProofResult.Judged doubt = new ProofResult.Judged("the proof is confirmed", "", "", ProofVerdict.UNKNOWN,
-                unconfirmed + ". " + reason, Optional.empty());
+        return doubted(result, rests, unconfirmed + ". " + reason, each);
+    }
+
+    private static ProofResult doubted(ProofResult result, List<String> rests, String reason, Consumer<ProofResult.Judged> each) {
+        ProofResult.Judged doubt = Obligations.noted(
+                new ProofResult.Judged("the proof is confirmed", "", "", ProofVerdict.UNKNOWN, reason, Optional.empty()), false,
+                Obligations.Cause.SEARCH_WITH_DOUBT, Optional.empty());
         each.accept(doubt);
         return new ProofResult(result.module(), plus(result.obligations(), doubt), rests, result.notes());
     }

@@ -16,7 +16,7 @@ public final class Obligations {
     enum Cause {
         /** The search has run out of time or instances. */
         SEARCH,
-        /** Likewise, but there is an unconfirmed counterexample or a conjunct without a translation. */
+        /** Likewise, but there is an unconfirmed counterexample or proof, or a conjunct without a translation. */
         SEARCH_WITH_DOUBT,
         /** A set may be infinite. */
         FINITENESS,

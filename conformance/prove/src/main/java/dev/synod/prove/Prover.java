@@ -4,6 +4,7 @@ import dev.synod.prove.counterexamples.Examples;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.instance.Kinds;
+import dev.synod.prove.instance.OwnModels;
 import dev.synod.prove.instance.ProofChecks;
 import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.induction.FiniteSets;
@@ -157,8 +158,10 @@ public final class Prover {
         }
         ProofResult result = prove(specification, module, library, refuting, each);
         List<String> ignored = IgnoredModules.of(specification.resolved(), module, library);
+        List<Finding> failing = refuting && result.verdict() == ProofVerdict.PROVED && replaced.isEmpty() && without.isEmpty()
+                ? OwnModels.failures(specification.resolved(), module, library) : List.of();
         return new ProofResult(result.module(), result.obligations(), Remarks.copyOf(result.rests()).plus(ignored),
-                Remarks.of(findings).plus(result.notes()));
+                Remarks.of(findings).plus(Remarks.of(failing)).plus(result.notes()));
     }
 
     /** Reads a module for a question that has no verdict "unknown" to give. */

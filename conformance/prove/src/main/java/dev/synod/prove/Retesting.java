@@ -28,14 +28,16 @@ final class Retesting {
     private Retesting() {
     }
 
-    /** Returns the result, with one more obligation that is unknown if a reachable state violates a proved property. */
+    /** Returns the result, with one more obligation that is unknown if a reachable state violates a proved property or an assertion. */
     static ProofResult tested(ProofResult result, Induction induction, Path module, List<Path> library, Consumer<ProofResult.Judged> each) {
         if (result.verdict() != ProofVerdict.PROVED || !induction.specification().replaced().isEmpty()) {
             return result;
         }
         ResolvedSpec spec = induction.specification().resolved();
-        return doubted(result, "the properties hold in a small instance",
-                SpotCheck.violation(spec, SafetyClaim.of(spec), module, library, Kinds.admissible(induction)), each);
+        List<String> assertions = new ArrayList<>();
+        ProofResult tested = doubted(result, "the properties hold in a small instance",
+                SpotCheck.violation(spec, SafetyClaim.of(spec), module, library, Kinds.admissible(induction), assertions::add), each);
+        return doubted(tested, "the assertions hold in a small instance", assertions.stream().findFirst(), each);
     }
 
     /** Returns the result, with one more obligation that is unknown if the inferred kinds may contradict the assumptions. */

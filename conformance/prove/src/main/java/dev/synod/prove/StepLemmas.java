@@ -96,6 +96,6 @@ final class StepLemmas {
 
     private boolean bySorts(Leaf leaf) {
         Sorted sorted = new Sorted(new Translation.Settings(induction.specification(), cache, limit, Solving.starting(List.of(Set.of()))));
-        return sorted.proves(leaf, AddedFacts::holdForSampledValues);
+        return sorted.decides(leaf, AddedFacts::holdForSampledValues);
     }
 }

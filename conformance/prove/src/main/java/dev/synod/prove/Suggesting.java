@@ -19,6 +19,7 @@ import dev.synod.prove.instance.Sample;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -310,11 +311,15 @@ final class Suggesting {
         });
     }
 
-    /** Returns whether the proof with an invariant passes the checks that follow any automatic proof. */
+    /** Returns whether the proof with an invariant passes the checks that follow any automatic proof. It warns if it is unconfirmed. */
     private boolean isConfirmed(Path file, List<String> conjuncts) {
         ProofResult proved = new ProofResult(NAME, List.of(), List.of("the solver"), List.of());
-        return confirmation(file, conjuncts).attempted(proved, module, folders, doubt -> why.accept(named(doubt.reason(), conjuncts)))
-                .verdict() == ProofVerdict.PROVED;
+        ProofResult result = confirmation(file, conjuncts)
+                .attempted(proved, module, folders, doubt -> why.accept(named(doubt.reason(), conjuncts)));
+        if (result.verdict() == ProofVerdict.PROVED && Unconfirmed.isIn(result.rests())) {
+            why.accept(Unconfirmed.WARNING);
+        }
+        return result.verdict() == ProofVerdict.PROVED;
     }
 
     private Confirmation confirmation(Path file, List<String> conjuncts) {

@@ -33,7 +33,7 @@ class ProofsTest {
     @MethodSource("all")
     void holds(Path module) {
         // A proof is a matter of its formulas alone, so that what an earlier build has proved need not be proved again.
-        ProofResult result = new Prover().remembering(Path.of("target", "proofs")).prove(module, List.of(), each -> { });
+        ProofResult result = new Prover().kernelOnly().remembering(Path.of("target", "proofs")).prove(module, List.of(), each -> { });
 
         assertThat(result.obligations()).allSatisfy(o -> assertThat(o.verdict()).as(o.toString()).isEqualTo(ProofVerdict.PROVED));
         assertThat(result.rests()).as(result.notes().toString()).contains("the kernel");

@@ -40,7 +40,8 @@ function facts(algorithm) {
 }
 
 /** The results of proofs, the worst first. */
-const PROOFS = { REFUTED: ["bad", "refuted"], UNKNOWN: ["open", "not proved"], STALE: ["open", "changed since"], NOT_RUN: ["none", "not run"], PROVED: ["ok", "proved"] };
+const PROOFS = { REFUTED: ["bad", "refuted"], UNKNOWN: ["open", "not proved"], STALE: ["open", "changed since"], NOT_RUN: ["none", "not run"],
+  UNCONFIRMED: ["open", "unconfirmed"], PROVED: ["ok", "proved"] };
 
 function proofFact(algorithm) {
   const worst = Object.keys(PROOFS).find((result) => algorithm.proofs.some((p) => p.result === result));

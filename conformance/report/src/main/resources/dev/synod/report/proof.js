@@ -1,5 +1,5 @@
 const STEP_STATUS = { WRONG: ["bad", "does not follow"], OPEN: ["open", "not proved"], UNCHECKED: ["open", "not checked"],
-  OMITTED: ["open", "omitted"], CONDITIONAL: ["open", "conditional"], PROVED: ["ok", "proved"] };
+  OMITTED: ["open", "omitted"], CONDITIONAL: ["open", "conditional"], UNCONFIRMED: ["open", "unconfirmed"], PROVED: ["ok", "proved"] };
 
 /** The proof modules of an algorithm, each with the outline of its last check. */
 function AlgorithmProofs({ algorithm }) {

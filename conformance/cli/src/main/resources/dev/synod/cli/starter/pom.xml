@@ -13,6 +13,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <synod.version>@synod.version@</synod.version>
     <junit.version>@junit.version@</junit.version>
+    <!-- synod:prove accepts only what the kernel has confirmed. -->
+    <synod.kernelOnly>true</synod.kernelOnly>
   </properties>
 
   <dependencyManagement>

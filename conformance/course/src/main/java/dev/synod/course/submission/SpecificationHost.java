@@ -124,8 +124,9 @@ public final class SpecificationHost {
     private static byte[] proved(DataInputStream in) throws IOException {
         Prover prover = new Prover().within(Duration.ofSeconds(in.readInt()));
         Path module = Path.of(Wire.text(in));
-        SubmittedProofs.admit(AllowedModules.check(module, true), ModuleSource.name(Path.of(Wire.text(in))));
-        ProofResult result = SubmittedProofs.whole(prover.remembering(module.resolveSibling("proved")), module);
+        String submitted = ModuleSource.name(Path.of(Wire.text(in)));
+        SubmittedProofs.admit(AllowedModules.check(module, true), submitted);
+        ProofResult result = SubmittedProofs.whole(prover.remembering(module.resolveSibling("proved")), module, submitted);
         List<String> story = result.obligations().stream().flatMap(obligation -> obligation.story().stream()).toList();
         return Wire.frame(out -> {
             out.writeBoolean(true);

@@ -9,6 +9,9 @@ import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.modules.AddedTypes;
+import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -28,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,6 +45,9 @@ final class SubmittedProofs {
     private static final Pattern FIELD_DEFINITION = Pattern.compile("[\\[,]\\s*(\\w+)\\s*(?:\\|->|:(?![>=:]))|\"(\\w+)\"");
     private static final String WRAPPER = "SynodClaims_proof";
     private static final String LAST_PROPERTY = "TRUE";
+    private static final String CONFIRMATION = "the kernel confirms the proof";
+    private static final String FOR_THE_TEACHER = "Only the sorted encoding accepts it, which gives no points, so a teacher has to look. "
+            + "Smaller steps or hints help the kernel";
 
     private SubmittedProofs() {
     }
@@ -49,7 +56,7 @@ final class SubmittedProofs {
      * What a submission has proved.
      *
      * @param properties those P for which {@code Spec => []P} is proved
-     * @param undecided  whether the solver gave up on something, so that more may be true
+     * @param undecided  whether the solver gave up on something, or the kernel has not confirmed it, so that more may be true
      */
     record Claims(Set<String> properties, boolean undecided, List<String> story) { }
 
@@ -86,19 +93,42 @@ final class SubmittedProofs {
     }
 
     /** Proves all that a module states, and stops at the first obligation that is false or cannot be translated. */
-    static ProofResult whole(Prover prover, Path module) {
+    static ProofResult whole(Prover prover, Path module, String submitted) {
         ProofResult first = prover.untilFailure().prove(module, List.of(), each -> { });
-        return failure(first).filter(Obligations::isGivenUp).isPresent() ? prover.prove(module, List.of(), each -> { }) : first;
+        return confirmed(failure(first).filter(Obligations::isGivenUp).isPresent() ? prover.prove(module, List.of(), each -> { }) : first,
+                () -> AddedTypes.of(module, Set.of(), submitted));
+    }
+
+    /**
+     * Returns a result that is unknown unless the kernel has confirmed the proof from what the given modules assume.
+     *
+     * @param typed gives the constants whose inferred types the submission has narrowed
+     */
+    private static ProofResult confirmed(ProofResult result, Supplier<List<String>> typed) {
+        if (result.verdict() != ProofVerdict.PROVED) {
+            return result;
+        }
+        String reason = FOR_THE_TEACHER;
+        if (!Unconfirmed.isIn(result.rests())) {
+            List<String> constants = typed.get();
+            if (constants.isEmpty()) {
+                return result;
+            }
+            reason = "It uses " + String.join(", ", constants) + " with a type that the specification does not give, so it may cover "
+                    + "fewer instances, and a teacher has to look";
+        }
+        ProofResult.Judged open = new ProofResult.Judged(CONFIRMATION, "", "", ProofVerdict.UNKNOWN, reason, Optional.empty());
+        return new ProofResult(result.module(), List.of(open), result.rests(), result.notes());
     }
 
     /**
      * Returns the first obligation that is not proved, or all properties that fail in a row. An obligation on which the solver gives up
      * does not stop the proof, since the kernel may still complete it.
      */
-    private static List<ProofResult.Judged> firstFailures(Prover prover, Path module) {
+    private static List<ProofResult.Judged> firstFailures(Prover prover, Path module, Supplier<List<String>> typed) {
         List<ProofResult.Judged> failed = new ArrayList<>();
         try {
-            List<ProofResult.Judged> open = prover.prove(module, List.of(), one -> {
+            List<ProofResult.Judged> open = confirmed(prover.prove(module, List.of(), one -> {
                 if (one.verdict() != ProofVerdict.PROVED && !Obligations.isGivenUp(one)
                         && (failed.isEmpty() || Obligations.isProperty(one))) {
                     failed.add(one);
@@ -106,7 +136,7 @@ final class SubmittedProofs {
                 if (!failed.isEmpty() && (!Obligations.isProperty(one) || one.goal().equals(LAST_PROPERTY))) {
                     throw new CancellationException();
                 }
-            }).obligations().stream().filter(one -> one.verdict() != ProofVerdict.PROVED).toList();
+            }), typed).obligations().stream().filter(one -> one.verdict() != ProofVerdict.PROVED).toList();
             return open.stream().allMatch(Obligations::isProperty) ? open : open.subList(0, 1);
         } catch (CancellationException e) {
             if (failed.isEmpty()) {
@@ -135,18 +165,22 @@ final class SubmittedProofs {
 
     private static Claims written(ResolvedSpec spec, Path module, String specification, Duration limit) {
         List<String> story = new ArrayList<>();
+        ProofSession session = new ProofSession();
         CheckedProof proof = new ProofChecker().within(limit).check(module, List.of(), leaf -> {
             if (!leaf.story().isEmpty()) {
                 story.add(leaf.place() + " " + leaf.step() + " of " + leaf.theorem() + ":");
                 leaf.story().forEach(line -> story.add("  " + line));
             }
-        });
+        }, session);
+        List<String> unconfirmed = proof.theorems().stream().filter(theorem -> theorem.isProved() && theorem.upTo().isEmpty())
+                .map(CheckedTheorem::name).filter(session::isUnconfirmed).toList();
+        unconfirmed.forEach(name -> story.add(name + " is unconfirmed. " + FOR_THE_TEACHER));
         Set<String> proved = new LinkedHashSet<>();
         for (Step step : spec.statements()) {
             if (step.position().module().equals(spec.name()) && step.claim() instanceof Step.Assert claim
                     && claim.statement() instanceof Expr.Op implies && implies.operator() == Builtin.IMPLIES
                     && name(implies.operands().get(0)).filter(specification::equals).isPresent()
-                    && proof.theorems().stream().anyMatch(theorem -> proves(theorem, step))) {
+                    && proof.theorems().stream().anyMatch(theorem -> proves(theorem, step) && !unconfirmed.contains(theorem.name()))) {
                 for (Expr conjunct : Exprs.conjuncts(implies.operands().get(1))) {
                     if (conjunct instanceof Expr.Op always && always.operator() == Builtin.ALWAYS) {
                         addConjuncts(spec, always.operands().get(0), proved);
@@ -154,7 +188,7 @@ final class SubmittedProofs {
                 }
             }
         }
-        return new Claims(proved, proof.theorems().stream().flatMap(theorem -> theorem.leaves().stream())
+        return new Claims(proved, !unconfirmed.isEmpty() || proof.theorems().stream().flatMap(theorem -> theorem.leaves().stream())
                 .anyMatch(leaf -> leaf.standing() == CheckedLeaf.Standing.OPEN), story);
     }
 
@@ -262,7 +296,8 @@ final class SubmittedProofs {
                     + spec.name()
                     + missing.stream().map(name -> "\nTHEOREM " + specification + " => []" + name).collect(Collectors.joining())
                     + hints(spec, specification, named, claimed) + "\n====\n");
-            List<ProofResult.Judged> failures = firstFailures(prover.without(dropped), wrapper);
+            List<ProofResult.Judged> failures = firstFailures(prover.without(dropped), wrapper,
+                    () -> AddedTypes.of(wrapper, dropped, spec.name()));
             if (failures.isEmpty()) {
                 return new Claims(claimed, undecided, story);
             }
@@ -272,7 +307,7 @@ final class SubmittedProofs {
                 // A counterexample to the weakened invariant need not be one to the submitted invariant.
                 story.addAll(without.isEmpty() ? failure.story()
                         : List.of("not proved once " + without + " is left out of the invariant: " + failure.name()));
-                undecided |= Obligations.isGivenUp(failure);
+                undecided |= Obligations.isGivenUp(failure) || failure.name().equals(CONFIRMATION);
                 fewer |= !failure.goal().isEmpty() && (Obligations.isProperty(failure) ? failed : dropped).add(failure.goal());
             }
             if (!fewer) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A submitted proof gets credit for what it proves, and for nothing that rests on an unproved lemma. */
@@ -122,7 +123,8 @@ class SubmittedProofsTest {
     void aFalseLemmaBesideAnInvariantProvesNothing(String lemma) throws IOException {
         assertThat(proved("Invariant == Sums\n" + lemma)).isEmpty();
         Path whole = module("Claims, TLAPS", "Invariant == Sums\n" + lemma + "\nTHEOREM Spec => []Sums");
-        assertThat(SubmittedProofs.whole(new Prover().within(Duration.ofSeconds(2)), whole).verdict()).isNotEqualTo(ProofVerdict.PROVED);
+        assertThat(SubmittedProofs.whole(new Prover().within(Duration.ofSeconds(2)), whole, "Own_proof").verdict())
+                .isNotEqualTo(ProofVerdict.PROVED);
     }
 
     @ParameterizedTest
@@ -152,6 +154,72 @@ class SubmittedProofsTest {
         assertThat(proved(RISES + "THEOREM S == ASSUME FALSE PROVE Spec => []Sums OBVIOUS")).containsExactly("Rises");
         assertThat(proved(RISES + "LEMMA L == FALSE\nUSE L\n" + SUMS.formatted("OBVIOUS"))).containsExactly("Rises");
         assertThat(proved(RISES + "USE FALSE\n" + SUMS.formatted("OBVIOUS"))).containsExactly("Rises");
+    }
+
+    @Test
+    void aRecursionThatDoesNotEndProvesNothing() throws IOException {
+        assertThat(proved("""
+                RECURSIVE Yes(_)
+                No(n) == ~Yes(n)
+                Yes(n) == No(n)
+                THEOREM S == Spec => []Sums
+                  <1>1. Yes(0) = No(0) BY DEF Yes
+                  <1>2. No(0) = ~Yes(0) BY DEF No
+                  <1>3. QED BY <1>1, <1>2
+                """)).isEmpty();
+    }
+
+    @Test
+    void whatTheKernelDoesNotConfirmIsLeftToTheTeacher() throws IOException {
+        Path module = module("Claims, TLAPS, Bags", "LEMMA L == CopiesIn(1, SetToBag({2})) = 0 OBVIOUS\n"
+                + RISES.replace("BY DEF Init", "BY L DEF Init"));
+        SubmittedProofs.Claims claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of("Rises"),
+                Duration.ofSeconds(2));
+
+        assertThat(claims.properties()).isEmpty();
+        assertThat(claims.undecided()).isTrue();
+        assertThat(claims.story()).anyMatch(line -> line.startsWith("R is unconfirmed"));
+    }
+
+    @Test
+    void soIsAnAutomaticProof() throws IOException {
+        Path module = module("Claims, FiniteSets", """
+                CONSTANT Node
+                ASSUME Cardinality(Node) > 0
+                Invariant == Rises /\\ x + Cardinality(Node) >= 1
+                THEOREM Spec => []Rises""");
+        Duration limit = Duration.ofMillis(300);
+        SubmittedProofs.Claims claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of("Rises"), limit);
+
+        assertThat(claims.properties()).isEmpty();
+        assertThat(claims.undecided()).isTrue();
+        assertThat(SubmittedProofs.whole(new Prover().within(limit), module, "Own_proof").obligations()).singleElement()
+                .satisfies(open -> assertThat(open.reason()).contains("a teacher has to look"));
+    }
+
+    /** Few holds for at most two nodes, as there are if they are truth values. That Start is a number follows from the specification. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            Few;   x \\in Node /\\ \\A n \\in Node : n \\/ ~n; false
+            Grows; x \\in Node /\\ Grows;                    true
+            """)
+    void aSubmissionMayNotNarrowTheTypeOfAConstant(String property, String invariant, boolean proved) throws IOException {
+        Files.writeString(folder.resolve("Nodes.tla"), """
+                ---- MODULE Nodes ----
+                EXTENDS Integers
+                CONSTANTS Node, Start
+                VARIABLES x, y
+                Spec == x \\in Node /\\ y = Start /\\ [][x' \\in Node /\\ y' = y + 1]_<<x, y>>
+                Few == \\A a, b \\in Node : a = x \\/ b = x \\/ a = b
+                Grows == y >= Start
+                ====
+                """);
+        Path module = module("Nodes", "Invariant == " + invariant);
+        SubmittedProofs.Claims claims = SubmittedProofs.claims(AllowedModules.check(module, true), module, "Spec", List.of(property),
+                Duration.ofSeconds(2));
+
+        assertThat(claims.properties().contains(property)).as("%s", claims).isEqualTo(proved);
+        assertThat(claims.undecided()).isEqualTo(!proved);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.synod.prove.entailment;
 
+import dev.synod.prove.encoding.sorted.Constructs;
 import dev.synod.prove.encoding.sorted.Evaluator;
 import dev.synod.prove.encoding.sorted.Val;
 import dev.synod.prove.logic.Name;
@@ -36,8 +37,13 @@ public final class Sorted {
         return spec.sources().toString();
     }
 
+    /** Returns whether a leaf follows, by translations that pass a test and have only the listed {@link Constructs}. */
+    public boolean decides(Leaf leaf, BiPredicate<Evaluator, List<Val>> test) {
+        return proves(leaf, (evaluator, symbols) -> Constructs.unlisted(evaluator).isEmpty() && test.test(evaluator, symbols));
+    }
+
     /**
-     * Returns whether a leaf follows from those of its facts that this encoding can express.
+     * Returns whether a leaf follows from those of its facts that this encoding can express. That is no verdict: see {@link #decides}.
      *
      * @param test what each translation must pass; it is given the values of the constants and variables
      */

@@ -23,6 +23,7 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Formula;
 import dev.synod.spec.Operator;
 import dev.synod.spec.Origin;
+import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Symbol;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,12 +89,15 @@ public final class Translation {
         this.meant = meant;
         this.known = known;
         logic = new Logic(z3, universe);
+        if (universe != null) {
+            // A sort that has numbers must have room for all, or there is no model.
+            known.numbered().forEach(kind -> universe.sized(kind.toString(),
+                    universe.size(kind.toString()) + universe.highest - universe.lowest + 1 + universe.chosen));
+        }
         values = new Values(logic, known);
         evaluator = new Evaluator(specification, values);
         // In a small world definitions are what they are: it is to show something that can be.
-        evaluator.hides = definition -> universe == null
-                && claim.definitions().stream().noneMatch(name -> definition.equals(specification.resolved().names().get(name)))
-                && !(claim.definitions().contains(definition.name()) && !specification.isVisible(specification.name(definition)));
+        evaluator.hides = definition -> universe == null && !mayUnfold(definition);
         Map<String, Val> state = new LinkedHashMap<>();
         Map<String, Val> next = new LinkedHashMap<>();
         variables.forEach(v -> state.put(v, values.symbol(known.constant(v), v, List.of())));
@@ -119,6 +123,13 @@ public final class Translation {
                 throw known.again("what facts say of " + name);
             }
         }
+    }
+
+    /** A recursive operator equals its definition only where it terminates, which this encoding cannot prove. */
+    private boolean mayUnfold(Definition definition) {
+        return definition.kind() != Definition.Kind.RECURSIVE
+                && (claim.definitions().stream().anyMatch(name -> definition.equals(specification.resolved().names().get(name)))
+                || claim.definitions().contains(definition.name()) && !specification.isVisible(specification.name(definition)));
     }
 
     /** Returns the values of the module's constants and variables, of the primed variables, and of the claim's own constants. */

@@ -68,6 +68,7 @@ public final class FiniteInstance {
     private final Evaluator evaluator;
     private final List<Item> constraints = new ArrayList<>();
     private final IdentityHashMap<Expr, Optional<Value>> known = new IdentityHashMap<>();
+    private final Map<State, String> failedAssertions = new HashMap<>();
     /** Whether {@code x \in S} is narrowed too. That loses states where it is a test, so it is the last resort. */
     private boolean narrowsVariables;
     private boolean fair;
@@ -256,7 +257,19 @@ public final class FiniteInstance {
 
     /** Returns some of the successors of a state. */
     public List<State> successors(State state) {
-        return states(sink -> states.successors(state, sink));
+        return states(sink -> {
+            try {
+                return states.successors(state, sink);
+            } catch (EvalException.FailedAssertion e) {
+                failedAssertions.putIfAbsent(state, e.getMessage());
+                throw e;
+            }
+        });
+    }
+
+    /** Returns the assertion that has failed when the successors of a state were computed. */
+    Optional<String> failedAssertion(State state) {
+        return Optional.ofNullable(failedAssertions.get(state));
     }
 
     /** Returns whether the engine evaluates the next-state relation in a state without an error. */

@@ -2,7 +2,6 @@ package dev.synod.prove.instance;
 
 import dev.synod.engine.Engine;
 import dev.synod.engine.Evaluator;
-import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.value.ArraySet;
 import dev.synod.engine.value.Atom;
@@ -24,10 +23,8 @@ import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
 import dev.synod.spec.resolved.Symbol;
-import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -266,15 +262,11 @@ public final class Instances {
     /** Returns the instances of the models {@code M.cfg} and {@code MCM.cfg} beside a module, for each module M that it uses. */
     public List<FiniteInstance> ofModels(Path module, List<Path> library) {
         List<FiniteInstance> found = new ArrayList<>();
-        for (String name : new TreeSet<>(spec.sources().keySet()).stream().flatMap(each -> Stream.of(each, "MC" + each)).toList()) {
-            Path model = module.resolveSibling(name + ".tla");
-            Path configuration = module.resolveSibling(name + ".cfg");
-            if (Files.isRegularFile(model) && Files.isRegularFile(configuration)) {
-                try {
-                    ofModel(ModelLoader.load(model, Configuration.read(configuration), library).engine()).ifPresent(found::add);
-                } catch (EvalException | LimitException | ResolutionException | UnusableInputException e) {
-                    // A model that cannot be loaded says nothing about the proof. Model checking reports it.
-                }
+        for (OwnModels.Named named : OwnModels.load(spec, module, library)) {
+            try {
+                ofModel(named.model().engine()).ifPresent(found::add);
+            } catch (EvalException | LimitException | ResolutionException | UnusableInputException e) {
+                // A model whose constants have no values says nothing about the proof. Model checking reports it.
             }
         }
         return found;

@@ -1,13 +1,19 @@
 package dev.synod.prove.instance;
 
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.spec.Formula.Binder;
 import dev.synod.spec.checks.ModuleChecks;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
+import dev.synod.spec.resolved.Definition;
+import dev.synod.spec.resolved.Expr;
+import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
+import dev.synod.spec.resolved.Symbol;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,7 +23,7 @@ public final class ProofChecks {
     private ProofChecks() {
     }
 
-    /** Returns the findings of {@link ModuleChecks}, and a warning for each entry of the library that may override an operator. */
+    /** Returns the findings of {@link ModuleChecks}, and warnings of Java overrides and of values that only a model tells apart. */
     public static List<Finding> of(ResolvedSpec spec, Path module, List<Path> library, boolean fairness) {
         List<Finding> found = new ArrayList<>(ModuleChecks.of(spec, module, library, fairness));
         for (Path entry : library) {
@@ -27,6 +33,30 @@ public final class ProofChecks {
                         "Make sure that they agree, because the other tools run the overrides"));
             }
         }
+        found.addAll(equalChoices(spec));
         return found;
+    }
+
+    /** TLC cannot evaluate a CHOOSE without a set, so a configuration gives each such definition a model value of its own. */
+    private static List<Finding> equalChoices(ResolvedSpec spec) {
+        List<Definition> choices = spec.names().values().stream().filter(ProofChecks::isUnboundedChoice).map(Definition.class::cast)
+                .sorted(Comparator.comparingInt((Definition choice) -> choice.position().line()).thenComparing(Definition::name)).toList();
+        List<Finding> found = new ArrayList<>();
+        for (int i = 0; i < choices.size(); i++) {
+            Definition later = choices.get(i);
+            choices.subList(0, i).stream()
+                    .filter(first -> !first.source().name().equals(later.source().name()) && Exprs.same(first.body(), later.body()))
+                    .findFirst().ifPresent(first -> found.add(Finding.of(FindingKind.EQUAL_CHOICES, Place.of(later.position()),
+                            first.name() + " and " + later.name() + " are the same value in the proof, because they have the same CHOOSE, "
+                                    + "but model values make them differ",
+                            "If they should differ, exclude " + first.name() + " in the definition of " + later.name())));
+        }
+        return found;
+    }
+
+    private static boolean isUnboundedChoice(Symbol symbol) {
+        return symbol instanceof Definition definition && definition.arity() == 0 && !definition.source().builtIn()
+                && definition.body() instanceof Expr.Bind choice && choice.binder() == Binder.CHOOSE
+                && choice.ranges().get(0).set() == null;
     }
 }

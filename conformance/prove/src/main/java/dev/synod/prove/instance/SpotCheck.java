@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /** Tests a proved invariant on reachable states of small instances, as a guard against errors in the prover. */
@@ -34,6 +35,16 @@ public final class SpotCheck {
      */
     public static Optional<String> violation(ResolvedSpec spec, List<SafetyClaim> claims, Path module, List<Path> library,
             BiPredicate<String, Value> admissible) {
+        return violation(spec, claims, module, library, admissible, assertion -> { });
+    }
+
+    /**
+     * Looks for such a state, and for one from which a step fails an {@code Assert}.
+     *
+     * @param assertions receives the report of the first such step
+     */
+    public static Optional<String> violation(ResolvedSpec spec, List<SafetyClaim> claims, Path module, List<Path> library,
+            BiPredicate<String, Value> admissible, Consumer<String> assertions) {
         if (claims.isEmpty()) {
             return Optional.empty();
         }
@@ -50,6 +61,9 @@ public final class SpotCheck {
             all.forEach(instance -> Walks.collect(instance, STATES, random, reached));
             return true;
         }, false);
+        reached.stream().flatMap(sample -> sample.instance().failedAssertion(sample.state())
+                .map(failure -> "In a step from a reachable state " + failure + ". The state is " + sample.describe()).stream())
+                .findFirst().ifPresent(assertions);
         List<Expr> properties = claims.stream().flatMap(claim -> claim.properties().stream()).toList();
         return Deadline.within(EACH_PHASE, () -> reached.stream().flatMap(sample -> properties.stream()
                 .filter(property -> isFalse(property, sample)).map(property -> report(spec, property, sample))).findFirst(),

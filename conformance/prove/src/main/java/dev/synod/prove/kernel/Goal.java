@@ -6,6 +6,7 @@ import dev.synod.prove.encoding.Simplifier;
 import dev.synod.prove.encoding.Style;
 import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.logic.Name;
+import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.obligations.Coalescing;
@@ -70,6 +71,16 @@ public final class Goal {
     /** Returns a goal that implies this one, because it has only some of its facts. */
     public Goal keeping(Predicate<Term> fact) {
         Goal goal = new Goal(new Sequent(facts().stream().filter(fact).toList(), conclusion()));
+        stronger.add(goal);
+        return goal;
+    }
+
+    /** Returns a goal that implies this existential one, because it says that one of some values is a witness. */
+    public Goal witnessing(List<Term> values) {
+        if (!conclusion().is(Op.EXISTS) || !values.stream().allMatch(Term::isConstantValue)) {
+            throw new IllegalArgumentException("not an existential goal with closed values: " + conclusion() + ", " + values);
+        }
+        Goal goal = new Goal(new Sequent(facts(), Terms.of(Op.OR, values.stream().map(value -> Terms.open(conclusion(), value)).toList())));
         stronger.add(goal);
         return goal;
     }

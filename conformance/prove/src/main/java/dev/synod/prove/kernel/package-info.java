@@ -21,9 +21,9 @@
  * </ul>
  *
  * <p>The sorted encoding is tried on a leaf that the one-sorted encoding has not proved in a quarter of its time. If it succeeds, the
- * kernel still gets the rest of the time. A leaf that the kernel does not confirm counts as proved only if the solver finds no
- * contradiction between the facts that the sorted encoding adds and four samples of values for the constants and variables. The last
- * sixth of a leaf's time goes to attempts with fewer definitions unfolded.
+ * kernel still gets the rest of the time. A leaf that the kernel does not confirm is unconfirmed, and even that only if it has the
+ * listed {@code Constructs} and the solver finds no contradiction between the facts that the sorted encoding adds and four samples of
+ * values for the constants and variables. The last sixth of a leaf's time goes to attempts with fewer definitions unfolded.
  *
  * <p>The trusted packages of the prover are {@code logic} (terms and substitution), {@code obligations} (proof rules), {@code encoding}
  * (one-sorted SMT-LIB), {@code temporal} (the tableau), {@code solver} and this one. The driver is trusted too: {@code language},

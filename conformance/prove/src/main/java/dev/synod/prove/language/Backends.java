@@ -71,15 +71,15 @@ final class Backends {
      * @param scripts receives the SMT-LIB scripts of the leaf; null if they are not wanted
      * @throws dev.synod.prove.logic.UnsupportedException if its goal has no encoding
      */
-    Basis prove(Leaf leaf, @Nullable Consumer<List<String>> scripts) {
+    Basis prove(Leaf leaf, @Nullable Consumer<List<String>> scripts, EarlyEnd early) {
         LeafProof proof = new LeafProof(leaf);
         boolean bySorts = Deadline.within(limit, () -> {
             if (leaf.reserve().isEmpty()) {
-                return attempt(proof, limit, scripts);
+                return attempt(proof, limit, scripts, scripts == null ? early : EarlyEnd.never());
             }
             Duration half = limit.dividedBy(2);
-            return !proof.byAssumption() && (Deadline.within(half, () -> attempt(proof, half, scripts), false)
-                    || !proof.isProved() && attempt(proof.withReserve(), half, scripts));
+            return !proof.byAssumption() && (Deadline.within(half, () -> attempt(proof, half, scripts, EarlyEnd.never()), false)
+                    || !proof.isProved() && attempt(proof.withReserve(), half, scripts, EarlyEnd.never()));
         }, false);
         return proof.isProved() ? Basis.KERNEL : bySorts ? Basis.SORTED : Basis.NONE;
     }
@@ -90,7 +90,7 @@ final class Backends {
     }
 
     /** Works on a proof. Returns true only if the sorted encoding has proved the leaf instead. */
-    private boolean attempt(LeafProof cited, Duration time, @Nullable Consumer<List<String>> scripts) {
+    private boolean attempt(LeafProof cited, Duration time, @Nullable Consumer<List<String>> scripts, EarlyEnd early) {
         LeafProof instantiated = ModalLemmas.instantiated(cited);
         Leaf leaf = instantiated.leaf();
         if (leaf.isTemporal() && Deadline.within(time.dividedBy(2), () -> instantiated.byTemporalLogic(List.of()), false)) {
@@ -114,9 +114,9 @@ final class Backends {
         // This entry proves nothing. It only says which search has succeeded before.
         Path folded = cache == null ? null : ProofCache.entryOfText(cache, "; fewer definitions\n" + proof.fingerprint());
         boolean unsorted = folded != null && Files.exists(folded) && Deadline.within(time.dividedBy(4), fewer::prove, false)
-                || Deadline.within(time.dividedBy(portfolio.sorted() ? 4 : 2), search::prove, false);
+                || Deadline.within(time.dividedBy(portfolio.sorted() ? 4 : 2), () -> search.prove(() -> early.afterRound(search)), false);
         // A counterexample saves the longer attempts.
-        if (!unsorted && scripts == null && portfolio.equals(Portfolio.ALL)
+        if (early.hasEnded() || !unsorted && scripts == null && portfolio.equals(Portfolio.ALL)
                 && Deadline.within(time.dividedBy(8), () -> refuter.refute(leaf).isPresent(), false)) {
             finished.put(leaf.position() + leaf.what(), true);
             return false;
@@ -128,7 +128,7 @@ final class Backends {
         }
         // The sorted encoding takes the leaf from the caller's proof, and so nothing from a search.
         boolean bySorts = !unsorted && portfolio.sorted()
-                && Deadline.within(time.dividedBy(6), () -> sorted.proves(cited.leaf(), AddedFacts::holdForSampledValues), false);
+                && Deadline.within(time.dividedBy(6), () -> sorted.decides(cited.leaf(), AddedFacts::holdForSampledValues), false);
         // What the sorted encoding has proved is unconfirmed unless the kernel proves it too.
         if (folding && !proof.isProved() && !fewer.isEmpty()) {
             Duration reserved = time.dividedBy(6);

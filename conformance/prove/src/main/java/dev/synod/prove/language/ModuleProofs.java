@@ -61,6 +61,7 @@ final class ModuleProofs {
     /** The leaves that have been started, by their positions. */
     private final Map<Position, List<Future<CheckedLeaf>>> leaves = new ConcurrentHashMap<>();
     private final Set<Position> bySorts = ConcurrentHashMap.newKeySet();
+    private final Set<String> repairable = ConcurrentHashMap.newKeySet();
 
     /**
      * How to check.
@@ -169,15 +170,16 @@ final class ModuleProofs {
             String key = theorem.replaceFirst(":\\d+$", "") + leaf.step();
             Diagnosis.Result known = session == null ? null : session.recall(key, diagnosis).orElse(null);
             if (known != null) {
-                return result.apply(known.refuted() ? Standing.WRONG : Standing.OPEN, known.lines());
+                return result.apply(failed(leaf, known), known.lines());
             }
-            Backends.Basis basis = backends.prove(leaf, settings.export() == null ? null : scripts -> export(leaf, scripts));
+            Backends.Basis basis = backends.prove(leaf, settings.export() == null ? null : scripts -> export(leaf, scripts),
+                    new EarlyEnd(diagnosis::isUnprovable, settings.diagnosis()));
             if (basis == Backends.Basis.NONE) {
                 Diagnosis.Result failure = diagnosis.explain(backends.timedOut(leaf));
                 if (session != null) {
                     session.remember(key, diagnosis, failure);
                 }
-                return result.apply(failure.refuted() ? Standing.WRONG : Standing.OPEN, failure.lines());
+                return result.apply(failed(leaf, failure), failure.lines());
             } else if (basis == Backends.Basis.SORTED) {
                 bySorts.add(leaf.position());
             }
@@ -187,6 +189,22 @@ final class ModuleProofs {
         } catch (StackOverflowError e) {
             return result.apply(Standing.UNCHECKED, List.of("The formulas of this step are nested too deeply to be checked"));
         }
+    }
+
+    /** Notes the repair of a leaf that has failed, and returns its standing. */
+    private Standing failed(Leaf leaf, Diagnosis.Result failure) {
+        failure.repair().ifPresent(repair -> {
+            repairable.add(origin(leaf.position()).toString());
+            if (session != null && leaf.what().isEmpty()) {
+                repair.edit(leaf.position(), spec.text(leaf.position())).ifPresent(session::advise);
+            }
+        });
+        return failure.refuted() ? Standing.WRONG : Standing.OPEN;
+    }
+
+    /** Returns whether a leaf that has failed would follow from further facts or definitions. */
+    boolean isRepairable(CheckedLeaf leaf) {
+        return repairable.contains(leaf.place().toString());
     }
 
     /** Returns the result of a theorem in which the story of each proved leaf is its obligation. */
@@ -241,7 +259,8 @@ final class ModuleProofs {
         Leaf leaf = new Leaf("", "", any.position(), any.scope(), assumptions, List.of(), definitions, Set.of(), Terms.FALSE, "", false);
         try {
             Duration limit = Collections.max(List.of(GLANCE, settings.limit().dividedBy(10)));
-            return new Backends(sorted, refuter, null, limit, settings.portfolio(), false).prove(leaf, null) != Backends.Basis.NONE;
+            return new Backends(sorted, refuter, null, limit, settings.portfolio(), false).prove(leaf, null, EarlyEnd.never())
+                    != Backends.Basis.NONE;
         } catch (UnsupportedException e) {
             return false;
         }

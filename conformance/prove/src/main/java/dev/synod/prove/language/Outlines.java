@@ -3,6 +3,8 @@ package dev.synod.prove.language;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.reports.Outline;
 import dev.synod.prove.reports.Outline.Status;
+import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.spec.Origin;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -29,7 +31,7 @@ public final class Outlines {
         Map<String, List<Outline>> groups = new LinkedHashMap<>();
         for (ProofResult.Judged each : result.obligations()) {
             Status status = switch (each.verdict()) {
-                case PROVED -> Status.PROVED;
+                case PROVED -> Unconfirmed.isIn(result.rests()) ? Status.UNCONFIRMED : Status.PROVED;
                 case REFUTED -> Status.WRONG;
                 case UNKNOWN -> Status.OPEN;
             };
@@ -45,38 +47,45 @@ public final class Outlines {
     }
 
     /** Returns the outline of a written theorem, whose leaves all have their obligation as their story. */
-    static Outline of(ResolvedSpec spec, CheckedTheorem theorem) {
+    static Outline of(ResolvedSpec spec, CheckedTheorem theorem, ProofSession session) {
         Outline whole = spec.statements().stream().filter(unit -> !(unit.claim() instanceof Step.Assume))
                 .filter(unit -> theorem.leaves().stream().anyMatch(leaf -> contains(unit, leaf))).findFirst()
-                .map(unit -> step(spec, unit, theorem.leaves())).orElseGet(() -> node(theorem.name(), 0, theorem.leaves(), List.of()));
+                .map(unit -> step(spec, unit, theorem.leaves(), session))
+                .orElseGet(() -> node(theorem.name(), 0, theorem.leaves(), List.of(), session));
         if (theorem.upTo().isEmpty()) {
-            return whole;
+            return !session.isUnconfirmed(theorem.name()) ? whole : new Outline(whole.text(), whole.line(),
+                    worst(Stream.of(whole.status(), Status.UNCONFIRMED)), whole.details(), whole.steps());
         }
         List<String> details = new ArrayList<>(whole.details());
         details.add("It relies on unproved statements: " + String.join(", ", new TreeSet<>(theorem.upTo())));
         return new Outline(whole.text(), whole.line(), worst(Stream.of(whole.status(), Status.CONDITIONAL)), details, whole.steps());
     }
 
-    private static Outline step(ResolvedSpec spec, Step step, List<CheckedLeaf> leaves) {
+    private static Outline step(ResolvedSpec spec, Step step, List<CheckedLeaf> leaves, ProofSession session) {
         List<CheckedLeaf> own = new ArrayList<>(leaves);
         List<Outline> below = new ArrayList<>();
         Position at = step.position();
         if (step.proof() instanceof Step.Steps proof) {
             for (Step inner : proof.steps()) {
-                below.add(step(spec, inner, own.stream().filter(leaf -> contains(inner, leaf)).toList()));
+                below.add(step(spec, inner, own.stream().filter(leaf -> contains(inner, leaf)).toList(), session));
                 own.removeIf(leaf -> contains(inner, leaf));
             }
             at = new Position(at.module(), at.line(), at.column(), proof.position().line(), proof.position().column() - 1);
         }
         String text = (" ".repeat(Math.max(0, at.column() - 1)) + TlaSource.withoutComments(spec.text(at))).stripTrailing().stripIndent();
         text = text.lines().filter(line -> !line.isBlank()).collect(Collectors.joining("\n"));
-        return node(text.strip().startsWith("<") ? text : (step.label() + " " + text).strip(), at.line(), own, below);
+        return node(text.strip().startsWith("<") ? text : (step.label() + " " + text).strip(), at.line(), own, below, session);
     }
 
-    private static Outline node(String text, int line, List<CheckedLeaf> leaves, List<Outline> steps) {
-        Stream<Status> own = leaves.stream().map(leaf -> Status.valueOf(leaf.standing().name()));
+    private static Outline node(String text, int line, List<CheckedLeaf> leaves, List<Outline> steps, ProofSession session) {
+        Stream<Status> own = leaves.stream().map(leaf -> status(leaf, session));
         return new Outline(text, line, worst(Stream.concat(own, steps.stream().map(Outline::status))),
                 leaves.stream().flatMap(leaf -> leaf.story().stream()).toList(), steps);
+    }
+
+    private static Status status(CheckedLeaf leaf, ProofSession session) {
+        return leaf.standing() == CheckedLeaf.Standing.PROVED && session.isUnconfirmed(leaf.place()) ? Status.UNCONFIRMED
+                : Status.valueOf(leaf.standing().name());
     }
 
     private static boolean contains(Step step, CheckedLeaf leaf) {

@@ -10,6 +10,7 @@ import dev.synod.prove.instance.InferredKinds;
 import dev.synod.prove.instance.Instances;
 import dev.synod.prove.instance.IntendedInvariants;
 import dev.synod.prove.instance.LivenessClaim;
+import dev.synod.prove.instance.OwnModels;
 import dev.synod.prove.instance.ProofChecks;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.SpotCheck;
@@ -27,6 +28,7 @@ import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.reports.Diagnosis;
 import dev.synod.prove.reports.ProofSession;
+import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
@@ -60,6 +62,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -80,9 +83,15 @@ final class ProofRun {
     private final Map<String, Boolean> inductions = new HashMap<>();
     private final Set<Remarks> rests = new TreeSet<>(Comparator.comparing(line -> line.get(0)));
     private final Map<ModuleProofs, Set<Fact>> assumptions = new LinkedHashMap<>();
+    /** The failures of assertions in small instances. */
+    private final List<String> assertions = new ArrayList<>();
     private final List<String> conflicts = new ArrayList<>();
     /** The theorems whose proofs in a companion module are being checked. Such a proof must not rest on the theorem itself. */
     private final Set<Position> delegated = new HashSet<>();
+    /** The theorems that rest on the sorted encoding, by their own leaves or by the theorems that they use. */
+    private final Set<Position> unconfirmed = new HashSet<>();
+    /** The modules whose automatic proofs do. */
+    private final Set<String> unconfirmedInductions = new HashSet<>();
     private final Set<String> impure = new HashSet<>();
     private final Specification syntax;
     private final ModuleProofs root;
@@ -158,12 +167,24 @@ final class ProofRun {
         conflicts.forEach(why -> all.add(unchecked(CONSISTENCY, syntax.module().origin(), why)));
         Remarks.copyOf(IgnoredModules.of(root.spec(), rootFile, folders)).each().forEach(rests::add);
         if (session != null) {
+            session.warn(Remarks.of(modelFailures(all)));
             List<Walk.Theorem> written = List.copyOf(root.theorems().values());
             session.end(IntStream.range(0, all.size())
                     .mapToObj(i -> i < written.size() ? root.withObligations(written.get(i), all.get(i)) : all.get(i))
-                    .map(theorem -> Outlines.of(root.spec(), theorem)).toList());
+                    .map(theorem -> Outlines.of(root.spec(), theorem, session)).toList());
         }
         return new CheckedProof(syntax.root(), all, rests.stream().reduce(Remarks.NONE, Remarks::plus));
+    }
+
+    /** Returns why model checking fails although a theorem {@code Spec => []P} is proved. */
+    private List<Finding> modelFailures(List<CheckedTheorem> results) {
+        if (results.stream().noneMatch(CheckedTheorem::isProved) || SafetyClaim.of(root.spec()).stream()
+                .noneMatch(claim -> root.theorems().containsKey(claim.position()))) {
+            return List.of();
+        }
+        List<Finding> failures = OwnModels.failures(root.spec(), rootFile, folders);
+        return !failures.isEmpty() ? failures : assertions.stream().limit(1).map(failure -> Finding.of(FindingKind.FAILING_MODEL,
+                Place.of(syntax.root() + ".tla"), failure, "A proof does not show that assertions hold. Run synod check")).toList();
     }
 
     private static String named(Fact assumption) {
@@ -177,7 +198,7 @@ final class ProofRun {
         }
         Position place = theorem.source().position();
         List<SafetyClaim> claims = SafetyClaim.of(root.spec()).stream().filter(claim -> claim.position().equals(place)).toList();
-        return SpotCheck.violation(root.spec(), claims, rootFile, folders, (constant, value) -> true).map(why -> {
+        return SpotCheck.violation(root.spec(), claims, rootFile, folders, (constant, value) -> true, assertions::add).map(why -> {
             List<CheckedLeaf> leaves = new ArrayList<>(result.leaves());
             leaves.addAll(unchecked(result.name(), ModuleProofs.origin(place), why).leaves());
             CheckedTheorem doubted = new CheckedTheorem(result.name(), leaves, Set.of());
@@ -215,7 +236,7 @@ final class ProofRun {
         List<String> violation = null;
         for (Future<CheckedLeaf> future : module.start(theorem)) {
             CheckedLeaf leaf = ModuleProofs.result(future);
-            if (module.equals(root) && leaf.standing() != Standing.PROVED) {
+            if (module.equals(root) && leaf.standing() != Standing.PROVED && !module.isRepairable(leaf)) {
                 List<String> story = new ArrayList<>(leaf.story());
                 if (violation == null) {
                     violation = violation(theorem);
@@ -231,9 +252,6 @@ final class ProofRun {
                 each.accept(leaf);
             }
         }
-        theorem.leaves().stream().filter(module::isProvedBySorts)
-                .forEach(leaf -> rests.add(Remarks.NONE.plus(
-                        Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding at " + leaf.position() + " (unconfirmed)"))));
         Set<String> upTo = new TreeSet<>();
         for (Fact fact : theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream()).distinct().toList()) {
             Fact.Source source = fact.source();
@@ -246,9 +264,26 @@ final class ProofRun {
                 assumptions.computeIfAbsent(module, key -> new LinkedHashSet<>()).add(fact);
             }
         }
+        noteUnconfirmed(module, theorem);
         CheckedTheorem result = new CheckedTheorem(theorem.source().name(), leaves, upTo);
         checked.put(theorem.source().position(), result);
         return result;
+    }
+
+    /** The theorems that this one uses have been checked. */
+    private void noteUnconfirmed(ModuleProofs module, Walk.Theorem theorem) {
+        List<Position> own = theorem.leaves().stream().filter(module::isProvedBySorts).map(Leaf::position).toList();
+        own.forEach(leaf -> rests.add(Remarks.NONE.plus(
+                Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding at " + leaf + " (unconfirmed)"))));
+        boolean inherited = theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream())
+                .flatMap(fact -> Stream.ofNullable(fact.source())).filter(source -> source.kind() == Fact.Kind.THEOREM)
+                .map(Fact.Source::position).anyMatch(used -> unconfirmed.contains(used) || unconfirmedInductions.contains(used.module()));
+        if (inherited || !own.isEmpty()) {
+            unconfirmed.add(theorem.source().position());
+            if (session != null && module.equals(root)) {
+                session.unconfirmed(theorem.source().name(), own);
+            }
+        }
     }
 
     /**
@@ -263,16 +298,19 @@ final class ProofRun {
             return false;
         }
         return inductions.computeIfAbsent(name, key -> file(name).filter(file -> name.endsWith("_proof")
-                && !ProofModules.hasWrittenProofs(ProofReader.syntax(file, folders))).map(this::induction).orElse(false));
+                && !ProofModules.hasWrittenProofs(ProofReader.syntax(file, folders))).map(file -> induction(name, file)).orElse(false));
     }
 
-    private boolean induction(Path file) {
+    private boolean induction(String name, Path file) {
         Prover prover = (settings.portfolio().sorted() ? new Prover() : new Prover().kernelOnly()).within(settings.limit()).untilFailure();
         Path cache = settings.cache();
         try {
             ProofResult result = (cache == null ? prover : prover.remembering(cache)).prove(file, folders, obligation -> { });
             // The solver comes first, and every report names it.
             Remarks.copyOf(result.rests()).each().skip(1).forEach(rests::add);
+            if (Unconfirmed.isIn(result.rests())) {
+                unconfirmedInductions.add(name);
+            }
             if (result.verdict() == ProofVerdict.PROVED && settings.portfolio().sorted()) {
                 conflict(file).ifPresent(conflicts::add);
             }
@@ -323,9 +361,16 @@ final class ProofRun {
         if (companion.equals(root)) {
             return because.apply("cites it instead of its own theorem");
         }
-        return companion.theorems().values().stream().filter(theorem -> theorem.source().name().equals(name)).findFirst()
-                .map(proved -> Restatement.difference(stated, proved).map(because).orElseGet(() -> unproved(proved.source(), companion)))
-                .orElseGet(() -> because.apply("has no such theorem"));
+        Walk.Theorem proved = companion.theorems().values().stream().filter(theorem -> theorem.source().name().equals(name)).findFirst()
+                .orElse(null);
+        if (proved == null) {
+            return because.apply("has no such theorem");
+        }
+        Set<String> open = Restatement.difference(stated, proved).map(because).orElseGet(() -> unproved(proved.source(), companion));
+        if (unconfirmed.contains(proved.source().position())) {
+            unconfirmed.add(stated.source().position());
+        }
+        return open;
     }
 
     /** Returns what is not proved of a theorem and of those that it uses. */

@@ -3,6 +3,7 @@ package dev.synod.prove.logic;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,8 @@ public final class Deadline {
     private static final int STRIDE = 256;
 
     private final long thread = Thread.currentThread().getId();
+    /** The time that does not count, shared with the enclosing deadlines. */
+    private final AtomicLong paused;
     private final long end;
     private int calls;
 
@@ -28,12 +31,13 @@ public final class Deadline {
     }
 
     private Deadline(Duration limit, @Nullable Deadline outer) {
+        paused = outer == null ? new AtomicLong() : outer.paused;
         end = Math.min(now() + limit.toNanos(), outer == null ? Long.MAX_VALUE : outer.end);
     }
 
     private long now() {
         long used = THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(thread) : -1;
-        return used < 0 ? System.nanoTime() : used;
+        return (used < 0 ? System.nanoTime() : used) - paused.get();
     }
 
     /** Runs a task, and returns a default value if its time, or that of an enclosing task, runs out. */
@@ -57,6 +61,20 @@ public final class Deadline {
             return task.get();
         } finally {
             CURRENT.set(outer);
+        }
+    }
+
+    /** Runs a task whose time is not taken from the current one. */
+    public static <T> T aside(Supplier<T> task) {
+        Deadline outer = CURRENT.get();
+        if (outer == null) {
+            return task.get();
+        }
+        long start = outer.now();
+        try {
+            return unlimited(task);
+        } finally {
+            outer.paused.addAndGet(outer.now() - start);
         }
     }
 

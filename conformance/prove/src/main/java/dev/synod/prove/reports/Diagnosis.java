@@ -19,6 +19,7 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,8 @@ public final class Diagnosis {
     public static final String MORE_STEPS = "It does not follow by propositional temporal logic. Check the step, and prove the facts about "
             + "states and steps that it needs in steps of their own";
     private static final int ROUNDS = 6;
+    /** The time for an attempt in the first search for a repair. */
+    private static final Duration BRIEF = Duration.ofMillis(400);
     private static final int WIDTH = 100;
     private static final int LINES = 12;
 
@@ -51,12 +54,17 @@ public final class Diagnosis {
     /** Which of the uncited facts may be recommended. */
     private final Predicate<Fact> reliable;
     private final Repairs repairs;
+    private final Repairs briefly;
     private final List<Fact> missing = new ArrayList<>();
     private Structures.@Nullable Structure counterexample;
     private boolean excluded = true;
+    /** The counterexample that has ended the search early. */
+    private Refuter.@Nullable Refutation early;
+    /** Whether the leaf is known to follow from its facts, with further definitions. */
+    private boolean valid;
 
-    /** Whether a counterexample was confirmed, and the lines of the report. */
-    public record Result(boolean refuted, List<String> lines) {
+    /** Whether a counterexample was confirmed, the lines of the report, and what would repair the leaf. */
+    public record Result(boolean refuted, List<String> lines, Optional<Addition> repair) {
     }
 
     /** Prepares the report for a leaf, with a limit on the processor time. */
@@ -66,7 +74,26 @@ public final class Diagnosis {
         this.refuter = refuter;
         this.limit = limit;
         this.leaf = leaf;
-        repairs = new Repairs(leaf, limit.dividedBy(ROUNDS * 2L));
+        Duration each = limit.dividedBy(ROUNDS * 2L);
+        repairs = new Repairs(leaf, each, false);
+        briefly = new Repairs(leaf, Collections.min(List.of(BRIEF, each)), true);
+    }
+
+    /**
+     * Returns whether it is shown within a limit that no search can prove the leaf. That takes a counterexample: to the leaf itself, or
+     * to the leaf with another meaning for a definition that it needs and does not unfold.
+     */
+    public boolean isUnprovable(Duration time) {
+        return !leaf.isTemporal() && Deadline.within(time, () -> {
+            Optional<Repairs.Repair> unfolding = briefly.unfolding();
+            valid = unfolding.isPresent();
+            if (valid) {
+                return unfolding.get().definitions().stream().flatMap(name -> OtherMeanings.of(leaf, name))
+                        .anyMatch(other -> refuter.refute(other).isPresent());
+            }
+            early = refuter.refute(leaf).orElse(null);
+            return early != null;
+        }, false);
     }
 
     /** Returns the report for a leaf that cannot be checked. */
@@ -133,10 +160,11 @@ public final class Diagnosis {
      */
     public Result explain(boolean timedOut) {
         // A counterexample has only one step. A fact of an instance is weakened by assumptions that the proof may take for granted.
-        if (!limit.isZero() && !leaf.isTemporal() && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
+        if (!limit.isZero() && !valid && !leaf.isTemporal() && leaf.facts().stream().noneMatch(fact -> fact.label().contains("!"))) {
             Deadline.within(limit.dividedBy(2), this::refute, false);
         }
-        String help = excluded && !limit.isZero() ? help() : "";
+        Optional<Addition> repair = excluded && !limit.isZero() ? repair() : Optional.empty();
+        String help = repair.map(Addition::advice).orElse("");
         List<String> lines = new ArrayList<>(List.of((counterexample != null ? "This step does not follow from the facts that it uses"
                 : "No proof was found") + (leaf.what().isEmpty() ? "" : " (" + leaf.what() + ")")));
         lines.addAll(obligation());
@@ -151,7 +179,7 @@ public final class Diagnosis {
             lines.add(!help.isEmpty() ? help : excluded && !names.isEmpty() ? "It would be excluded by " + names
                     : (inScope().allMatch(reliable) ? "No fact" : "No proved fact") + " in scope excludes it"
                             + (names.isEmpty() ? "" : ", not even " + names));
-            return new Result(true, lines);
+            return new Result(true, lines, repair);
         }
         List<String> present = leaf.facts().stream().filter(fact -> !fact.isAlways()).map(this::called).distinct().toList();
         if (leaf.isTemporal() && !present.isEmpty()) {
@@ -161,9 +189,10 @@ public final class Diagnosis {
                 .forEach(fact -> lines.add("The solver cannot use " + called(fact) + ", so the step may still be valid"));
         if (help.isEmpty() && !limit.isZero()) {
             lines.addAll(new RecursionAdvice(leaf, term -> text(term, Position.NONE)).lines(limit.dividedBy(2)));
+            new BundledLemmas(leaf).advice(spec).ifPresent(lines::add);
         }
         lines.add(help.isEmpty() ? advice(timedOut) : help);
-        return new Result(false, lines);
+        return new Result(false, lines, repair);
     }
 
     private String advice(boolean timedOut) {
@@ -182,8 +211,11 @@ public final class Diagnosis {
     /** Looks for counterexamples, and collects the uncited facts that exclude them. */
     private boolean refute() {
         for (int i = 0; i < ROUNDS && excluded; i++) {
-            Leaf current = repairs.with(missing, Set.of());
-            Optional<Refuter.Refutation> found = refuter.refute(current);
+            if (briefly.works(new Repairs.Repair(List.copyOf(missing), Set.of()))) {
+                break;
+            }
+            Optional<Refuter.Refutation> found = i == 0 && early != null ? Optional.of(early)
+                    : refuter.refute(repairs.with(missing, Set.of()));
             if (found.isEmpty()) {
                 break;
             }
@@ -207,18 +239,18 @@ public final class Diagnosis {
                 && (fact.source() == null || fact.position().module().equals(spec.name()) || fact.source().kind() == Fact.Kind.ASSUMPTION));
     }
 
-    private String help() {
+    /** Most repairs take no longer than the corrected leaf, so brief attempts come first. */
+    private Optional<Addition> repair() {
+        return repair(briefly, limit.dividedBy(2)).or(() -> repair(repairs, limit))
+                .map(repair -> new Addition(repair.facts().stream().map(this::called).distinct().toList(),
+                        repair.definitions().stream().map(Name::toString).sorted().toList()));
+    }
+
+    private Optional<Repairs.Repair> repair(Repairs search, Duration time) {
         List<Fact> steps = uncited().filter(fact -> fact.source() == null).toList();
-        Optional<Repairs.Repair> found = repairs.smallest(List.of(List.copyOf(missing), steps, uncited().toList()), limit.dividedBy(2));
-        if (found.isEmpty() && counterexample == null) {
-            found = repairs.smallest(Deadline.within(limit.dividedBy(8), () -> LibraryRules.candidates(leaf), List.of()),
-                    limit.dividedBy(3));
-        }
-        return found.map(repair -> {
-            String by = repair.facts().stream().map(this::called).distinct().collect(Collectors.joining(", "));
-            String def = repair.definitions().stream().map(Name::toString).sorted().collect(Collectors.joining(", "));
-            return "It follows if you add:" + (by.isEmpty() ? "" : " BY " + by) + (def.isEmpty() ? "" : " DEF " + def);
-        }).orElse("");
+        Optional<Repairs.Repair> found = search.smallest(List.of(List.copyOf(missing), steps, uncited().toList()), time.dividedBy(2));
+        return found.isPresent() || counterexample != null ? found
+                : search.smallest(Deadline.within(time.dividedBy(8), () -> LibraryRules.candidates(leaf), List.of()), time.dividedBy(3));
     }
 
     private String called(Fact fact) {

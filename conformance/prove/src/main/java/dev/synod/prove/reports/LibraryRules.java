@@ -39,6 +39,7 @@ final class LibraryRules {
         }
         library.stream().filter(fact -> INDUCTIONS.containsKey(fact.label()))
                 .filter(rule -> whole.has(part -> part.op() == INDUCTIONS.get(rule.label()))).forEach(rule -> groups.add(List.of(rule)));
+        new BundledLemmas(leaf).closest(library).forEach(lemma -> groups.add(List.of(lemma)));
         return groups;
     }
 }

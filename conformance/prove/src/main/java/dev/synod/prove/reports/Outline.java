@@ -24,6 +24,8 @@ public record Outline(String text, int line, Status status, List<String> details
         OMITTED,
         /** It is proved from a theorem that is not. */
         CONDITIONAL,
+        /** Only the sorted encoding has accepted it, or a theorem that it uses. */
+        UNCONFIRMED,
         /** It follows from what it uses. */
         PROVED,
         /** There is nothing to prove, as in a definition. */

@@ -1,8 +1,13 @@
 package dev.synod.prove.reports;
 
+import dev.synod.spec.Origin;
+import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.resolved.Position;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
@@ -12,6 +17,9 @@ import org.jspecify.annotations.NullMarked;
 public final class ProofSession {
     private final Map<String, Map<String, Diagnosis.Result>> failures = new ConcurrentHashMap<>();
     private final AtomicInteger reused = new AtomicInteger();
+    private final Set<Position> unconfirmedLeaves = new HashSet<>();
+    private final Set<String> unconfirmedTheorems = new HashSet<>();
+    private final Map<Position, Addition.Edit> edits = new ConcurrentHashMap<>();
     private final boolean repeated;
     private List<Outline> outline = List.of();
     private List<String> warnings = List.of();
@@ -31,6 +39,39 @@ public final class ProofSession {
         warnings = ofParser;
         outline = List.of();
         reused.set(0);
+        edits.clear();
+        unconfirmedLeaves.clear();
+        unconfirmedTheorems.clear();
+    }
+
+    /** Notes the edit with which a failed leaf follows. */
+    public void advise(Addition.Edit edit) {
+        edits.put(edit.range(), edit);
+    }
+
+    /** Returns the edit with which the failed leaf at a place follows. */
+    public Optional<Addition.Edit> edit(Origin leaf) {
+        return Optional.ofNullable(edits.get(position(leaf)));
+    }
+
+    /** Notes a theorem that rests on the sorted encoding, with those of its own leaves that do. */
+    public void unconfirmed(String theorem, List<Position> leaves) {
+        unconfirmedTheorems.add(theorem);
+        unconfirmedLeaves.addAll(leaves);
+    }
+
+    /** Returns whether a theorem of the module, or one that it uses, has a part that only the sorted encoding has accepted. */
+    public boolean isUnconfirmed(String theorem) {
+        return unconfirmedTheorems.contains(theorem);
+    }
+
+    /** Returns whether only the sorted encoding has accepted the leaf at a place. */
+    public boolean isUnconfirmed(Origin leaf) {
+        return unconfirmedLeaves.contains(position(leaf));
+    }
+
+    private static Position position(Origin at) {
+        return new Position(at.module(), at.beginLine(), at.beginColumn(), at.endLine(), at.endColumn());
     }
 
     /** Returns the report of a leaf that has failed before and has not changed. */
@@ -47,7 +88,12 @@ public final class ProofSession {
         }
         List<String> lines = report.lines().stream().map(line -> line.replaceAll(" \\([\\w.]+:\\d+:\\d+\\)", "")).toList();
         failures.computeIfAbsent(step, key -> new ConcurrentHashMap<>())
-                .put(leaf.signature(), new Diagnosis.Result(report.refuted(), lines));
+                .put(leaf.signature(), new Diagnosis.Result(report.refuted(), lines, report.repair()));
+    }
+
+    /** Adds warnings. */
+    public void warn(List<String> more) {
+        warnings = Remarks.copyOf(warnings).plus(more);
     }
 
     /** Ends a check. */
@@ -60,7 +106,7 @@ public final class ProofSession {
         return outline;
     }
 
-    /** Returns where the module was read otherwise than SANY reads it. */
+    /** Returns the warnings, such as where the module was read otherwise than SANY reads it. */
     public List<String> warnings() {
         return warnings;
     }

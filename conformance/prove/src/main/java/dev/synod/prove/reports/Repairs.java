@@ -35,6 +35,7 @@ final class Repairs {
 
     private final Leaf leaf;
     private final Duration each;
+    private final boolean brief;
     private final Map<Repair, Boolean> tried = new HashMap<>();
     private @Nullable Repair best;
 
@@ -45,8 +46,13 @@ final class Repairs {
         }
     }
 
-    /** Prepares a search in which one attempt at a proof takes at most the given processor time. */
-    Repairs(Leaf leaf, Duration each) {
+    /**
+     * Prepares a search in which one attempt at a proof takes at most the given processor time.
+     *
+     * @param brief whether an attempt ends as soon as the solver has run out of instances
+     */
+    Repairs(Leaf leaf, Duration each, boolean brief) {
+        this.brief = brief;
         this.leaf = leaf;
         this.each = each;
     }
@@ -61,6 +67,12 @@ final class Repairs {
         Deadline.within(limit, () -> candidates.stream().anyMatch(facts -> shrink(new Repair(facts, Set.of())))
                 || candidates.stream().anyMatch(facts -> shrink(new Repair(facts, hidden(with(facts, Set.of()))))
                         && best != null && best.size() == 1), false);
+        return Optional.ofNullable(best);
+    }
+
+    /** Returns the smallest repair that cites only definitions. */
+    Optional<Repair> unfolding() {
+        shrink(new Repair(List.of(), hidden(leaf)));
         return Optional.ofNullable(best);
     }
 
@@ -90,11 +102,15 @@ final class Repairs {
         }
     }
 
-    private static boolean proves(LeafProof proof) {
+    private boolean proves(LeafProof proof) {
         if (proof.leaf().isTemporal() && (proof.byTemporalLogic(List.of()) || TemporalInstances.prove(proof))) {
             return true;
         }
-        return !proof.leaf().citesTemporalLogic() && new Search(proof).prove();
+        if (proof.leaf().citesTemporalLogic()) {
+            return false;
+        }
+        Search search = new Search(proof);
+        return search.prove(() -> brief && search.isSaturated());
     }
 
     /** Returns the leaf with more facts and definitions. */
@@ -142,7 +158,7 @@ final class Repairs {
         return repair;
     }
 
-    private boolean works(Repair repair) {
+    boolean works(Repair repair) {
         return repair.size() > 0 && tried.computeIfAbsent(repair, key -> follows(with(key.facts(), key.definitions())));
     }
 }

@@ -23,12 +23,14 @@ import dev.synod.spec.resolved.Definition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class Search {
     private static final Duration FIRST = Duration.ofMillis(80);
     private static final int GROWTH = 4;
+    private static final int FACTORS = 8;
     /** Terms are traversed recursively. */
     private static final long STACK = 64L << 20;
     private static boolean warm;
@@ -108,6 +111,7 @@ public final class Search {
                 if (!untried.isEmpty()) {
                     run(untried.remove(0), slice);
                 }
+                tryFactors(slice);
                 parts = goal.isProved() ? List.of() : goal.parts().stream().map(part -> new Task(part, all)).toList();
             }
             if (parts.isEmpty()) {
@@ -115,6 +119,24 @@ public final class Search {
                 return goal.isProved();
             }
             return parts.stream().allMatch(part -> part.prove(slice));
+        }
+
+        /** No trigger matches the unknown factor of a product, so the solver is given the likely ones. */
+        private void tryFactors(Duration slice) {
+            Term wanted = goal.conclusion();
+            if (goal.isProved() || !wanted.is(Op.EXISTS) || !wanted.has(Search::hasUnknownFactor)) {
+                return;
+            }
+            Set<Term> factors = new LinkedHashSet<>(List.of(number(0), number(1), number(-1)));
+            Terms.closedParts(Stream.concat(Stream.of(wanted), goal.facts().stream()).toList(), part -> part.is(Op.TIMES))
+                    .forEach(product -> product.args().stream().filter(Term::isConstantValue).forEach(factors::add));
+            Goal witnessed = goal.witnessing(factors.stream().limit(FACTORS).toList());
+            for (Attempt attempt : all) {
+                Deadline.checkNow();
+                if (!witnessed.isProved()) {
+                    witnessed.solve(attempt.style(), attempt.models(), attempt.context(), slice);
+                }
+            }
         }
 
         private void run(Attempt attempt, Duration slice) {
@@ -226,6 +248,11 @@ public final class Search {
         }
     }
 
+    private static boolean hasUnknownFactor(Term term) {
+        return term.is(Op.TIMES) && term.args().stream().anyMatch(factor -> factor.is(Op.BOUND))
+                && term.args().stream().noneMatch(factor -> factor.is(Op.NUMBER));
+    }
+
     private static boolean isAboutRecursion(Leaf leaf) {
         return Leaf.reached(List.of(leaf.goal()), name -> !isBundled(name)).stream()
                 .anyMatch(name -> name.recursive() != null || Objects.requireNonNull(name.rightHandSide()).has(Terms::isRecursiveFunction));
@@ -278,9 +305,17 @@ public final class Search {
 
     /** Searches until it succeeds, has nothing left to try, or the current {@link Deadline} ends it. It can be resumed. */
     public boolean prove() {
+        return prove(() -> false);
+    }
+
+    /** Searches likewise, and asks after each round that fails whether to stop. */
+    public boolean prove(BooleanSupplier stop) {
         while (!proof.isProved() && !attempts.isEmpty() && !alternatives.stream().allMatch(Task::isExhausted)
                 && alternatives.stream().noneMatch(task -> task.prove(slice))) {
             slice = slice.multipliedBy(GROWTH);
+            if (stop.getAsBoolean()) {
+                break;
+            }
         }
         return proof.isProved();
     }

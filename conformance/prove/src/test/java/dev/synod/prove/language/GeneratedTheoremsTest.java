@@ -2,6 +2,7 @@ package dev.synod.prove.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.synod.prove.encoding.sorted.Constructs;
 import dev.synod.prove.language.Trial.Mode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,6 +37,44 @@ class GeneratedTheoremsTest {
         judge(trial, seed);
     }
 
+    /** The seed is fixed, because the encoding does not prove every true theorem. Other seeds are in the deep runs. */
+    @Test
+    @Tag("sweep")
+    void eachListedConstructIsExercisedOnTheSortedEncoding(@TempDir Path folder) throws IOException {
+        Trial trial = new Trial(folder);
+        trial.run(Mode.CONSTRUCTS, 1, 4 * ConstructGenerator.RULES.size());
+
+        judge(trial, 1);
+        assertThat(trial.exercised()).containsAll(Constructs.LISTED);
+    }
+
+    @Test
+    @Tag("sweep")
+    void aSortedEncodingThatUnfoldsRecursionIsCaught(@TempDir Path folder) throws IOException, ReflectiveOperationException {
+        try (SeededCopy copy = new SeededCopy(folder, "entailment/Translation",
+                List.of("definition.kind() != Definition.Kind.RECURSIVE", "true"))) {
+            assertThat(copy.call(SeededUnsoundnessTest.class, "search", Mode.SORTED_RECURSIVE.name(), folder)).contains("false and proved");
+        }
+    }
+
+    /** Every theorem takes the route that users get by default. */
+    @Test
+    @Tag("deep")
+    void fiveThousandAsForUsers(@TempDir Path folder) throws IOException {
+        long first = Long.getLong("synod.seed", System.currentTimeMillis());
+        Trial trial = new Trial(folder);
+        for (long seed = first; trial.total() < Integer.getInteger("synod.theorems", 5_000) && trial.wrong().isEmpty(); seed++) {
+            switch (Math.floorMod(seed, 6)) {
+                case 0 -> trial.run(Mode.WHOLE_RECURSIVE, seed, MODULE / 2);
+                case 1 -> trial.run(Mode.WHOLE_CONSTRUCTS, seed, MODULE);
+                case 2 -> trial.run(Mode.AUTOMATIC, seed, MODULE / 2);
+                default -> trial.run(Mode.WHOLE, seed, MODULE);
+            }
+            System.out.println("After seed " + seed + ": " + trial.counts());
+        }
+        judge(trial, first);
+    }
+
     /** The seed of a module determines its mode, so a run can be continued or repeated from any seed. */
     @Test
     @Tag("deep")
@@ -47,6 +86,7 @@ class GeneratedTheoremsTest {
                 case 0 -> trial.run(Mode.SORTED, seed, MODULE / 2);
                 case 1 -> trial.run(Mode.REFUTING, seed, MODULE / 5);
                 case 2, 14 -> trial.run(Mode.UNSORTED, seed, MODULE);
+                case 5 -> trial.run(Mode.CONSTRUCTS, seed, MODULE);
                 case 3, 15 -> trial.run(Mode.PROJECTS, seed, MODULE / 10);
                 case 4, 10, 16, 22 -> trial.run(Mode.AUTOMATIC, seed, MODULE / 2);
                 default -> trial.run(Mode.WHOLE, seed, MODULE);
@@ -82,6 +122,7 @@ class GeneratedTheoremsTest {
             switch (Math.floorMod(seed, CYCLE)) {
                 case 0 -> trial.run(Mode.WHOLE_RECURSIVE, seed, MODULE / 5);
                 case 1 -> trial.run(Mode.UNSORTED, seed, MODULE);
+                case 2, 14 -> trial.run(Mode.SORTED_RECURSIVE, seed, MODULE);
                 default -> trial.run(Mode.RECURSIVE, seed, MODULE);
             }
             System.out.println("After seed " + seed + ": " + trial.counts());

@@ -173,7 +173,15 @@ final class RecursionGenerator {
             String argument = "(" + sort.argument(size) + ")";
             List<Integer> pins = random.ints(TheoremGenerator.NAMES.size(), 0, 2).boxed().toList();
             return ends(size).map(ends -> ends && !hasNoSolution() ? specified(pins, operator + argument, proof)
+                    : !ends && !inInstance && (form == Form.MUTUAL || form == Form.THROUGH_A_DEFINITION) && size % 2 != 0
+                    ? halfOfTheCycle(pins, argument)
                     : new Theorem(pins, Oracle.VALID, "FALSE", "", "", unspecified(operator, argument), proof));
+        }
+
+        /** Claims the equation with the rest of the cycle hidden, so that unfolding ends although the recursion does not. */
+        private Theorem halfOfTheCycle(List<Integer> pins, String argument) {
+            String equation = name + argument + " = " + body(argument, name + "g(%s)", start);
+            return new Theorem(pins, Oracle.VALID, "FALSE", "", "", equation, "BY DEF Inc, Try, " + name);
         }
 
         private Theorem specified(List<Integer> pins, String call, String proof) {

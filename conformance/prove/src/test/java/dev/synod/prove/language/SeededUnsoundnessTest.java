@@ -105,7 +105,7 @@ class SeededUnsoundnessTest {
         Trial trial = new Trial(folder);
         for (long seed = Long.getLong("synod.seed", 1); trial.total() < most && trial.wrong().isEmpty(); seed++) {
             trial.run(mode, seed, switch (mode) {
-                case UNSORTED, SORTED, RECURSIVE -> 100;
+                case UNSORTED, SORTED, RECURSIVE, SORTED_RECURSIVE -> 100;
                 case PROJECTS -> 1;
                 default -> 25;
             });

@@ -8,12 +8,19 @@ import dev.synod.evaluate.Value;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
+import dev.synod.prove.encoding.sorted.FlatModule;
+import dev.synod.prove.entailment.Sorted;
+import dev.synod.prove.entailment.Translation;
 import dev.synod.prove.language.Backends.Portfolio;
 import dev.synod.prove.language.CheckedLeaf.Standing;
 import dev.synod.prove.language.ProjectGenerator.Project;
 import dev.synod.prove.language.TheoremGenerator.Oracle;
 import dev.synod.prove.language.TheoremGenerator.Theorem;
+import dev.synod.prove.logic.Deadline;
+import dev.synod.prove.obligations.Leaf;
+import dev.synod.prove.obligations.Walk;
 import dev.synod.prove.search.Search;
+import dev.synod.prove.search.Solving;
 import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.Specification;
 import dev.synod.spec.sany.SpecificationReader;
@@ -23,10 +30,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,6 +55,7 @@ final class Trial {
     private final Path folder;
     private final Map<String, Integer> counts = new TreeMap<>();
     private final List<String> wrong = new ArrayList<>();
+    private final Set<String> exercised = new TreeSet<>();
     private int asForUsers;
     private String definitions = "";
 
@@ -55,12 +67,18 @@ final class Trial {
         RECURSIVE,
         /** The sorted encoding. */
         SORTED,
+        /** The sorted encoding without the tests that follow it, for a theorem about each of its listed constructs. */
+        CONSTRUCTS,
+        /** The same, for the theorems of {@link #RECURSIVE}. */
+        SORTED_RECURSIVE,
         /** Only the search for counterexamples, which otherwise sees few true theorems. */
         REFUTING,
         /** All encodings and the search for counterexamples, as for a user. */
         WHOLE,
         /** The same, for the theorems of {@link #RECURSIVE}. */
         WHOLE_RECURSIVE,
+        /** The same, for the theorems of {@link #CONSTRUCTS}. */
+        WHOLE_CONSTRUCTS,
         /** Automatic induction as for a user, for which each theorem is a property of a specification with one state. */
         AUTOMATIC,
         /** Projects with one theorem each, judged by the verdict that a user gets. */
@@ -95,6 +113,11 @@ final class Trial {
         return asForUsers;
     }
 
+    /** Returns the constructs in the true theorems that the sorted encoding has proved in the mode {@link Mode#CONSTRUCTS}. */
+    Set<String> exercised() {
+        return exercised;
+    }
+
     /** Returns the theorems with a wrong verdict, or none. */
     List<String> wrong() {
         return wrong;
@@ -103,8 +126,12 @@ final class Trial {
     /** Checks one module. Theorems that the evaluator does not decide are left out of it. */
     void run(Mode mode, long seed, int size) throws IOException {
         definitions = "";
-        if (mode == Mode.RECURSIVE || mode == Mode.WHOLE_RECURSIVE) {
+        if (mode == Mode.RECURSIVE || mode == Mode.WHOLE_RECURSIVE || mode == Mode.SORTED_RECURSIVE) {
             recursive(mode, seed, size);
+            return;
+        } else if (mode == Mode.CONSTRUCTS || mode == Mode.WHOLE_CONSTRUCTS) {
+            definitions = ConstructGenerator.INSTANCES;
+            written(mode, seed, decided(Stream.generate(new ConstructGenerator(seed)::next).limit(size).toList()));
             return;
         } else if (mode == Mode.PROJECTS) {
             ProjectGenerator projects = new ProjectGenerator(seed);
@@ -201,6 +228,10 @@ final class Trial {
 
     /** Some theorems share a line, and the last is in an inner module. None may be missing from the result. */
     private void written(Mode mode, long seed, List<Decided> theorems) throws IOException {
+        if (mode == Mode.CONSTRUCTS || mode == Mode.SORTED_RECURSIVE) {
+            unguarded(mode, seed, theorems);
+            return;
+        }
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < theorems.size(); i++) {
             String theorem = theorems.get(i).theorem().text("T" + i, theorems.get(i).value());
@@ -216,6 +247,29 @@ final class Trial {
             CheckedTheorem result = results.get("T" + i);
             note(mode, seed, theorems.get(i), result == null ? "skipped" : result.isProved() && result.upTo().isEmpty() ? "proved"
                     : theorems.get(i).theorem().isDirect() && result.leaves().get(0).standing() == Standing.WRONG ? "refuted" : "open");
+        }
+    }
+
+    /** The list of constructs and the test of added facts would hide an error of the encoding. */
+    private void unguarded(Mode mode, long seed, List<Decided> theorems) throws IOException {
+        FlatModule flat = FlatModule.read(module(IntStream.range(0, theorems.size())
+                .mapToObj(i -> theorems.get(i).theorem().text("T" + i, theorems.get(i).value())).collect(Collectors.joining("\n"))),
+                List.of(), Map.of());
+        Duration limit = LIMIT.multipliedBy(20);
+        Sorted sorted = new Sorted(new Translation.Settings(flat, null, limit, Solving.starting(List.of(Set.of()))));
+        Map<String, List<Leaf>> leaves = new HashMap<>();
+        Walk.theorems(flat.resolved()).forEach(theorem -> leaves.put(theorem.source().name(), theorem.leaves()));
+        for (int i = 0; i < theorems.size(); i++) {
+            Set<String> constructs = new HashSet<>();
+            boolean proved = Objects.requireNonNull(leaves.get("T" + i)).stream().allMatch(leaf -> Deadline.within(limit.multipliedBy(5),
+                    () -> sorted.proves(leaf, (evaluator, symbols) -> {
+                        constructs.addAll(evaluator.constructs);
+                        return true;
+                    }), false));
+            if (proved && mode == Mode.CONSTRUCTS) {
+                exercised.addAll(constructs);
+            }
+            note(mode, seed, theorems.get(i), proved ? "proved" : "open");
         }
     }
 

@@ -62,7 +62,7 @@ class WrittenProofsTest {
     @MethodSource("inSteps")
     @Tag("deep")
     void holds(Path module) {
-        CheckedProof proof = new ProofChecker().remembering(Path.of("target", "proofs"))
+        CheckedProof proof = new ProofChecker().kernelOnly().remembering(Path.of("target", "proofs"))
                 .check(module, List.of(SPECS.resolve("lib")), leaf -> { });
 
         assertThat(proof.theorems()).flatExtracting(CheckedTheorem::leaves).allSatisfy(l -> assertThat(l.standing()).as(l.toString())

@@ -42,9 +42,11 @@ public enum FindingKind {
     STATE_GROWTH(Severity.NOTE),
     UNCONFIRMED_SAFETY(Severity.NOTE),
     UNEVALUATED_SUBMISSION(Severity.NOTE),
-    UNCONFIRMED_PROOF(Severity.NOTE),
+    UNCONFIRMED_PROOF(Severity.WARNING),
     UNCHECKED_DEFINEDNESS(Severity.NOTE),
     IMPURE_OPERATOR(Severity.WARNING),
+    EQUAL_CHOICES(Severity.WARNING),
+    FAILING_MODEL(Severity.WARNING),
 
     // Logs
     UNCHECKED_FIELD(Severity.WARNING),

@@ -34,7 +34,9 @@ public final class Refuter {
         if (claim == null) {
             return Optional.empty();
         }
-        return structures.refute(claim).map(structure -> new Refutation(structure, fact -> {
+        Optional<Structures.Structure> found = SmallValues.suit(leaf) ? new SmallValues(structures, claim, leaf, spec).refutation()
+                : Optional.empty();
+        return found.or(() -> structures.refute(claim)).map(structure -> new Refutation(structure, fact -> {
             Formula formula = Sorted.converted(fact.formula(), formulas);
             return formula != null && structures.excludes(claim, structure, formula);
         }));

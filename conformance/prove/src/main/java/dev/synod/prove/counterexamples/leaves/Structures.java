@@ -95,9 +95,9 @@ public final class Structures {
                 try (Context z3 = Z3Library.open()) {
                     Universe universe = new Universe(size[0], -1, size[1], size[2], specification.texts());
                     Translation translation = new Translation(settings, z3, universe, known, Set.of(), claim);
-                    Optional<Structure> found = refuted(translation, claim, known, left);
-                    if (found.isPresent() && isConfirmed(claim, found.get())) {
-                        return found.map(f -> new Structure(f.constants(), f.before(), f.after(), f.step(), wrong(claim, f)));
+                    Optional<Structure> found = refuted(translation, claim, known, left).flatMap(each -> confirmed(claim, each));
+                    if (found.isPresent()) {
+                        return found;
                     }
                     break;
                 } catch (Knowledge.Again e) {
@@ -149,6 +149,17 @@ public final class Structures {
                             && definition.position().contains(place))
                     .findFirst().map(definition -> ", in " + definition.name()).orElse("");
         }
+    }
+
+    /** Returns whether a formula is true in a structure. */
+    boolean satisfies(Claim claim, Structure structure, Formula formula) {
+        return new Opinion(claim, structure).truth(formula).isTrue();
+    }
+
+    /** Returns a structure with what is false in it, if the evaluator finds that it refutes a claim. */
+    Optional<Structure> confirmed(Claim claim, Structure found) {
+        return !isConfirmed(claim, found) ? Optional.empty()
+                : Optional.of(new Structure(found.constants(), found.before(), found.after(), found.step(), wrong(claim, found)));
     }
 
     private boolean isConfirmed(Claim claim, Structure structure) {

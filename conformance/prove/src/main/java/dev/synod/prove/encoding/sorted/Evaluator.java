@@ -66,6 +66,8 @@ public final class Evaluator implements StandardModules.Operands {
     public Map<String, Val> unsaid = Map.of();
     /** The variables for which that was asked, so that an equation is no longer all that is known of them. */
     public final Set<String> asked = new HashSet<>();
+    /** The {@link Constructs} that have been translated. */
+    public final Set<String> constructs = new HashSet<>();
     /** Definitions that may not be unfolded. */
     public Predicate<Definition> hides = definition -> false;
 
@@ -299,7 +301,9 @@ public final class Evaluator implements StandardModules.Operands {
             throw new UntranslatableException("is defined by itself", formula.origin());
         }
         try {
-            return evaluate(formula, scope);
+            Val result = evaluate(formula, scope);
+            constructs.add(Constructs.of(formula));
+            return result;
         } catch (UntranslatableException e) {
             throw e.at(formula.origin());
         } finally {
@@ -744,6 +748,7 @@ public final class Evaluator implements StandardModules.Operands {
         List<Slot> slots = new ArrayList<>();
         for (Binding binding : bindings) {
             if (known.careful && binding.set().isEmpty() && !binding.tuple()) {
+                constructs.add(Constructs.UNBOUNDED);
                 binding.names().forEach(n -> slots.add(new Slot(List.of(n), false,
                         values.group(known.constant("any " + n + " of " + at), v -> logic.yes))));
                 continue;
@@ -956,6 +961,11 @@ public final class Evaluator implements StandardModules.Operands {
                 || definition.kind() != Definition.Kind.OPERATOR && definition.kind() != Definition.Kind.RECURSIVE) {
             return Optional.empty();
         }
+        if (definition.kind() == Definition.Kind.RECURSIVE) {
+            constructs.add(Constructs.RECURSION);
+        } else if (specification.isStandard(definition)) {
+            constructs.add(definition.source().name());
+        }
         Unit.OperatorDefinition written = specification.lowered(definition);
         return Optional.of(new Called(written.body(), with(Scope.of(scope.next), written.parameters(), operands), operator.symbol()));
     }
@@ -977,6 +987,7 @@ public final class Evaluator implements StandardModules.Operands {
         if (level == Origin.Level.UNKNOWN || level.compareTo(Origin.Level.STATE) > 0 && scope.next) {
             throw new UntranslatableException("uses an operator of which nothing is known, in another state", at);
         }
+        constructs.add(Constructs.OPAQUE);
         List<Expr<?>> terms = new ArrayList<>();
         for (Scope.Meaning operand : hidden.operands()) {
             if (hidden.looksAhead() && !isConstant(operand)) {
@@ -1062,11 +1073,12 @@ public final class Evaluator implements StandardModules.Operands {
         } else if (isHidden(definition)) {
             return hidden(definition, operands, scope, at);
         } else if (specification.isStandard(definition)) {
-            if (definition.source().name().equals("SelectSeq")) {
-                return selected(standard.row(force(operands.get(0), scope.next), at), operands.get(1), scope, at);
-            }
-            return standard.value(definition.source().name(), definition.source().module(),
-                    operands.stream().map(o -> force(o, scope.next)).toList(), at);
+            String name = definition.source().name();
+            Val result = name.equals("SelectSeq")
+                    ? selected(standard.row(force(operands.get(0), scope.next), at), operands.get(1), scope, at)
+                    : standard.value(name, definition.source().module(), operands.stream().map(o -> force(o, scope.next)).toList(), at);
+            constructs.add(name);
+            return result;
         }
         throw new UntranslatableException(definition.kind() == Definition.Kind.RECURSIVE_FUNCTION ? "is defined by itself"
                 : "uses " + operator.symbol() + ", which is not an expression", at);

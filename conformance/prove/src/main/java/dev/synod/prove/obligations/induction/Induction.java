@@ -2,6 +2,7 @@ package dev.synod.prove.obligations.induction;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
+import dev.synod.prove.encoding.sorted.Constructs;
 import dev.synod.prove.encoding.sorted.Evaluator;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.encoding.sorted.Kind;
@@ -100,6 +101,13 @@ public final class Induction {
             }
             return Optional.of(e.place() + " " + e.getMessage());
         }
+    }
+
+    /** Returns a construct in the obligations with which the sorted encoding may not decide alone. */
+    public Optional<String> unlistedConstruct() {
+        Translation translation = translate(Z3Library::open, null, true);
+        translation.logic.z3.close();
+        return Constructs.unlisted(translation.evaluator);
     }
 
     /** Returns the specification that it is about. */

@@ -1,0 +1,80 @@
+package dev.synod.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.synod.explore.ProofResults;
+import dev.synod.tlc.check.WorkFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every module of a folder that has a proof is checked, and only what the kernel confirms is called proved. */
+@NullMarked
+class ProveFolderTest {
+    @TempDir
+    private Path temp;
+    private Path folder;
+
+    @BeforeEach
+    void write() throws IOException {
+        folder = Files.createDirectories(temp.resolve("specs"));
+    }
+
+    private Path module(String name, String units) throws IOException {
+        return Files.writeString(folder.resolve(name + ".tla"), "---- MODULE " + name + " ----\n" + units + "\n====\n");
+    }
+
+    private String prove(int status, String... options) {
+        return CommandRun.of(Stream.concat(Stream.of("prove", "--specs", folder.toString()), Stream.of(options)).toArray(String[]::new))
+                .ending(status);
+    }
+
+    @Test
+    void theNameOfAModuleDoesNotMatter() throws IOException {
+        module("Base", "EXTENDS Naturals VARIABLE x Spec == x = 0 /\\ [][x' = x]_x THEOREM Spec => [](x = 0) \\* BY nothing");
+        module("Automatic", "EXTENDS Base Invariant == x = 0 THEOREM Spec => []Invariant");
+        module("Steps", "EXTENDS Base THEOREM Wrong == 1 = 2 OBVIOUS");
+
+        assertThat(prove(1)).contains("no proofs: Base", "Always true", "Wrong is not proved");
+        assertThat(prove(0, "--exclude", "St*")).contains("Excluded: Steps").doesNotContain("Wrong");
+        assertThat(prove(2, "--exclude", "Stpes")).contains("matches no module");
+    }
+
+    @Test
+    void aModuleThatDoesNotParseStopsNoOther() throws IOException {
+        module("A", "THEOREM ( OBVIOUS");
+        module("B", "THEOREM Right == TRUE OBVIOUS");
+
+        assertThat(prove(2)).contains("A.tla", "Right is proved");
+    }
+
+    @Test
+    void anUnconfirmedTheoremIsNotCalledProved() throws IOException {
+        Path module = module("Sizes", "EXTENDS Integers, Bags THEOREM Absent == CopiesIn(1, SetToBag({2})) = 0 OBVIOUS");
+
+        assertThat(prove(0, "--time-limit", "2s")).contains("Absent is unconfirmed", "[unconfirmed-proof]").doesNotContain("proved");
+        assertThat(new ProofResults(WorkFiles.defaultFolder(folder)).of(module)).isEqualTo(ProofResults.Result.UNCONFIRMED);
+        JsonNode json = new ObjectMapper().readTree(prove(0, "--json"));
+        assertThat(Stream.of("/verdict", "/modules/0/verdict", "/modules/0/theorems/0/leaves/0/status").map(key -> json.at(key).asText()))
+                .containsOnly("unconfirmed");
+        assertThat(json.at("/modules/0/theorems/0/proved").asBoolean()).isFalse();
+    }
+
+    @Test
+    void norIsAnUnconfirmedInvariantAlwaysTrue() throws IOException {
+        module("Size", """
+                EXTENDS Integers, FiniteSets CONSTANT Node ASSUME Cardinality(Node) > 0 VARIABLE x
+                Invariant == x \\in 0 .. 1
+                THEOREM x = 0 /\\ [][x' = 1 - x]_x => [](x =< Cardinality(Node))""");
+
+        assertThat(prove(0, "--time-limit", "1s")).contains("[unconfirmed-proof]", "Unconfirmed, for any number")
+                .doesNotContain("proved", "Always true");
+    }
+}
