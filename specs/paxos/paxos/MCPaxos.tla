@@ -29,6 +29,9 @@ Nobody      == {}
 
 OneRound  == {0}
 
+\* Facts about the constants, which TLC checks for each model.
+ASSUME NumbersAreUnique /\ RoundsOutbid
+
 \* Nobody crashes, nobody asks, nobody refuses.  This takes steps from Next and
 \* adds none.
 NoCrash(p)      == FALSE
