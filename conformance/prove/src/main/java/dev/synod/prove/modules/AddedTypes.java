@@ -42,8 +42,8 @@ public final class AddedTypes {
         }
         List<ProofModule.Conjunct> given = Stream.concat(proof.conjuncts().stream(), proof.properties().stream())
                 .filter(part -> isGiven(flat.resolved(), part.name(), author)).toList();
-        types.entrySet().removeAll(types(flat,
-                new ProofModule(proof.init(), proof.next(), proof.variables(), given, List.of(), Map.of(), List.of(), List.of())).entrySet());
+        ProofModule bare = new ProofModule(proof.init(), proof.next(), proof.variables(), given, List.of(), Map.of(), List.of(), List.of());
+        types.entrySet().removeAll(types(flat, bare).entrySet());
         return List.copyOf(types.keySet());
     }
 

@@ -43,7 +43,8 @@ final class BundledLemmas {
     /** Returns those of some theorems that are most like the goal, the most similar first. */
     List<Fact> closest(List<Fact> theorems) {
         Set<Definition.Source> operators = operators(goal);
-        return theorems.stream().filter(fact -> fact.formula() != null && operators(conclusion(fact)).stream().anyMatch(operators::contains))
+        return theorems.stream()
+                .filter(fact -> fact.formula() != null && operators(conclusion(fact)).stream().anyMatch(operators::contains))
                 .sorted(Comparator.comparingDouble(fact -> -similarity(conclusion(fact)))).limit(MOST).toList();
     }
 
