@@ -1,12 +1,16 @@
 package dev.synod.maven;
 
 import dev.synod.replay.run.OptionNames;
+import java.util.regex.Pattern;
 import org.apache.maven.plugin.logging.Log;
 import org.jspecify.annotations.NullMarked;
 
-/** Maven's log, in which messages name the parameters of goals and not command-line flags. */
+/** Maven's log, in which messages name the parameters of goals and not command-line flags, and warnings have their level. */
 @NullMarked
 record GoalLog(Log log) implements Log {
+    /** The label of a warning among the lines of a report, which all front ends share. */
+    private static final Pattern WARNING = Pattern.compile("\\s*warning(: | {2})");
+
     private static String named(CharSequence text) {
         return OptionNames.MAVEN.in(String.valueOf(text));
     }
@@ -38,7 +42,11 @@ record GoalLog(Log log) implements Log {
 
     @Override
     public void info(CharSequence text) {
-        log.info(named(text));
+        if (WARNING.matcher(String.valueOf(text)).lookingAt()) {
+            warn(text);
+        } else {
+            log.info(named(text));
+        }
     }
 
     @Override
