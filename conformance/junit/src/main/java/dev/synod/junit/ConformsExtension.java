@@ -79,7 +79,7 @@ final class ConformsExtension implements ParameterResolver, BeforeAllCallback, B
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        scope(context);
+        scope(context).refuseRerun();
     }
 
     @Override

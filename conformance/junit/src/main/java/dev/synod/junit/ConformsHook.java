@@ -83,7 +83,10 @@ public final class ConformsHook implements AroundContainerHook, AroundPropertyHo
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
         tries = 0;
         scopes.push(scopes.getFirst().open(context.containerClass(), context.targetMethod(), ""));
-        return ending(false, property::execute, result -> switch (result.status()) {
+        return ending(false, () -> {
+            scopes.getFirst().refuseRerun();
+            return property.execute();
+        }, result -> switch (result.status()) {
             case SUCCESSFUL -> Outcome.PASSED;
             case ABORTED -> Outcome.ABORTED;
             case FAILED -> Outcome.FAILED;

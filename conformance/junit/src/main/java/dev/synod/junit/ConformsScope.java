@@ -2,6 +2,7 @@ package dev.synod.junit;
 
 import dev.synod.junit.support.BuildTool;
 import dev.synod.junit.support.FailureFrames;
+import dev.synod.junit.support.Reruns;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.run.OptionNames;
 import dev.synod.tlc.UnusableInputException;
@@ -84,7 +85,8 @@ final class ConformsScope {
      * @param suffix what tells it from other runs of the same class or method
      */
     ConformsScope open(Class<?> testClass, @Nullable Method test, String suffix) {
-        ConformsScope scope = new ConformsScope(run, this, testClass, test, name(testClass, test) + suffix);
+        ConformsScope scope = new ConformsScope(run, this, testClass, test,
+                name(testClass, test) + suffix + Reruns.suffix(testClass, test));
         if (test != null) {
             selected(testClass, test);
         }
@@ -92,6 +94,11 @@ final class ConformsScope {
             scope.watch.start();
         }
         return scope;
+    }
+
+    /** Fails a test if it or its class has failed before. A failure of the class alone would count as a flake in Surefire 3.5.6. */
+    void refuseRerun() {
+        outwards().forEach(scope -> Reruns.refuse(scope.type, scope.method));
     }
 
     /** Notes that a test within this scope belongs to the run, even if it is skipped. */
@@ -194,6 +201,11 @@ final class ConformsScope {
                 checkActions();
             }
             failed = outcome == Outcome.FAILED;
+        } catch (AssertionFailedError e) {
+            if (parent != null) {
+                Reruns.failed(type, method, e);
+            }
+            throw e;
         } catch (UnusableInputException e) {
             throw OptionNames.CONFORMS.in(e);
         } finally {
@@ -268,7 +280,12 @@ final class ConformsScope {
     private void checkActions() {
         Set<TestMethods.Test> tests = method == null ? TestMethods.of(type) : Set.of();
         long missing = taken().notStarted(tests);
-        if (missing > 0) {
+        boolean unwired = anyTestPassed && taken().checkedNothing()
+                && (taken().hasTraces() || method == null && InheritedSettings.isDeclaredOn(type));
+        if (unwired && !taken().mayBeSelectedByName(tests)) {
+            throw failure("No test of " + name(type, method) + " logs a step, so there is nothing to validate. Log the steps with a "
+                    + "tracer from a TraceRecorder, or remove @Conforms.", null);
+        } else if (missing > 0) {
             if (tests.stream().map(TestMethods.Test::isProperty).distinct().count() > 1) {
                 HALF_RUN.put(type, taken());
             }
@@ -276,9 +293,6 @@ final class ConformsScope {
                     + " tests did not run");
         } else if (anyTestPassed && !taken().checkedNothing()) {
             taken().close();
-        } else if (anyTestPassed && (taken().hasTraces() || method == null && InheritedSettings.isDeclaredOn(type))) {
-            throw failure("No test of " + name(type, method) + " logs a step, so there is nothing to validate. Log the steps with a "
-                    + "tracer from a TraceRecorder, or remove @Conforms.", null);
         }
     }
 

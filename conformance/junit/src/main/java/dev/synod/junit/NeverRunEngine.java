@@ -1,6 +1,7 @@
 package dev.synod.junit;
 
 import dev.synod.junit.support.FailureFrames;
+import dev.synod.junit.support.Reruns;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +37,8 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * Reports a failed test for each method with {@link Conforms} that no engine will run. An extension cannot do that, because JUnit loads
- * none for such a method, and a build tool drops a class in which no engine finds a test.
+ * Reports a failed test for each method with a check of Synod's that no engine will run. An extension cannot do that, because JUnit loads
+ * none for such a method, and a build tool drops a class in which no engine finds a test. It also notices when a rerun is launched.
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked
@@ -81,6 +82,9 @@ public final class NeverRunEngine implements TestEngine {
                         .map(selector -> ReflectionSupport.findAllClassesInModule(selector.getModuleName(), scanned, named)))
                 .flatMap(found -> found).flatMap(List::stream).forEach(type -> add(root, () -> type));
         // Build tools repeat failed tests by their ids.
+        if (!request.getSelectorsByType(UniqueIdSelector.class).isEmpty()) {
+            Reruns.launched();
+        }
         for (UniqueIdSelector selector : request.getSelectorsByType(UniqueIdSelector.class)) {
             if (selector.getUniqueId().hasPrefix(id) && !selector.getUniqueId().equals(id)) {
                 String name = selector.getUniqueId().getSegments().get(id.getSegments().size()).getValue();
@@ -102,8 +106,8 @@ public final class NeverRunEngine implements TestEngine {
         Node container = new Node(root.getUniqueId().append("class", type.getName()), type.getName(), ClassSource.from(type), null);
         neverRun.forEach((test, why) -> {
             Method method = test.method();
-            Throwable failure = FailureFrames.in(new AssertionFailedError("@Conforms never checks " + test.type().getSimpleName() + "."
-                    + method.getName() + ", because " + why + "."), test.type(), method);
+            Throwable failure = FailureFrames.in(new AssertionFailedError("@" + test.checkedBy() + " never checks "
+                    + test.type().getSimpleName() + "." + method.getName() + ", because " + why + "."), test.type(), method);
             container.addChild(new Node(container.getUniqueId().append("method", method.toString()), method.getName(),
                     MethodSource.from(test.type(), method), failure));
         });

@@ -85,6 +85,13 @@ final class TakenActions {
         return tests.stream().filter(test -> !started.contains(test)).count();
     }
 
+    /** Returns whether one of these tests is missing for a reason that does not hold in every build, unlike an excluded tag. */
+    synchronized boolean mayBeSelectedByName(Set<TestMethods.Test> tests) {
+        return tests.stream().filter(test -> !started.contains(test)).anyMatch(missing -> started.stream().anyMatch(missing::isSelectedWith)
+                // Its engine may still be to come.
+                || started.stream().noneMatch(test -> test.isProperty() == missing.isProperty()));
+    }
+
     /** Returns whether no step was validated, although nothing has failed. */
     synchronized boolean checkedNothing() {
         return !failed && elsewhere.isEmpty() && results.stream().allMatch(ReplayResult::saysNothing);

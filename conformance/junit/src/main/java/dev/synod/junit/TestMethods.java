@@ -25,11 +25,31 @@ import org.junit.platform.commons.support.ReflectionSupport;
 final class TestMethods {
     private static final String JUPITER = "org.junit.jupiter.api.";
     private static final String JQWIK = "net.jqwik.api.";
+    private static final List<String> TAGS = List.of(JUPITER + "Tag", JUPITER + "Tags", JQWIK + "Tag", JQWIK + "TagList");
+    private static final List<String> CHECKS = List.of("Conforms", "model.ModelBasedTest", "ModelCheck", "MutantCheck");
 
     /** A method in the class that runs it, which may have inherited it. */
     record Test(Class<?> type, Method method) {
         boolean isProperty() {
             return has(method, JQWIK + "Property");
+        }
+
+        /** Returns whether neither a filter of tags nor a condition on a nested class can run another test without this one. */
+        boolean isSelectedWith(Test other) {
+            return tags().equals(other.tags()) && !type.getName().startsWith(other.type.getName() + "$");
+        }
+
+        private Set<Annotation> tags() {
+            Stream<Class<?>> classes = Stream.iterate(type, Objects::nonNull, each -> isInner(each) ? each.getEnclosingClass() : null);
+            return Stream.concat(Stream.of(method), classes).flatMap(element -> annotations(element, new HashSet<>()))
+                    .filter(annotation -> TAGS.contains(annotation.annotationType().getName())).collect(Collectors.toSet());
+        }
+
+        /** Returns the simple name of the annotation by which Synod checks this test; null if there is none. */
+        @Nullable String checkedBy() {
+            return CHECKS.stream().filter(check -> has(method, "dev.synod.junit." + check))
+                    .map(check -> check.substring(check.indexOf('.') + 1)).findFirst()
+                    .orElse(isInAnnotatedClass(type) && (isJupiter() || isForeign(method)) ? "Conforms" : null);
         }
 
         private boolean isJupiter() {
@@ -45,13 +65,11 @@ final class TestMethods {
         return methods(type, new HashSet<>()).stream().filter(test -> whyNotRun(test) == null).collect(Collectors.toSet());
     }
 
-    /** Returns the methods of a class and its inner classes that {@link Conforms} seems to check, and why each is not run. */
+    /** Returns the methods of a class and its inner classes that Synod seems to check, and why each is not run. */
     static Map<Test, String> neverRun(Class<?> type) {
         Map<Test, String> found = new LinkedHashMap<>();
         for (Test test : methods(type, new HashSet<>())) {
-            boolean meant = AnnotationSupport.isAnnotated(test.method, Conforms.class)
-                    || isInAnnotatedClass(test.type) && (test.isJupiter() || isForeign(test.method));
-            String why = meant ? whyNotRun(test) : null;
+            String why = test.checkedBy() != null ? whyNotRun(test) : null;
             if (why != null) {
                 found.put(test, why);
             }
@@ -128,11 +146,12 @@ final class TestMethods {
     }
 
     private static boolean has(AnnotatedElement element, String... annotations) {
-        return has(element, List.of(annotations), new HashSet<>());
+        return annotations(element, new HashSet<>()).anyMatch(found -> List.of(annotations).contains(found.annotationType().getName()));
     }
 
-    private static boolean has(AnnotatedElement element, List<String> annotations, Set<Class<?>> visited) {
-        return Arrays.stream(element.getAnnotations()).map(Annotation::annotationType)
-                .anyMatch(type -> annotations.contains(type.getName()) || visited.add(type) && has(type, annotations, visited));
+    /** Returns the annotations of an element, and those of the annotations. */
+    private static Stream<Annotation> annotations(AnnotatedElement element, Set<Class<?>> visited) {
+        return Arrays.stream(element.getAnnotations()).flatMap(found -> Stream.concat(Stream.of(found),
+                visited.add(found.annotationType()) ? annotations(found.annotationType(), visited) : Stream.empty()));
     }
 }

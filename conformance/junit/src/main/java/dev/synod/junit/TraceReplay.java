@@ -151,7 +151,7 @@ public final class TraceReplay implements AutoCloseable {
         if (text.isEmpty()) {
             return null;
         }
-        command.append(" --").append(option).append(' ').append(text);
+        command.append(" --").append(option).append(' ').append(Words.shell(text));
         return text;
     }
 

@@ -195,7 +195,7 @@ class ConformsTest {
                 .hasMessageContaining("false     m.time > time[p]")
                 .hasMessageContaining("rerun     synod replay '" + FILES.get(1) + "' --specs ")
                 .hasMessageContaining("seed 17")
-                .hasMessageContaining("test      mvn test -Dtest=ConformsTest$Bad#everyStepIsAllowed"));
+                .hasMessageContaining("test      mvn test -Dtest='ConformsTest$Bad#everyStepIsAllowed'"));
     }
 
     static final class Failing {

@@ -86,7 +86,7 @@ class ModelCheckTest {
                 .hasMessageContaining("clock/MCClockNeverDone: ")
                 .hasMessageContaining("NeverDone is false in state")
                 .hasMessageContaining("time = ")
-                .hasMessageContaining("rerun     mvn test -Dtest=ModelCheckTest$Wrong#everyModelComesOutAsExpected"));
+                .hasMessageContaining("rerun     mvn test -Dtest='ModelCheckTest$Wrong#everyModelComesOutAsExpected'"));
     }
 
     @Test
@@ -146,7 +146,7 @@ class ModelCheckTest {
                         .map(r -> r.getThrowable().orElseThrow().getMessage()))
                 .singleElement().asString()
                 .contains("clock/MCClockNeverDone: ")
-                .endsWith("rerun     mvn test -Dtest=ModelCheckTest$WrongClass");
+                .endsWith("rerun     mvn test -Dtest='ModelCheckTest$WrongClass'");
 
         EngineExecutionResults skipped = Kit.run("junit-jupiter", SkippedClass.class);
         skipped.testEvents().assertStatistics(s -> s.started(0));

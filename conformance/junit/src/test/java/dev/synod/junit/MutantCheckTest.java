@@ -37,7 +37,7 @@ class MutantCheckTest {
                         .hasMessageContaining("the verdict is failed"))
                 .anySatisfy(f -> assertThat(f).hasMessageContaining("nothingIsWrong")
                         .hasMessageContaining("it passes all of")
-                        .hasMessageContaining("mvn test -Dtest=MutantCheckTest$Surviving#everyMutantIsRejected"))
+                        .hasMessageContaining("mvn test -Dtest='MutantCheckTest$Surviving#everyMutantIsRejected'"))
                 .anySatisfy(f -> assertThat(f).hasMessageContaining("elsewhere")
                         .hasMessageContaining("expected at Tick"));
     }

@@ -151,10 +151,10 @@ public final class ReplayExamination {
     public String again() {
         StringBuilder again = new StringBuilder();
         if (wanted.model() != null) {
-            again.append(" --model ").append(wanted.model());
+            again.append(" --model ").append(Words.shell(wanted.model()));
         }
-        wanted.invariants().forEach(i -> again.append(" --invariant ").append(i));
-        wanted.properties().forEach(p -> again.append(" --property ").append(p));
+        wanted.invariants().forEach(i -> again.append(" --invariant ").append(Words.shell(i)));
+        wanted.properties().forEach(p -> again.append(" --property ").append(Words.shell(p)));
         if (wanted.allow() != null) {
             again.append(" --known-divergences ").append(Words.shell(wanted.allow()));
         }

@@ -1,6 +1,7 @@
 package dev.synod.junit.model;
 
 import dev.synod.junit.support.FailureFrames;
+import dev.synod.junit.support.Reruns;
 import dev.synod.tlc.UnusableInputException;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -29,13 +30,17 @@ final class ModelBasedExtension implements InvocationInterceptor {
         } else if (options.threads() != 1 && !(isDefault("walks", options.walks()) && isDefault("steps", options.steps()))) {
             throw new ExtensionConfigurationException("@ModelBasedTest has threads, and walks or steps. Use scenarios and calls.");
         }
+        Reruns.refuse(method.getTargetClass(), method.getExecutable());
         ModelTest test = ModelTest.of(options.spec(), options.driver()).cfg(options.cfg()).library(options.library())
                 .skip(options.skip()).hidden(options.hidden()).nullIs(options.nullIs());
         Object summary;
         try {
             summary = run(test.testInstance(context.getRequiredTestInstances().getAllInstances().toArray()).factory(options.factory()),
                     options, context);
-        } catch (AssertionFailedError | UnusableInputException e) {
+        } catch (AssertionFailedError e) {
+            Reruns.failed(method.getTargetClass(), method.getExecutable(), e);
+            throw FailureFrames.in(e, method.getTargetClass(), method.getExecutable());
+        } catch (UnusableInputException e) {
             throw FailureFrames.in(e, method.getTargetClass(), method.getExecutable());
         }
         // Surefire does not show report entries.

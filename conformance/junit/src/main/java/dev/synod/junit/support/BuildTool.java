@@ -1,5 +1,6 @@
 package dev.synod.junit.support;
 
+import dev.synod.tlc.Words;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -27,11 +28,10 @@ public enum BuildTool {
     public String command(Class<?> type, @Nullable String method) {
         String name = type.getName();
         if (this == MAVEN) {
-            return "mvn test -Dtest=" + name.substring(name.lastIndexOf('.') + 1) + (method == null ? "" : "#" + method);
+            String test = name.substring(name.lastIndexOf('.') + 1) + (method == null ? "" : "#" + method);
+            return "mvn test -Dtest=" + (test.matches("[\\w#]+") ? test : Words.shell(test));
         }
-        String test = name + (method == null ? "" : "." + method);
-        String quote = System.getProperty("os.name").startsWith("Windows") ? "\"" : "'";
-        return gradle() + " test --tests " + (test.matches("[\\w.]+") ? test : quote + test + quote);
+        return gradle() + " test --tests " + Words.shell(name + (method == null ? "" : "." + method));
     }
 
     private static String gradle() {

@@ -72,7 +72,7 @@ class SimulatedRunTest {
         assertThat(failure)
                 .hasMessageContaining("false     m.time > time[p]")
                 .hasMessageContaining("rerun     synod replay target")
-                .hasMessageContaining("mvn test -Dtest=SimulatedRunTest$Bad#everyStepOfEveryRunIsAllowed")
+                .hasMessageContaining("mvn test -Dtest='SimulatedRunTest$Bad#everyStepOfEveryRunIsAllowed'")
                 .hasMessageContaining("run       synod run clock --nodes 2 ")
                 .hasMessageContaining("--mutant goesBack --out target");
     }
