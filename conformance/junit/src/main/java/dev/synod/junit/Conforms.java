@@ -131,6 +131,12 @@ public @interface Conforms {
     /** Returns whether a trace without a footer will do: the beginning of a run. */
     boolean incomplete() default false;
 
+    /**
+     * Returns whether each trace must end at rest: no action that the specification makes fair, with WF or SF, is still enabled. This
+     * finds work that is stuck. The test must wait for its background work itself.
+     */
+    boolean atRest() default false;
+
     /** Returns whether a second evaluator judges besides TLC's; where they disagree the verdict is unknown. */
     boolean secondOpinion() default false;
 

@@ -155,6 +155,10 @@ final class ConformsScope {
         }
         outwards().forEach(scope -> scope.anyTrace = true);
         String again = BuildTool.current().command(type, method == null ? null : method.getName());
+        if (passed && conforms().atRest()) {
+            files.stream().filter(file -> !RestClaim.addTo(file)).forEach(file -> diagnostics.add(file + ": atRest cannot be checked. It "
+                    + "needs a trace in Synod's own format, with a footer. Record it with a Tracer, or remove the attribute."));
+        }
         List<ConformsScope> counting = counting();
         boolean mayBeEmpty = !passed || !hasOwnAnnotation() || isProperty();
         for (List<Path> logs : conforms().merge() ? List.of(files) : files.stream().map(List::of).toList()) {

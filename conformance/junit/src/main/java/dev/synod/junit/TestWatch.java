@@ -1,14 +1,19 @@
 package dev.synod.junit;
 
 import dev.synod.trace.TracerWatch;
+import dev.synod.trace.binding.TestBinding;
+import java.io.Closeable;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +29,8 @@ final class TestWatch {
     private final TraceRecorder recorder;
     private final Incidents incidents;
     private final boolean parallel;
+    /** The pool in which JUnit runs parallel tests; null if it has none. */
+    private volatile @Nullable ForkJoinPool pool;
     private Set<Thread> earlierThreads = Set.of();
     /** Whether a scheduler runs the test, which reports exceptions itself. */
     volatile boolean scheduled;
@@ -46,12 +53,14 @@ final class TestWatch {
 
     void start() {
         earlierThreads = threads();
+        pool = parallel && Thread.currentThread() instanceof ForkJoinWorkerThread worker ? worker.getPool() : null;
         synchronized (TestWatch.class) {
             RUNNING.add(this);
             if (!(Thread.getDefaultUncaughtExceptionHandler() instanceof Handler)) {
                 Thread.setDefaultUncaughtExceptionHandler(new Handler(Thread.getDefaultUncaughtExceptionHandler()));
             }
             TracerWatch.listen(new Tracers());
+            TestBinding.set(new Binder());
         }
         enter();
     }
@@ -92,6 +101,7 @@ final class TestWatch {
         synchronized (TestWatch.class) {
             if (RUNNING.remove(this) && RUNNING.isEmpty()) {
                 TracerWatch.listen(null);
+                TestBinding.set(null);
                 if (Thread.getDefaultUncaughtExceptionHandler() instanceof Handler handler) {
                     Thread.setDefaultUncaughtExceptionHandler(handler.previous);
                 }
@@ -115,6 +125,10 @@ final class TestWatch {
 
     private Stream<TestWatch> outerWatches() {
         return outer == null ? Stream.empty() : Stream.concat(Stream.of(outer), outer.outerWatches());
+    }
+
+    private boolean isWithin(TestWatch other) {
+        return equals(other) || outerWatches().anyMatch(other::equals);
     }
 
     /** Returns the test for which the current thread works; empty if tests run in parallel, and none of them started it. */
@@ -156,7 +170,48 @@ final class TestWatch {
         public void unclaimedStep(TracerWatch tracer, String action) {
             current().ifPresent(watch -> watch.incidents.add("The step " + action + " of " + tracer.header().spec()
                     + " was logged with a tracer that was made outside this test, so it is not validated. Get the tracer from a "
-                    + "TraceRecorder; with @Conforms on the class, @BeforeAll can have one.", new IllegalStateException("logged here")));
+                    + "TraceRecorder, or make a long-lived one with onDemand().", new IllegalStateException("logged here")));
+        }
+    }
+
+    /** Gives a tracer on demand to the test or class in which it first logs, until that ends. */
+    private static final class Binder implements TestBinding.Binder {
+        @Override
+        public @Nullable Closeable trace(Object tracer, Function<Path, Closeable> open) {
+            synchronized (TestWatch.class) {
+                Optional<TestWatch> known = current();
+                List<TestWatch> tests = innermost().stream().filter(test -> known.isEmpty() || test.isWithin(known.get())).toList();
+                boolean inPlainTest = known.isEmpty() && Thread.currentThread() instanceof ForkJoinWorkerThread worker
+                        && tests.stream().anyMatch(test -> worker.getPool().equals(test.pool));
+                for (TestWatch owner : RUNNING) {
+                    Closeable trace = owner.recorder.traceOf(tracer);
+                    if (trace != null && !inPlainTest && tests.stream().anyMatch(test -> test.isWithin(owner))) {
+                        return trace;
+                    } else if (trace != null) {
+                        return shared(Stream.concat(Stream.of(owner), inPlainTest ? Stream.empty() : tests.stream()).toList());
+                    }
+                }
+                if (inPlainTest) {
+                    return null;
+                }
+                return tests.size() == 1 ? bind(tests.get(0), tracer, open) : shared(tests);
+            }
+        }
+
+        private static @Nullable Closeable bind(TestWatch test, Object tracer, Function<Path, Closeable> open) {
+            try {
+                Closeable trace = test.recorder.bind(tracer, open);
+                return trace == null && test.outer != null && RUNNING.contains(test.outer) ? bind(test.outer, tracer, open) : trace;
+            } catch (RuntimeException e) {
+                test.incidents.add("The trace of a tracer from onDemand() could not be begun: " + e, e);
+                return null;
+            }
+        }
+
+        private static @Nullable Closeable shared(List<TestWatch> tests) {
+            tests.forEach(test -> test.incidents.add("Tests that run in parallel share a tracer from onDemand(), so its steps cannot be "
+                    + "told apart. Add @Isolated to the classes with @Conforms that use it.", new IllegalStateException("logged here")));
+            return null;
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.synod.trace.Tracer;
 import dev.synod.trace.TracerWatch;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -19,8 +20,10 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * Records the traces of one test, which {@link Conforms} holds to their specification afterwards. The recorder of a
@@ -37,6 +40,8 @@ public final class TraceRecorder {
     private final List<Tracer> tracers = new ArrayList<>();
     /** The tracers that the test made without this recorder, with copies of what they wrote. */
     private final Map<TracerWatch, ByteArrayOutputStream> adopted = new LinkedHashMap<>();
+    /** The traces of the tracers on demand that have logged a step in this test. */
+    private final Map<Object, Closeable> bound = new ConcurrentHashMap<>();
     private final Incidents incidents;
     /** Counts the executions under a scheduler, whose threads may still log after one was broken off. */
     private final AtomicInteger execution = new AtomicInteger();
@@ -128,9 +133,29 @@ public final class TraceRecorder {
         tracer.claim(late -> {
             if (own == execution.get()) {
                 incidents.add("A step was logged after the trace of " + name + " had ended, so it is not validated. " + late.getMessage()
-                        + " Let the test wait for its background work; a tracer that tests share comes from @BeforeAll.", late);
+                        + " Let the test wait for its background work; a tracer that tests share comes from @BeforeAll or onDemand().", late);
             }
         }, adopted.get(tracer));
+    }
+
+    /** Returns the open trace of a tracer on demand, or null. It takes no lock, since steps go on while the traces are closed. */
+    Closeable traceOf(Object tracer) {
+        return bound.get(tracer);
+    }
+
+    /** Begins the trace of a tracer on demand; null if the test has ended. */
+    synchronized Closeable bind(Object tracer, Function<Path, Closeable> open) {
+        return ended ? null : bound.computeIfAbsent(tracer, key -> open.apply(file()));
+    }
+
+    private void release(Object tracer) {
+        try {
+            bound.get(tracer).close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            bound.remove(tracer);
+        }
     }
 
     synchronized boolean isEmpty() {
@@ -141,6 +166,7 @@ public final class TraceRecorder {
         List<Runnable> closers = new ArrayList<>();
         tracers.forEach(tracer -> closers.add(tracer::close));
         adopted.keySet().forEach(tracer -> closers.add(tracer::close));
+        bound.keySet().forEach(tracer -> closers.add(() -> release(tracer)));
         return closers;
     }
 
@@ -175,7 +201,17 @@ public final class TraceRecorder {
     }
 
     synchronized void close() {
-        closers().forEach(Runnable::run);
+        List<RuntimeException> failures = new ArrayList<>();
+        for (Runnable closer : closers()) {
+            try {
+                closer.run();
+            } catch (RuntimeException e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
         writers.forEach(TraceWriter::close);
         List<Path> given = files();
         try {

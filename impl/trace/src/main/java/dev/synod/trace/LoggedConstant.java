@@ -56,6 +56,14 @@ record LoggedConstant(String name, @Nullable Class<?> type, List<String> argumen
             }
         }
 
+        synchronized int size() {
+            int size = 0;
+            for (Set<Value> some : ids.values()) {
+                size += some.size();
+            }
+            return size;
+        }
+
         /** Returns a header with the sets. Its source names them, so that the traces of several processes can be merged. */
         synchronized TraceHeader addedTo(TraceHeader header) {
             Map<String, Value> values = new LinkedHashMap<>(header.constants());

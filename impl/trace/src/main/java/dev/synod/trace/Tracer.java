@@ -1,31 +1,16 @@
 package dev.synod.trace;
 
 import java.io.Closeable;
-import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.OutputStream;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodType;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Logs the steps of a program as a trace, which a replay then holds to the program's specification.
@@ -46,6 +31,8 @@ import java.util.stream.Collectors;
  * <p>Values may be anything that {@link ObjectValues#of} takes, or that has a {@linkplain Description#converter converter}. A program
  * that was killed leaves a trace without a footer, in which what was written can still be replayed
  * ({@code synod replay --incomplete}).
+ *
+ * <p>A tracer that stays in production code comes from {@link Description#onDemand}.
  */
 public final class Tracer implements Closeable {
 
@@ -59,56 +46,22 @@ public final class Tracer implements Closeable {
         DISK
     }
 
-    /** More events than that are not kept in memory: the program waits for the writing then. */
-    private static final int MOST_WAITING = 100_000;
-    private static final long LINGER_NANOS = 5_000_000;
-    /** How many milliseconds to wait at the end for steps that other threads have begun. */
-    private static final int GRACE = 1_000;
-
     /** What messages call a step that has no action. */
     private static final String STUTTER = "(stuttering step)";
 
-    private record Pending(long n, String node, Stamp stamp, String action, String args, String state, EventDetails details) {
-    }
+    private static final Stamp NO_STAMP = new Stamp(Map.of());
 
-    private final Durability durability;
     private final Description description;
-    private final LoggedConstant.Ids ids;
-    private final TracerWatch watch;
-    private final TraceOutput output;
-    private final TraceWriter writer;
-    private final FileOutputStream file;
-    /** Held until the file is closed; Java forgets a lock that nobody refers to. */
-    private final FileLock lock;
-    private final Map<String, TreeMap<String, Long>> clocks = new HashMap<>();
-    private final Thread thread;
-    private Queue<Pending> waiting = new ArrayDeque<>();
-    private long logged;
-    private long written;
-    private boolean closed;
-    private RuntimeException failure;
-    /** How many steps of each action were begun and are not logged yet. */
-    private final Map<String, LongAdder> open = new ConcurrentHashMap<>();
-    /** Why the first step was refused that the program wanted to log; null if none was. */
-    private volatile String refused;
+    /** The one trace; null for a tracer on demand. */
+    private final TraceLog only;
+    private final OnDemand onDemand;
+    /** Every step while the tracer is off. It has no state. */
+    private final Step off = new Step(null, "");
 
-    private Tracer(Description description, Path path, OutputStream out, RandomAccessFile regular, FileLock lock) {
-        this.lock = lock;
+    private Tracer(Description description, TraceLog only) {
         this.description = description;
-        durability = description.durability;
-        file = path == null ? null : (FileOutputStream) out;
-        ids = new LoggedConstant.Ids(description.logged, description.conversion);
-        if (!description.logged.isEmpty()) {
-            description.initial.values().forEach(ids::convert);
-        }
-        watch = TracerWatch.open(description.header, path);
-        output = new TraceOutput(out, regular, !description.logged.isEmpty(), watch.copy());
-        writer = new TraceWriter(output, description.header);
-        writer.flush();
-        thread = new Thread(this::write, "synod-tracer");
-        thread.setDaemon(true);
-        thread.start();
-        watch.closeWith(this::close);
+        this.only = only;
+        onDemand = only == null ? new OnDemand(description.settings()) : null;
     }
 
     /**
@@ -279,42 +232,7 @@ public final class Tracer implements Closeable {
          * @throws UncheckedIOException  if the file cannot be written
          */
         public Tracer to(Path file) {
-            try {
-                Path folder = file.toAbsolutePath().getParent();
-                if (folder != null) {
-                    Files.createDirectories(folder);
-                }
-                if (Files.exists(file) && !Files.isRegularFile(file)) {
-                    FileOutputStream out = new FileOutputStream(file.toFile());
-                    return new Tracer(this, file, out, null, null);
-                }
-                RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw");
-                FileLock lock = alone(opened, file);
-                opened.setLength(0);
-                FileOutputStream out = new FileOutputStream(opened.getFD());
-                return new Tracer(this, file, out, opened, lock);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        /** Keeps a file from other tracers until it is closed; null on a file system without locks. */
-        private static FileLock alone(RandomAccessFile opened, Path file) throws IOException {
-            FileLock lock;
-            try {
-                // Beyond all that is ever written: on some systems nobody can read what is locked.
-                lock = opened.getChannel().tryLock(Long.MAX_VALUE - 1, 1, false);
-            } catch (OverlappingFileLockException e) {
-                lock = null;
-            } catch (IOException e) {
-                return null;
-            }
-            if (lock == null) {
-                opened.close();
-                throw new IllegalStateException("Another tracer writes to " + file + ". Let the threads of a program share one tracer, and give "
-                        + "each process a file of its own (synod replay --merge).");
-            }
-            return lock;
+            return new Tracer(this, TraceLog.to(settings(), file, null));
         }
 
         /**
@@ -330,15 +248,35 @@ public final class Tracer implements Closeable {
             } else if (durability == Durability.PROCESS && !logged.isEmpty()) {
                 throw new IllegalArgumentException("With constantOfLogged, only a file is written before the end: give the trace a path.");
             }
-            return new Tracer(this, null, out, null, null);
+            return new Tracer(this, new TraceLog(settings(), out, null, null, null, null));
+        }
+
+        /**
+         * Returns a tracer that can stay in the code, as a singleton or a static field. It and its steps never throw.
+         *
+         * <p>During a test with {@code @Conforms}, its steps go to a trace of that test. Otherwise it is off, and converts and keeps
+         * nothing, unless the system property {@code synod.record} names a directory now. Then it writes a new file there until it is
+         * closed or the JVM shuts down. If the disk is full, a step is refused or its memory reaches a limit, it leaves that trace
+         * incomplete, logs a warning and turns off.
+         */
+        public Tracer onDemand() {
+            return new Tracer(this, null);
+        }
+
+        private TraceLog.Settings settings() {
+            return new TraceLog.Settings(header, durability, conversion, logged, initial);
         }
     }
 
     /** Begins the description of a step that the program takes; nothing is logged before {@link Step#log}. */
     public Step step(String action) {
-        LongAdder count = open.computeIfAbsent(Objects.requireNonNull(action, "action"), a -> new LongAdder());
-        count.increment();
-        return new Step(action, count);
+        if (only != null) {
+            only.begin(Objects.requireNonNull(action, "action"));
+            return new Step(only, action);
+        }
+        String name = action == null ? "null" : action;
+        TraceLog trace = onDemand.begin(name);
+        return trace == null ? off : new Step(trace, name);
     }
 
     /** Begins a stuttering step: it changes nothing, and what it logs is compared with the current state. */
@@ -348,40 +286,68 @@ public final class Tracer implements Closeable {
 
     /** A step of one node. Not safe for use by several threads at once. */
     public final class Step {
+        /** Null if the tracer is off. Each method tests that first, before it allocates a lambda. */
+        private final TraceLog trace;
         private final String action;
         private final Map<String, Value> args = new LinkedHashMap<>();
         private final Map<String, Value> state = new LinkedHashMap<>();
         private final List<Stamp> before = new ArrayList<>();
-        private final LongAdder open;
         private boolean isOpen = true;
+        private boolean isReserved;
+        private boolean isDiscarded;
+        private TraceLog.Slot slot;
         private String node;
         private EventDetails details;
 
-        private Step(String action, LongAdder open) {
+        private Step(TraceLog trace, String action) {
+            this.trace = trace;
             this.action = action;
-            this.open = open;
             details = action.equals(STUTTER) ? new EventDetails(List.of(), Map.of(), false, true, null) : EventDetails.NONE;
+        }
+
+        /** Does some work. A tracer on demand does not let it throw, and stops its trace instead. */
+        private Step guarded(Runnable work) {
+            try {
+                work.run();
+            } catch (RuntimeException e) {
+                if (onDemand == null) {
+                    throw e;
+                }
+                trace.stop(action + " was refused, " + e);
+            }
+            return this;
+        }
+
+        private Step change(Runnable work) {
+            return guarded(() -> {
+                if (isReserved) {
+                    throw refusing("it was changed after reserve()",
+                            new IllegalStateException("The step " + action + " is reserved. Describe it before reserve()."));
+                }
+                work.run();
+            });
         }
 
         /** Returns the value of an object. Whoever catches the exception and goes on has lost the step all the same. */
         private Value value(String name, Object object) {
             try {
-                return ids.convert(object);
+                return trace.ids.convert(object);
             } catch (RuntimeException e) {
                 throw refusing(name + ": " + e.getMessage(), e);
             }
         }
 
         private RuntimeException refusing(String why, RuntimeException e) {
-            refused = refused != null ? refused : action + " was refused, " + why;
+            trace.refuse(action + " was refused, " + why);
             return e;
         }
 
         /** Names the node that takes the step: a process, a thread, a machine. */
         public Step at(Object self) {
-            node = description.conversion.name(self);
-            ids.object(self);
-            return this;
+            return trace == null ? this : change(() -> {
+                node = description.conversion.name(self);
+                trace.ids.object(self);
+            });
         }
 
         /**
@@ -389,19 +355,19 @@ public final class Tracer implements Closeable {
          * record, pass {@link ObjectValues#partial}.
          */
         public Step arg(String name, Object value) {
-            if (details.stutter()) {
-                throw refusing("it has an argument", new IllegalStateException("A stuttering step has no arguments. Use let()."));
-            }
-            Value converted = value(name, value);
-            args.put(name, converted);
-            ids.argument(action, name, converted);
-            return this;
+            return trace == null ? this : change(() -> {
+                if (details.stutter()) {
+                    throw refusing("it has an argument", new IllegalStateException("A stuttering step has no arguments. Use let()."));
+                }
+                Value converted = value(name, value);
+                args.put(name, converted);
+                trace.ids.argument(action, name, converted);
+            });
         }
 
         /** Gives the value that a variable has after the step: at this node if it is observed, all of it if it is shared. */
         public Step set(String variable, Object value) {
-            state.put(variable, value(variable, value));
-            return this;
+            return trace == null ? this : change(() -> state.put(variable, value(variable, value)));
         }
 
         /**
@@ -413,10 +379,11 @@ public final class Tracer implements Closeable {
         }
 
         private Step check(String expression, Object value, boolean isBefore) {
-            List<EventDetails.Check> checks = new ArrayList<>(details.checks());
-            checks.add(new EventDetails.Check(expression, writable(expression, value), isBefore));
-            details = new EventDetails(checks, details.bindings(), details.othersOpen(), details.stutter(), details.time());
-            return this;
+            return trace == null ? this : change(() -> {
+                List<EventDetails.Check> checks = new ArrayList<>(details.checks());
+                checks.add(new EventDetails.Check(expression, writable(expression, value), isBefore));
+                details = new EventDetails(checks, details.bindings(), details.othersOpen(), details.stutter(), details.time());
+            });
         }
 
         /** Gives the value that a TLA+ expression has before the step; otherwise like {@link #check}. */
@@ -426,10 +393,11 @@ public final class Tracer implements Closeable {
 
         /** Binds a name for the expressions of this step. */
         public Step let(String name, Object value) {
-            Map<String, Value> bindings = new LinkedHashMap<>(details.bindings());
-            bindings.put(name, writable(name, value));
-            details = new EventDetails(details.checks(), bindings, details.othersOpen(), details.stutter(), details.time());
-            return this;
+            return trace == null ? this : change(() -> {
+                Map<String, Value> bindings = new LinkedHashMap<>(details.bindings());
+                bindings.put(name, writable(name, value));
+                details = new EventDetails(details.checks(), bindings, details.othersOpen(), details.stutter(), details.time());
+            });
         }
 
         /** Returns the value of an object, and fails here, not on the tracer's thread, if it or its name cannot be written. */
@@ -441,8 +409,8 @@ public final class Tracer implements Closeable {
 
         /** Says that this step may have changed the other nodes' entries of observed variables. */
         public Step othersOpen() {
-            details = new EventDetails(details.checks(), details.bindings(), true, details.stutter(), details.time());
-            return this;
+            return trace == null ? this
+                    : change(() -> details = new EventDetails(details.checks(), details.bindings(), true, details.stutter(), details.time()));
         }
 
         /** Gives the time of the step, by which the traces of several programs are merged. */
@@ -452,133 +420,95 @@ public final class Tracer implements Closeable {
 
         /** Gives the times between which the step took effect. */
         public Step time(long start, long end) {
-            details = details.withTime(new EventDetails.Time(start, end));
-            return this;
+            return trace == null ? this : change(() -> details = details.withTime(new EventDetails.Time(start, end)));
         }
 
         /** Adds that the step comes after another one, whose stamp came with a message. */
         public Step after(Stamp stamp) {
-            before.add(Objects.requireNonNull(stamp, "stamp"));
-            return this;
+            return trace == null ? this : change(() -> before.add(Objects.requireNonNull(stamp, "stamp")));
         }
 
         /**
-         * Logs the step.
+         * Takes the step's place in the order of the trace, and leaves its outcome open. Call it inside a transaction, under its lock.
+         * When the transaction has ended, call {@link #log}, {@link #discard} or {@link #logUncertain}; the first of these counts.
          *
-         * @return what a message carries to whoever takes a step because of it; never null
-         * @throws IllegalStateException if the step has no node, or the tracer is closed
+         * @throws IllegalStateException if the step has no node, or the tracer is closed or {@linkplain Description#durable durable}
+         */
+        public Step reserve() {
+            return trace == null ? this : change(() -> {
+                if (description.durability != Durability.SOON) {
+                    throw refusing("a durable tracer reserves no steps", new IllegalStateException(
+                            "A durable tracer cannot reserve the step " + action + ": later steps would wait for it. Remove durable()."));
+                }
+                if (!isOpen) {
+                    throw refusing("it had ended", new IllegalStateException("The step " + action + " has ended. Begin another."));
+                }
+                place(content(), true);
+                isReserved = true;
+            });
+        }
+
+        /**
+         * Logs the step, in its {@linkplain #reserve reserved} place if it has one.
+         *
+         * @return what a message carries to whoever takes a step because of it; never null, and empty if the tracer is off
+         * @throws IllegalStateException if the step has no node or was discarded, or the tracer is closed
          */
         public Stamp log() {
+            if (trace != null) {
+                guarded(() -> end(content()));
+            }
+            return slot == null ? NO_STAMP : slot.stamp;
+        }
+
+        /** Logs that the step may or may not have happened, as after a commit that timed out; otherwise like {@link #log}. */
+        public void logUncertain() {
+            if (trace != null) {
+                guarded(() -> end(content().uncertain()));
+            }
+        }
+
+        /** Says that the step did not happen, as after a rollback. It does nothing if the step has been logged. */
+        public void discard() {
+            if (trace != null && isOpen) {
+                guarded(() -> end(isReserved ? content().discarded() : null));
+                isDiscarded = true;
+            }
+        }
+
+        private TraceLog.Content content() {
+            return new TraceLog.Content(action, ValueJson.text(args), ValueJson.text(state), details);
+        }
+
+        private void place(TraceLog.Content content, boolean reserved) {
             if (node == null) {
                 throw refusing("it has no node",
                         new IllegalStateException("The step " + action + " has no node. Say which one takes it: .at(\"p1\")."));
             }
-            watch.step(action);
+            trace.watch.step(action);
+            slot = trace.append(node, content, before, reserved);
+        }
+
+        /** Ends the step with an event; null for none. */
+        private void end(TraceLog.Content content) {
+            if (isDiscarded) {
+                throw refusing("it was discarded", new IllegalStateException("The step " + action + " was discarded. Begin another."));
+            } else if (isReserved && isOpen) {
+                trace.settle(slot, content);
+            } else if (!isReserved && content != null) {
+                place(content, false);
+            }
             // Until it is among the others, the step is under way: whoever closes the tracer meanwhile must not take the trace for whole.
-            Stamp stamp = append(node, action, ValueJson.text(args), ValueJson.text(state), before, details);
             if (isOpen) {
                 isOpen = false;
-                open.decrement();
-            }
-            return stamp;
-        }
-    }
-
-    private synchronized Stamp append(String node, String action, String args, String state, List<Stamp> before, EventDetails details) {
-        await(() -> waiting.size() >= MOST_WAITING);
-        if (closed) {
-            throw watch.late(new IllegalStateException("The trace is closed. Log the step " + action + " before, or keep the tracer open."
-                    + " It was taken at " + node + ", with the arguments " + args + " and the state " + state + "."));
-        }
-        TreeMap<String, Long> clock = clocks.computeIfAbsent(node, n -> new TreeMap<>());
-        before.forEach(stamp -> stamp.clock().forEach((other, count) -> clock.merge(other, count, Math::max)));
-        clock.merge(node, 1L, Long::sum);
-        Stamp stamp = new Stamp(clock);
-        long n = ++logged;
-        if (failure == null) {
-            waiting.add(new Pending(n, node, stamp, action, args, state, details));
-            if (waiting.size() == 1) {
-                notifyAll();
+                trace.end(action);
             }
         }
-        if (durability != Durability.SOON) {
-            await(() -> written < n);
-        }
-        return stamp;
-    }
-
-    /** Waits while that holds, unless writing has failed, which {@link #close} tells. */
-    private void await(BooleanSupplier condition) {
-        boolean interrupted = false;
-        while (failure == null && condition.getAsBoolean()) {
-            try {
-                wait();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Writes the waiting events, on the tracer's thread. */
-    private void write() {
-        try {
-            for (Queue<Pending> batch = next(); !batch.isEmpty(); batch = next()) {
-                for (Pending event : batch) {
-                    writer.writeJson(event.n, event.node, event.stamp.json(), event.action, event.args, event.state, event.details);
-                }
-                writer.flush();
-                if (durability == Durability.DISK) {
-                    file.getFD().sync();
-                }
-                synchronized (this) {
-                    written = writer.events();
-                    notifyAll();
-                }
-                if (durability == Durability.SOON) {
-                    // Otherwise a busy program pays for a wake-up and a write with nearly every event.
-                    LockSupport.parkNanos(LINGER_NANOS);
-                }
-            }
-        } catch (IOException | RuntimeException e) {
-            synchronized (this) {
-                failure = e instanceof IOException io ? new UncheckedIOException(io) : (RuntimeException) e;
-                waiting.clear();
-                notifyAll();
-            }
-        }
-    }
-
-    /** Returns what has come meanwhile; nothing once the tracer is closed and all is written. */
-    private synchronized Queue<Pending> next() {
-        await(() -> waiting.isEmpty() && !closed);
-        Queue<Pending> batch = waiting;
-        waiting = new ArrayDeque<>();
-        notifyAll();
-        return batch;
-    }
-
-    /** Waits for steps that other threads have begun and are about to log. A forgotten one never comes. */
-    private void awaitOpenSteps() {
-        for (int waited = 0; waited < GRACE && refused == null && isAnyOpen(); waited++) {
-            LockSupport.parkNanos(1_000_000);
-        }
-    }
-
-    /** Returns what the program wanted to log and did not; null if it logged all steps that it began. */
-    private String missing() {
-        return refused != null ? refused : !isAnyOpen() ? null : open.entrySet().stream().filter(e -> e.getValue().sum() > 0)
-                .map(Map.Entry::getKey).sorted().collect(Collectors.joining(", ")) + " was begun with step() and not ended with log()";
-    }
-
-    private boolean isAnyOpen() {
-        return open.values().stream().anyMatch(count -> count.sum() > 0);
     }
 
     /**
-     * Writes what is left and the footer: the trace is whole.
+     * Writes what is left and the footer: the trace is whole. A tracer {@linkplain Description#onDemand on demand} only ends the trace
+     * that it records outside tests, and does not throw.
      *
      * @throws UncheckedIOException  if an event could not be written, now or earlier; the trace has no footer then
      * @throws IllegalStateException if a step that the program took is missing, since it was refused or never logged; then the trace
@@ -586,44 +516,10 @@ public final class Tracer implements Closeable {
      */
     @Override
     public void close() {
-        synchronized (this) {
-            if (closed) {
-                return;
-            }
-        }
-        awaitOpenSteps();
-        synchronized (this) {
-            if (closed) {
-                return;
-            }
-            closed = true;
-            notifyAll();
-        }
-        LockSupport.unpark(thread);
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        try (writer) {
-            if (failure != null) {
-                throw failure;
-            }
-            if (!description.logged.isEmpty()) {
-                output.replace(description.header, ids.addedTo(description.header));
-            }
-            String missing = missing();
-            if (missing != null) {
-                throw new IllegalStateException("The trace is not complete: a step " + missing + ". It has no footer, so it will be treated"
-                        + " as incomplete.");
-            }
-            writer.finish();
+        if (only != null) {
+            only.close();
+        } else {
+            onDemand.close();
         }
     }
 }

@@ -6,6 +6,7 @@ import dev.synod.engine.model.ActionInstance;
 import dev.synod.engine.model.Binding;
 import dev.synod.engine.model.Evaluation;
 import dev.synod.engine.model.Plan;
+import dev.synod.replay.engine.specification.Fairness;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.spec.resolved.NextRelation.Exists;
 import java.util.HashSet;
@@ -21,6 +22,8 @@ public final class Quiescence {
     private final LoadedSpecification specification;
     private final long mostTried;
     private final Set<Plan> optional = new HashSet<>();
+    /** Decides which steps may stay undone; null if the names of the actions do. */
+    private Fairness fairness;
 
     /**
      * @param optional  the actions that may stay undone for ever
@@ -31,6 +34,12 @@ public final class Quiescence {
         this.mostTried = mostTried;
         // A header may list an action that is defined but no longer a disjunct.
         optional.stream().map(specification::named).filter(Objects::nonNull).forEach(this.optional::addAll);
+    }
+
+    /** Lets every step stay undone that the specification does not make fair. */
+    public Quiescence(LoadedSpecification specification, Fairness fairness, long mostTried) {
+        this(specification, List.of(), mostTried);
+        this.fairness = fairness;
     }
 
     /**
@@ -57,6 +66,26 @@ public final class Quiescence {
     }
 
     public Outcome of(State state) {
+        if (fairness == null) {
+            return nextStep(state);
+        } else if (fairness.isEmpty()) {
+            return new Outcome(null, null, "atRest needs a specification with fairness; add WF or SF to its formula Spec");
+        }
+        try {
+            if (fairness.allowsRest(state)) {
+                return new Outcome(null, null, null);
+            }
+        } catch (RuntimeException e) {
+            if (!Evaluation.isEvaluationError(e)) {
+                throw e;
+            }
+            return new Outcome(null, null, "Synod cannot evaluate the fairness: " + Evaluation.message(e));
+        }
+        Outcome found = nextStep(state);
+        return found.quiet() ? new Outcome(null, null, "a fair action is enabled that is not part of the next-state relation") : found;
+    }
+
+    private Outcome nextStep(State state) {
         String[] open = new String[1];
         for (Plan plan : specification.plans()) {
             if (optional.contains(plan)) {
@@ -73,7 +102,7 @@ public final class Quiescence {
                                 instance.successors(specification.evaluator(), state, specification.unknown(), next -> {
                                     if (!next.isComplete()) {
                                         open[0] = plan.disjunct().name() + " leaves open the next value of a variable";
-                                    } else if (!state.equals(next)) {
+                                    } else if (!state.equals(next) && (fairness == null || fairness.isFair(state, next))) {
                                 throw new Found();
                             }
                             return false;

@@ -476,6 +476,9 @@ public final class TraceSearch {
 
     /** Keeps of the states those from which every step may stay undone for ever or changes nothing, if there are any. */
     public TraceEnd.Rest rest() {
-        return new TraceEnd(known, steps, new Quiescence(specification, header.optional(), limits.choices()), limits).rest();
+        Quiescence quiescence = dev.synod.trace.Value.of(true).equals(header.source().get("atRest"))
+                ? new Quiescence(specification, specification.fairness(), limits.choices())
+                : new Quiescence(specification, header.optional(), limits.choices());
+        return new TraceEnd(known, steps, quiescence, limits).rest();
     }
 }

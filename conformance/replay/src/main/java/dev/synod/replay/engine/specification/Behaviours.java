@@ -22,13 +22,14 @@ import org.jspecify.annotations.NullMarked;
  * The behaviour against which traces are validated.
  *
  * @param behaviour its next-state relation is unfolded, and has no free identifiers
+ * @param liveness  the conjuncts that no finite trace can violate
  */
 @NullMarked
-record Behaviours(Behaviour behaviour) {
+record Behaviours(Behaviour behaviour, List<Item> liveness) {
     /** Takes two definitions. */
     static Behaviours of(Engine engine, Definition init, Definition next) {
         return new Behaviours(new Behaviour(List.of(new Item(init.body(), engine.top())), List.of(new Item(next.body(), engine.top())),
-                next.name()));
+                next.name()), List.of());
     }
 
     List<Item> initial() {
@@ -45,7 +46,8 @@ record Behaviours(Behaviour behaviour) {
 
     /** Returns other formulas under the same name. */
     Behaviours with(List<Item> initial, Expr next) {
-        return new Behaviours(new Behaviour(initial, List.of(new Item(next, behaviour.next().get(0).context())), nextName()));
+        return new Behaviours(new Behaviour(initial, List.of(new Item(next, behaviour.next().get(0).context())), nextName()),
+                liveness);
     }
 
     /**
@@ -62,7 +64,7 @@ record Behaviours(Behaviour behaviour) {
         } else if (steps.isEmpty() || steps.get(0).around().stream().anyMatch(Expr.Bind.class::isInstance)) {
             throw new SpecException(specification.position() + ": the specification has no next-state relation");
         }
-        return new Behaviours(Behaviour.of(engine, formula).unfolded(engine));
+        return new Behaviours(Behaviour.of(engine, formula).unfolded(engine), formula.rest());
     }
 
     /** Returns whether a formula demands only that something happens eventually or again and again. */

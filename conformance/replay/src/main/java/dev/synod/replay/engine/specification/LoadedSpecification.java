@@ -147,6 +147,11 @@ public final class LoadedSpecification {
                 .map(name -> name.substring(SpecLoader.NO_VALUE.length())).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Returns the fairness conditions of the specification's formula. */
+    public Fairness fairness() {
+        return new Fairness(evaluator, written.liveness());
+    }
+
     /** Returns the counter of the events that were tried, by which another thread sees that a search goes on. */
     public AtomicLong progress() {
         return progress;

@@ -1,0 +1,154 @@
+package dev.synod.junit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dev.synod.trace.Tracer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.testkit.engine.EngineTestKit;
+
+/** A service has one tracer for all tests, and logs the steps of transactions. */
+class ServiceTracerTest {
+    private static final String SPECS = "src/test/resources/conforms";
+    private static final Tracer TRACER = Tracer.of("Relay").constantOfLogged("Job", "j").observe("status").onDemand();
+
+    private static Tracer.Step add(int job) {
+        return TRACER.step("Add").at(job).arg("j", job).set("status", "new");
+    }
+
+    private static Tracer.Step finish(int job) {
+        return TRACER.step("Finish").at(job).arg("j", job).set("status", "done");
+    }
+
+    private static List<String> failures(Class<?> type) {
+        return Kit.failures(Kit.run("junit-jupiter", type)).stream().map(Throwable::toString).toList();
+    }
+
+    @Conforms(specs = SPECS, atRest = true, unseen = "Reopen")
+    static class Correct {
+        @RepeatedTest(2)
+        void inTheBackground() {
+            add(1).log();
+            CompletableFuture.runAsync(() -> finish(1).log()).join();
+        }
+
+        @Test
+        void rolledBack() {
+            add(2).reserve().discard();
+            add(3).discard();
+            Tracer.Step first = add(1).reserve();
+            add(1).reserve().log();
+            first.discard();
+            finish(1).log();
+        }
+
+        @Test
+        void overtakenAfterTheCommit() {
+            Tracer.Step added = add(1).reserve();
+            finish(1).log();
+            added.log();
+            added.discard();
+        }
+
+        @Test
+        void uncertain() {
+            add(1).reserve().logUncertain();
+            add(2).reserve().logUncertain();
+            finish(1).log();
+        }
+
+        @Test
+        @Conforms(merge = true)
+        void rolledBackAndMerged() {
+            rolledBack();
+        }
+    }
+
+    @Conforms(specs = SPECS, unseen = "*")
+    static class Wrong {
+        @Test
+        void committedTwice() {
+            add(1).reserve().log();
+            add(1).reserve().log();
+        }
+
+        @Test
+        void finishesWhatWasRolledBack() {
+            add(1).reserve().discard();
+            finish(1).log();
+        }
+
+        @Test
+        @Conforms(atRest = true)
+        void stuck() {
+            add(1).log();
+            add(2).log();
+            finish(1).log();
+        }
+
+        @Test
+        void refused() {
+            add(1).set("status", new Object()).log();
+        }
+
+        @Test
+        @Conforms(atRest = true)
+        void withoutFairness(TraceRecorder recorder) {
+            recorder.tracer(Tracer.of("Stock").share("n")).step("Add").at("p").set("n", 1).log();
+        }
+    }
+
+    @Test
+    void eachTestHasItsOwnTraceAndTheTracerOutlivesIt() {
+        finish(7).log();
+        assertThat(failures(Correct.class)).isEmpty();
+        finish(7).log();
+        assertThat(failures(Wrong.class)).hasSize(5).asString().contains("committedTwice", "finishesWhatWasRolledBack",
+                "can continue with Finish(j = 2)", "Add was refused, status", "atRest needs a specification with fairness");
+    }
+
+    @Conforms(specs = SPECS, unseen = "*")
+    static class Seeded {
+        @BeforeAll
+        static void seed() {
+            add(1).log();
+        }
+
+        @Test
+        void finishes() {
+            finish(1).log();
+        }
+    }
+
+    @Test
+    void aStepBeforeTheTestsGivesTheClassOneTrace() {
+        assertThat(failures(Seeded.class)).isEmpty();
+    }
+
+    @Conforms(specs = SPECS, unseen = "*")
+    static class Parallel {
+        private static final CyclicBarrier BOTH = new CyclicBarrier(2);
+
+        @RepeatedTest(2)
+        void adds() throws Exception {
+            add(1).log();
+            BOTH.await(1, TimeUnit.MINUTES);
+        }
+    }
+
+    @Test
+    void parallelTestsThatShareItFailWithTheRemedy() {
+        String parallel = "junit.jupiter.execution.parallel.";
+        assertThat(Kit.failures(EngineTestKit.engine("junit-jupiter").selectors(selectClass(Parallel.class))
+                .configurationParameter(parallel + "enabled", "true").configurationParameter(parallel + "mode.default", "concurrent")
+                .configurationParameter(parallel + "config.strategy", "fixed")
+                .configurationParameter(parallel + "config.fixed.parallelism", "3").execute()))
+                .hasSize(2).allSatisfy(failure -> assertThat(failure).hasMessageContaining("Add @Isolated"));
+    }
+}

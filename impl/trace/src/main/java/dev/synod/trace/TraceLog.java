@@ -1,0 +1,336 @@
+package dev.synod.trace;
+
+import dev.synod.trace.Tracer.Durability;
+import java.io.Closeable;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** One trace that a {@link Tracer} writes: the order of its events, their clocks, and the thread that writes them. */
+@NullMarked
+final class TraceLog implements Closeable {
+    /** The most events that wait in memory, and in production also the most clock entries and ids. */
+    private static final int MOST_KEPT = 100_000;
+    private static final long LINGER_NANOS = 5_000_000;
+    /** How many milliseconds to wait at the end for steps that other threads have begun. */
+    private static final int GRACE = 1_000;
+
+    /** What a description says about a trace. */
+    record Settings(TraceHeader header, Durability durability, ValueConversion conversion, List<LoggedConstant> logged,
+            Map<String, Object> initial) {}
+
+    /** What an event says, with its arguments and state as JSON. */
+    record Content(String action, String args, String state, EventDetails details) {
+        Content uncertain() {
+            return new Content(action, args, state, new EventDetails(details.checks(), details.bindings(), details.othersOpen(),
+                    details.stutter(), details.time(), true, false));
+        }
+
+        /** Later stamps have counted the event, so it cannot be left out. It becomes a stuttering step. */
+        Content discarded() {
+            return new Content(action, "{}", "{}", new EventDetails(List.of(), Map.of(), false, true, details.time()));
+        }
+    }
+
+    /** An event's place in the order. Neither it nor a later one is written while it is reserved. */
+    static final class Slot {
+        final Stamp stamp;
+        private final long n;
+        private final String node;
+        private Content content;
+        private boolean reserved;
+
+        private Slot(long n, String node, Stamp stamp, Content content, boolean reserved) {
+            this.n = n;
+            this.node = node;
+            this.stamp = stamp;
+            this.content = content;
+            this.reserved = reserved;
+        }
+    }
+
+    final LoggedConstant.Ids ids;
+    final TracerWatch watch;
+
+    private final Settings settings;
+    private final OutputStream out;
+    private final TraceOutput output;
+    private final TraceWriter writer;
+    /** Held until the file is closed; Java forgets a lock that nobody refers to. */
+    @SuppressWarnings({"FieldCanBeLocal", "UnusedVariable"})
+    private final @Nullable FileLock lock;
+    /** In production, what to do once the trace has stopped; null if the trace is not bounded. */
+    private final @Nullable Runnable whenStopped;
+    private final Map<String, TreeMap<String, Long>> clocks = new HashMap<>();
+    private final Queue<Slot> waiting = new ArrayDeque<>();
+    /** How many steps of each action were begun and have no outcome yet. */
+    private final Map<String, Integer> open = new TreeMap<>();
+    private final Thread thread;
+    private long clockEntries;
+    private long logged;
+    private long written;
+    private boolean closed;
+    private boolean stopped;
+    private @Nullable RuntimeException failure;
+    /** Why the first step is missing that the program wanted to log; null if none is. */
+    private @Nullable String refused;
+
+    /** Begins a trace. Of the file that is behind the stream, it takes as much as there is. */
+    TraceLog(Settings settings, OutputStream out, @Nullable Path path, @Nullable RandomAccessFile regular, @Nullable FileLock lock,
+            @Nullable Runnable whenStopped) {
+        this.settings = settings;
+        this.out = out;
+        this.lock = lock;
+        this.whenStopped = whenStopped;
+        ids = new LoggedConstant.Ids(settings.logged, settings.conversion);
+        if (!settings.logged.isEmpty()) {
+            settings.initial.values().forEach(ids::convert);
+        }
+        watch = TracerWatch.open(settings.header, path);
+        output = new TraceOutput(out, regular, !settings.logged.isEmpty(), watch.copy());
+        writer = new TraceWriter(output, settings.header);
+        writer.flush();
+        thread = new Thread(this::write, "synod-tracer");
+        thread.setDaemon(true);
+        thread.start();
+        watch.closeWith(this::close);
+    }
+
+    /** Begins a trace in a file. With something to do when it stops, it stops at a limit of memory and never waits for room. */
+    static TraceLog to(Settings settings, Path file, @Nullable Runnable whenStopped) {
+        try {
+            Path folder = file.toAbsolutePath().getParent();
+            if (folder != null) {
+                Files.createDirectories(folder);
+            }
+            if (Files.exists(file) && !Files.isRegularFile(file)) {
+                return new TraceLog(settings, new FileOutputStream(file.toFile()), file, null, null, whenStopped);
+            }
+            RandomAccessFile opened = new RandomAccessFile(file.toFile(), "rw");
+            FileLock lock = alone(opened, file);
+            opened.setLength(0);
+            return new TraceLog(settings, new FileOutputStream(opened.getFD()), file, opened, lock, whenStopped);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Keeps a file from other tracers until it is closed; null on a file system without locks. */
+    private static @Nullable FileLock alone(RandomAccessFile opened, Path file) throws IOException {
+        FileLock lock;
+        try {
+            // Beyond all that is ever written: on some systems nobody can read what is locked.
+            lock = opened.getChannel().tryLock(Long.MAX_VALUE - 1, 1, false);
+        } catch (OverlappingFileLockException e) {
+            lock = null;
+        } catch (IOException e) {
+            return null;
+        }
+        if (lock == null) {
+            opened.close();
+            throw new IllegalStateException("Another tracer writes to " + file + ". Let the threads of a program share one tracer, and "
+                    + "give each process a file of its own (synod replay --merge).");
+        }
+        return lock;
+    }
+
+    /** Notes that a step is under way, and returns whether the trace is still open. */
+    synchronized boolean begin(String action) {
+        open.merge(action, closed ? 0 : 1, Integer::sum);
+        return !closed;
+    }
+
+    /** Notes that a step has its outcome. */
+    synchronized void end(String action) {
+        open.merge(action, closed ? 0 : -1, Integer::sum);
+    }
+
+    /** Notes that a step is missing, so the trace gets no footer. */
+    synchronized void refuse(String why) {
+        refused = refused != null ? refused : why;
+    }
+
+    /** Like {@link #refuse}, and drops all later steps, which would look like violations. */
+    synchronized void stop(String why) {
+        refuse(why);
+        if (!stopped && !closed && whenStopped != null) {
+            whenStopped.run();
+        }
+        stopped = true;
+    }
+
+    /** Gives an event the next place. */
+    synchronized Slot append(String node, Content content, List<Stamp> before, boolean reserved) {
+        if (whenStopped == null) {
+            await(() -> waiting.size() >= MOST_KEPT && canWrite());
+        } else if (waiting.size() >= MOST_KEPT) {
+            stop(content.action + " was dropped, because " + MOST_KEPT + " events were waiting for the disk or for a reserved step");
+        } else if (clockEntries >= MOST_KEPT || ids.size() >= MOST_KEPT) {
+            stop(content.action + " was dropped, because the trace had " + MOST_KEPT + " ids or clock entries");
+        }
+        requireOpen(node, content);
+        TreeMap<String, Long> clock = clocks.computeIfAbsent(node, n -> new TreeMap<>());
+        clockEntries -= clock.size();
+        before.forEach(stamp -> stamp.clock().forEach((other, count) -> clock.merge(other, count, Math::max)));
+        clock.merge(node, 1L, Long::sum);
+        clockEntries += clock.size();
+        Slot slot = new Slot(++logged, node, new Stamp(clock), content, reserved);
+        if (!stopped) {
+            waiting.add(slot);
+            if (waiting.size() == 1) {
+                notifyAll();
+            }
+            await(() -> settings.durability != Durability.SOON && written < slot.n);
+        }
+        return slot;
+    }
+
+    /** Gives a reserved place its outcome. */
+    synchronized void settle(Slot slot, Content content) {
+        requireOpen(slot.node, content);
+        slot.content = content;
+        slot.reserved = false;
+        notifyAll();
+    }
+
+    private void requireOpen(String node, Content content) {
+        if (closed) {
+            throw watch.late(new IllegalStateException("The trace is closed. Log the step " + content.action + " before, or keep the "
+                    + "tracer open. It was taken at " + node + ", with the arguments " + content.args + " and the state " + content.state
+                    + "."));
+        }
+    }
+
+    private boolean canWrite() {
+        return !waiting.isEmpty() && (closed || !waiting.element().reserved);
+    }
+
+    /** Waits while that holds, unless writing has failed, which {@link #close} reports. */
+    private void await(BooleanSupplier condition) {
+        boolean interrupted = false;
+        while (failure == null && condition.getAsBoolean()) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Writes the waiting events, on the tracer's thread. */
+    private void write() {
+        try {
+            for (List<Slot> batch = next(); !batch.isEmpty(); batch = next()) {
+                for (Slot slot : batch) {
+                    Content event = slot.reserved ? slot.content.uncertain() : slot.content;
+                    writer.writeJson(slot.n, slot.node, slot.stamp.json(), event.action, event.args, event.state, event.details);
+                }
+                writer.flush();
+                if (settings.durability == Durability.DISK) {
+                    ((FileOutputStream) out).getFD().sync();
+                }
+                synchronized (this) {
+                    written = writer.events();
+                    notifyAll();
+                }
+                if (settings.durability == Durability.SOON) {
+                    // Otherwise a busy program pays for a wake-up and a write with nearly every event.
+                    LockSupport.parkNanos(LINGER_NANOS);
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            synchronized (this) {
+                failure = e instanceof IOException io ? new UncheckedIOException(io) : (RuntimeException) e;
+                waiting.clear();
+                stop("was not written");
+                notifyAll();
+            }
+        }
+    }
+
+    /** Returns what can be written; nothing once the tracer is closed and all is written. */
+    private synchronized List<Slot> next() {
+        await(() -> !canWrite() && !closed);
+        List<Slot> batch = new ArrayList<>();
+        while (canWrite()) {
+            batch.add(waiting.remove());
+        }
+        notifyAll();
+        return batch;
+    }
+
+    private List<String> unfinished() {
+        return open.entrySet().stream().filter(action -> action.getValue() > 0).map(Map.Entry::getKey).toList();
+    }
+
+    /** Takes no more steps, once none is under way. A forgotten one never ends. Returns false if the trace was closed before. */
+    private boolean shut() {
+        for (int waited = 0; ; waited++) {
+            synchronized (this) {
+                if (closed) {
+                    return false;
+                } else if (waited == GRACE || refused != null || unfinished().isEmpty()) {
+                    closed = true;
+                    if (!unfinished().isEmpty()) {
+                        refuse(String.join(", ", unfinished()) + " was begun with step() and not ended with log() or discard()");
+                    }
+                    notifyAll();
+                    return true;
+                }
+            }
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!shut()) {
+            return;
+        }
+        LockSupport.unpark(thread);
+        boolean interrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        try (writer) {
+            if (failure != null) {
+                throw failure;
+            }
+            if (!settings.logged.isEmpty()) {
+                output.replace(settings.header, ids.addedTo(settings.header));
+            }
+            if (refused != null) {
+                throw new IllegalStateException("The trace is not complete: a step " + refused + ". It has no footer, so it will be treated"
+                        + " as incomplete.");
+            }
+            writer.finish();
+        }
+    }
+}
