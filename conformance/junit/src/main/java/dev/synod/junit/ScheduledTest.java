@@ -35,7 +35,6 @@ final class ScheduledTest {
     private final Invoker invoker;
     private final Block block;
     private int executions;
-    private boolean all;
     private boolean deferred;
     /** The number of executions that have ended during a timed wait. */
     private int cutShort;
@@ -58,7 +57,7 @@ final class ScheduledTest {
         Scheduler scheduler = Scheduler.load(name, "remove the attribute schedules");
         String failure = scheduler.session(() -> explore(scheduler, name, limit, false));
         if (failure.isEmpty()) {
-            System.out.println(name + ": ok, " + Words.of(executions, "schedule") + (all ? " (none left), " : ", ")
+            System.out.println(name + ": ok, " + Words.of(executions, "schedule") + ", "
                     + Words.of(seen.size(), "different trace")
                     + (deferred ? "; timeouts of a second or more expired only when no thread could run" : "")
                     + (cutShort == 0 ? "" : "; in " + Words.of(cutShort, "schedule") + ", a delayed task or a thread was still waiting "
@@ -105,7 +104,6 @@ final class ScheduledTest {
                 }
             }
             deferred = schedules.hasDeferredTimeouts();
-            all = ending == Ending.EXHAUSTED && schedules.isComplete() && !deferred && cutShort == 0;
         }
         if (ending == Ending.SPINNING) {
             return explore(scheduler, name, limit, true);

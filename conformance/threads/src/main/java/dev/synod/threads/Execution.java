@@ -28,6 +28,7 @@ public final class Execution {
 
     final TimedCalls timed;
     final OtherThreads others;
+    final OrdinaryCode ordinary = new OrdinaryCode();
     /** Why the execution was given up. */
     volatile @Nullable String obstacle;
     /** The first exception that has ended a thread. */
@@ -63,6 +64,10 @@ public final class Execution {
 
     private @Nullable Callable<Object> replace(@Nullable Object receiver, @Nullable Object[] arguments, MethodCallInfo call) {
         String method = call.getMethodSignature().getName();
+        ordinary.onCall(method);
+        if (OrdinaryCode.mayCallAtomic(receiver, arguments)) {
+            managed.switchPoint(call.getCodeLocation());
+        }
         if (receiver instanceof ForkJoinPool && receiver.equals(ForkJoinPool.commonPool()) && method.equals("execute")
                 && arguments[0] instanceof Runnable task && managed.part() != ExecutionPart.POST) {
             others.startInsteadOfCommonPool(task);

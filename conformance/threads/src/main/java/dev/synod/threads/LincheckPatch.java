@@ -21,6 +21,7 @@ import org.jetbrains.lincheck.jvm.agent.transformers.WaitNotifyTransformer;
 import org.jetbrains.lincheck.util.ClassCache;
 import org.jetbrains.lincheck.util.Logger;
 import org.jetbrains.lincheck.util.Spinner;
+import org.jetbrains.lincheck.util.UnsafeHolderKt;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -70,6 +71,9 @@ final class LincheckPatch implements ClassFileTransformer {
             new Edit(LincheckInstrumentation.class, "canRetransformClass", null, OwnClasses.class, "isRetransformed"),
             new Edit(LocalObjectManager.class, "markObjectNonLocal", "isJavaLambdaClass(", ExtraClasses.class, "sharesItsFields"),
             new Edit(Managed.TYPE, "onMethodCall", "getDeterministicMethodDescriptorOrNull(", Execution.class, "onCall"),
+            new Edit(Managed.TYPE, "onMethodCallReturn", null, OrdinaryCode.class, "onReturn"),
+            new Edit(Managed.TYPE, "shouldTrackArrayAccess", null, OrdinaryCode.class, "isTracked"),
+            new Edit(UnsafeHolderKt.class, "readFieldSafely", "setAccessible(", OrdinaryCode.class, "setAccessible"),
             new Edit(Managed.TYPE, "availableThreads", null, Execution.class, "available"),
             new Edit(Managed.TYPE, "chooseThreadSwitch", "chooseThread(", Execution.class, "choose").with(2),
             new Edit(Managed.TYPE, "tryAbortingUserThreads", null, Execution.class, "onWait"),

@@ -67,6 +67,11 @@ final class Managed {
         return next < 0 && !none ? (int) call("chooseThread", thread) : next;
     }
 
+    /** Lets the schedule switch threads here. */
+    void switchPoint(int codeLocation) {
+        call("newSwitchPoint", current(), codeLocation);
+    }
+
     /** Lets other threads run until the current one is chosen again. */
     void block(BlockingReason reason) {
         call("onSwitchPoint", current());

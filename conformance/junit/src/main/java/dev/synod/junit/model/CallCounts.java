@@ -17,9 +17,12 @@ import org.jspecify.annotations.NullMarked;
 final class CallCounts extends AbstractMap<String, Long> {
     final Map<String, Long> refused;
     final Set<String> untestedGuards;
+    /** What a test with threads adds to its summary. */
+    final String remarks;
     private final Map<String, Long> enabled;
 
-    private CallCounts(Map<String, Long> enabled, Map<String, Long> refused, Set<String> untestedGuards) {
+    private CallCounts(Map<String, Long> enabled, Map<String, Long> refused, Set<String> untestedGuards, String remarks) {
+        this.remarks = remarks;
         this.enabled = Collections.unmodifiableMap(enabled);
         this.refused = Collections.unmodifiableMap(refused);
         this.untestedGuards = Collections.unmodifiableSet(untestedGuards);
@@ -29,11 +32,15 @@ final class CallCounts extends AbstractMap<String, Long> {
     static CallCounts of(Map<String, Long> enabled, Map<String, Long> refused, Predicate<String> guarded) {
         return new CallCounts(enabled, refused, enabled.keySet().stream()
                 .filter(action -> !refused.containsKey(action) && guarded.test(action))
-                .collect(Collectors.toCollection(LinkedHashSet::new)));
+                .collect(Collectors.toCollection(LinkedHashSet::new)), "");
     }
 
     static CallCounts of(Map<String, Long> calls) {
-        return calls instanceof CallCounts counts ? counts : new CallCounts(calls, Map.of(), Set.of());
+        return calls instanceof CallCounts counts ? counts : new CallCounts(calls, Map.of(), Set.of(), "");
+    }
+
+    CallCounts with(String remark) {
+        return new CallCounts(enabled, refused, untestedGuards, remarks + remark);
     }
 
     /** Returns the end of a summary. */

@@ -11,6 +11,7 @@ import dev.synod.junit.threads.Schedules.Ending;
 import dev.synod.replay.history.History;
 import dev.synod.replay.history.Timeline;
 import java.lang.reflect.InvocationTargetException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,10 @@ final class ScenarioRunner {
     boolean compared;
     /** The first execution without a verdict. */
     @Nullable Failed undecided;
+    /** The most time for an execution on free threads. */
+    Duration timeLimit = Duration.ofSeconds(20);
+    /** Says when to begin no further execution. */
+    BooleanSupplier late = () -> false;
 
     private final DrivenModel model;
     private final @Nullable Scheduler scheduler;
@@ -68,8 +74,8 @@ final class ScenarioRunner {
         Program program = program(scenario);
         ScenarioJudge judge = new ScenarioJudge(model, scenario);
         try (Schedules schedules = scheduler != null ? scheduler.of(program, () -> start(scenario, program), patient)
-                : new FreeThreads(program, () -> start(scenario, program), run -> mayBlock(program, judge, run))) {
-            for (int i = 0; i < limit && patient == wasPatient; i++) {
+                : new FreeThreads(program, () -> start(scenario, program), run -> mayBlock(program, judge, run), timeLimit)) {
+            for (int i = 0; i < limit && patient == wasPatient && !late.getAsBoolean(); i++) {
                 Ending ending = schedules.next();
                 if (ending == Ending.EXHAUSTED) {
                     exhausted += schedules.isComplete() ? 1 : 0;

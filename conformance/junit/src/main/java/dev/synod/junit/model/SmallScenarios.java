@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 final class SmallScenarios {
     private static final int STARTS_OF_PAIRS = 100;
     private static final int STARTS_OF_TRIPLES = 8;
-    private static final int CALLS_OF_AN_ACTION = 4;
+    static final int CALLS_OF_AN_ACTION = 4;
 
     /** A scenario whose threads have no calls yet, with a state in which they may start. */
     private record Start(Scenario scenario, State state) {
@@ -35,20 +35,20 @@ final class SmallScenarios {
     private final Map<State, List<Call>> calls = new HashMap<>();
     private final Map<List<Object>, Scenario> byShape = new LinkedHashMap<>();
 
-    private SmallScenarios(DrivenModel model, int most) {
+    /** Takes the most scenarios to list. */
+    SmallScenarios(DrivenModel model, int most) {
         this.model = model;
         this.most = most;
     }
 
-    /** Returns at most so many scenarios, the smallest first, given the most calls of a thread. */
-    static List<Scenario> of(DrivenModel model, int calls, int most) {
-        SmallScenarios small = new SmallScenarios(model, most);
-        List<Start> starts = small.starts();
-        starts.forEach(start -> small.addAll(start, false));
-        if (calls > 1) {
-            starts.stream().limit(STARTS_OF_TRIPLES).forEach(start -> small.addAll(start, true));
+    /** Returns the scenarios, the smallest first, given the most calls of a thread. */
+    List<Scenario> list(int callsOfAThread) {
+        List<Start> starts = starts();
+        starts.forEach(start -> addAll(start, false));
+        if (callsOfAThread > 1) {
+            starts.stream().limit(STARTS_OF_TRIPLES).forEach(start -> addAll(start, true));
         }
-        return List.copyOf(small.byShape.values());
+        return List.copyOf(byShape.values());
     }
 
     /** Returns the shortest ways to the states nearest to the initial ones. */
@@ -117,11 +117,11 @@ final class SmallScenarios {
         });
     }
 
-    private boolean isEnabled(State state, Call call) {
+    boolean isEnabled(State state, Call call) {
         return !model.transitions.outcomes(List.of(state), call).isEmpty();
     }
 
-    private State after(State state, Call call) {
+    State after(State state, Call call) {
         return model.transitions.after(List.of(state), call).stream().findFirst().orElse(state);
     }
 }

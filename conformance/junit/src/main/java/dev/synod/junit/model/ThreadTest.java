@@ -14,12 +14,15 @@ import dev.synod.tlc.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -32,8 +35,9 @@ import org.opentest4j.TestAbortedException;
  * sequential specification. {@link ModelTest#threads} creates it.
  *
  * <p>A scenario gives each thread some calls. The scheduler of the artifact {@code synod-threads} executes it with many interleavings,
- * unless the test uses {@link #stress}. A test fails with an {@link AssertionFailedError} if no order explains the results and the final
- * state, if a call throws, or if a call stays blocked although its action is enabled. It also fails if the verdict is unknown, as when an
+ * and then free threads do so briefly; with {@link #stress}, only they do. A test fails with an {@link AssertionFailedError} if no
+ * order explains the results and the final state, if a call throws, or if a call stays blocked although its action is enabled.
+ * It also fails if the verdict is unknown, as when an
  * execution reaches a limit; with the system property {@code synod.skipUnknown}, it then ends with a {@link TestAbortedException}.
  */
 @NullMarked
@@ -46,6 +50,9 @@ public final class ThreadTest {
     /** The most smaller scenarios that are run for one failure. */
     private static final int MOST_SHRINKS = 100;
     private static final long SHRINK_SECONDS_UNDER_STRESS = 20;
+    /** The executions on free threads that follow a passing search, and the time after which they stop. */
+    private static final int FREE_EXECUTIONS = 1_000;
+    private static final Duration FREE_TIME = Duration.ofSeconds(1);
 
     /** What is tested: the module, the driver's class, and the expression for the {@link ModelTest}. */
     record Subject(String spec, DrivenModel model, String driver, String printed) {}
@@ -72,11 +79,15 @@ public final class ThreadTest {
             return CallCounts.of(calls).untestedGuards;
         }
 
+        private Summary with(String remark) {
+            return new Summary(description, scenarios, executions, histories, skipped, exhausted, CallCounts.of(calls).with(remark), blocked);
+        }
+
         @Override
         public String toString() {
-            return description + ": ok, " + Words.of(scenarios, "scenario") + " (" + exhausted + " with no schedule left), "
+            return description + ": ok, " + Words.of(scenarios, "scenario") + ", "
                     + Words.of(executions, "execution") + ", " + histories + " different histories, calls " + calls
-                    + (blocked.isEmpty() ? "" : ", blocked " + blocked) + CallCounts.of(calls).guards()
+                    + (blocked.isEmpty() ? "" : ", blocked " + blocked) + CallCounts.of(calls).guards() + CallCounts.of(calls).remarks
                     + (skipped == 0 ? "" : "; warning: " + Words.of(skipped, "execution") + " with a disabled call not judged");
         }
     }
@@ -137,14 +148,9 @@ public final class ThreadTest {
         if (scenarios < 1) {
             throw new IllegalArgumentException("scenarios must be positive; found " + scenarios);
         }
-        return running(runner -> {
-            Set<Scenario> tried = new HashSet<>();
-            for (Scenario scenario : threads == 1 || small == 0 ? List.<Scenario>of() : SmallScenarios.of(model, calls, small)) {
-                boolean pair = scenario.threads().get(0).size() == 1;
-                if (runner.undecided == null && (pair || runner.executions < (long) scenarios * schedules) && tried.add(scenario)) {
-                    check(runner, scenario, "small scenario " + tried.size());
-                }
-            }
+        Set<Scenario> tried = new LinkedHashSet<>();
+        return running(tried, runner -> {
+            String gaps = threads == 1 || small == 0 ? "" : checkSmall(runner, tried, small, (long) scenarios * schedules);
             for (int number = 1; number <= scenarios && runner.undecided == null; number++) {
                 Scenario scenario = RandomScenarios.next(model, new Chance(seed).split("scenario " + number), threads, calls);
                 if (tried.add(scenario)) {
@@ -153,8 +159,24 @@ public final class ThreadTest {
             }
             Summary summary = summary(runner, "seed " + seed, tried);
             requireCoverage(runner, tried, summary.description());
-            return summary;
+            return summary.with(gaps);
         });
+    }
+
+    /** Runs the smallest scenarios and those for each pair of actions, and returns what was not raced. */
+    private String checkSmall(ScenarioRunner runner, Set<Scenario> tried, int most, long executionsOfTriples) {
+        SmallScenarios small = new SmallScenarios(model, most);
+        List<Scenario> near = small.list(calls);
+        Consumer<Scenario> run = scenario -> {
+            boolean pair = scenario.threads().get(0).size() == 1;
+            if (runner.undecided == null && (pair || runner.executions < executionsOfTriples) && tried.add(scenario)) {
+                check(runner, scenario, "small scenario " + tried.size());
+            }
+        };
+        near.forEach(run);
+        ActionPairs pairs = new ActionPairs(model, small, near);
+        pairs.scenarios().forEach(run);
+        return pairs.gaps();
     }
 
     private void check(ScenarioRunner runner, Scenario scenario, String origin) {
@@ -190,13 +212,15 @@ public final class ThreadTest {
         if (concurrent.size() != threads) {
             throw new IllegalArgumentException("the test has " + Words.of(threads, "thread") + "; found calls for " + concurrent.size());
         }
-        return running(runner -> {
+        Set<Scenario> tried = new HashSet<>();
+        return running(tried, runner -> {
             Scenario scenario = written(before, concurrent, after);
+            tried.add(scenario);
             Failed failed = runner.run(scenario, schedules, true);
             if (failed != null) {
                 throw report(failed, "the given calls");
             }
-            return summary(runner, "the given calls", Set.of(scenario));
+            return summary(runner, "the given calls", tried);
         });
     }
 
@@ -249,7 +273,8 @@ public final class ThreadTest {
         return new UnusableInputException(title(), found, expected, "correct the calls");
     }
 
-    private Summary running(Function<ScenarioRunner, Summary> work) {
+    /** Does some work, which adds the scenarios that it runs to a set. */
+    private Summary running(Set<Scenario> tried, Function<ScenarioRunner, Summary> work) {
         try {
             Files.deleteIfExists(timelineFile());
         } catch (IOException e) {
@@ -257,8 +282,27 @@ public final class ThreadTest {
         }
         Scheduler scheduler = stress ? null : Scheduler.load(title(), "use the stress mode");
         ScenarioRunner runner = new ScenarioRunner(model, scheduler);
-        return DrivenModel.evaluating(subject.spec(),
-                () -> scheduler == null ? work.apply(runner) : scheduler.session(() -> work.apply(runner)));
+        return DrivenModel.evaluating(subject.spec(), () -> scheduler == null ? work.apply(runner)
+                : scheduler.session(() -> work.apply(runner)).with(threads == 1 ? "" : stress().checkBriefly(tried)));
+    }
+
+    /**
+     * Runs scenarios that have passed under the scheduler, which does not see every access. Waits take real time here, so an execution
+     * without a verdict only ends this run.
+     */
+    private String checkBriefly(Set<Scenario> scenarios) {
+        ScenarioRunner runner = new ScenarioRunner(model, null);
+        long start = System.nanoTime();
+        runner.timeLimit = FREE_TIME;
+        runner.late = () -> runner.undecided != null || System.nanoTime() - start > FREE_TIME.toNanos();
+        int each = Math.min(schedules, 1 + FREE_EXECUTIONS / scenarios.size());
+        for (Scenario scenario : scenarios) {
+            Failed failed = runner.run(scenario, each, false);
+            if (failed != null) {
+                throw report(failed, "a run on free threads, after the scheduler had found nothing; it may not repeat");
+            }
+        }
+        return "; then " + Words.of(runner.executions - (runner.undecided == null ? 0 : 1), "execution") + " on free threads";
     }
 
     private Summary summary(ScenarioRunner runner, String how, Set<Scenario> tried) {

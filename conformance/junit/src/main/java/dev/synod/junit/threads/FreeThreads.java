@@ -1,6 +1,7 @@
 package dev.synod.junit.threads;
 
 import dev.synod.replay.history.Timeline;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,18 +18,19 @@ import org.jspecify.annotations.Nullable;
 public final class FreeThreads implements Schedules {
     /** How long a call that should return may wait before it counts as blocked. */
     private static final long BLOCKED_AFTER = TimeUnit.SECONDS.toNanos(3);
-    private static final long TIME_LIMIT = TimeUnit.SECONDS.toNanos(20);
     private static final long POLL = 50_000;
 
     private final Program program;
     private final Supplier<Run> runs;
     private final Predicate<Run> mayBlock;
+    private final Duration timeLimit;
     private @Nullable Run recorded;
     /** Whether a thread could not be ended. More executions would leave more of them behind. */
     private boolean leaked;
 
     /** Takes a test of whether the calls that have not returned are right to block. Then nobody waits for them. */
-    public FreeThreads(Program program, Supplier<Run> runs, Predicate<Run> mayBlock) {
+    public FreeThreads(Program program, Supplier<Run> runs, Predicate<Run> mayBlock, Duration timeLimit) {
+        this.timeLimit = timeLimit;
         this.program = program;
         this.runs = runs;
         this.mayBlock = mayBlock;
@@ -123,7 +125,7 @@ public final class FreeThreads implements Schedules {
                 waiting = still && !timed ? waiting : System.nanoTime();
                 if (still && (System.nanoTime() - waiting > BLOCKED_AFTER || mayBlock.test(now))) {
                     return Ending.BLOCKED;
-                } else if (System.nanoTime() - start > TIME_LIMIT) {
+                } else if (System.nanoTime() - start > timeLimit.toNanos()) {
                     return Ending.TIMED_OUT;
                 }
                 before = now;
