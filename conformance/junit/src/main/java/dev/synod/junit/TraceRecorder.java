@@ -133,7 +133,8 @@ public final class TraceRecorder {
         tracer.claim(late -> {
             if (own == execution.get()) {
                 incidents.add("A step was logged after the trace of " + name + " had ended, so it is not validated. " + late.getMessage()
-                        + " Let the test wait for its background work; a tracer that tests share comes from @BeforeAll or onDemand().", late);
+                        + " Let the test wait for its background work; a tracer that tests share comes from @BeforeAll or "
+                        + "onDemand().", late);
             }
         }, adopted.get(tracer));
     }

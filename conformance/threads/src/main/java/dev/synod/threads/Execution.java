@@ -28,11 +28,11 @@ public final class Execution {
 
     final TimedCalls timed;
     final OtherThreads others;
-    final OrdinaryCode ordinary = new OrdinaryCode();
     /** Why the execution was given up. */
     volatile @Nullable String obstacle;
     /** The first exception that has ended a thread. */
     volatile @Nullable Throwable uncaught;
+    private final OrdinaryCode ordinary = new OrdinaryCode();
     private final Managed managed;
     private final int testThreads;
 
@@ -89,6 +89,17 @@ public final class Execution {
             managed.abort();
         }
         return timed.replace(receiver, arguments, call);
+    }
+
+    /** Sees the result of each call of the tested code. */
+    public static void onReturn(Object strategy, Object thread, int method, @Nullable Object receiver, @Nullable Object[] arguments,
+            @Nullable Object result) {
+        current().ordinary.onReturn(result);
+    }
+
+    /** Returns whether an access to an array is a switch point, given Lincheck's own answer. */
+    public static boolean isTracked(boolean byLincheck, @Nullable Object array) {
+        return byLincheck && !current().ordinary.isProbes(array);
     }
 
     /** Lincheck throws what this throws in the tested code, which expects the checked exceptions of the call. */

@@ -46,8 +46,8 @@ public final class OrdinaryCode {
      * variable is called, and cannot instrument the class that makes this call.
      */
     static boolean mayCallAtomic(@Nullable Object receiver, @Nullable Object[] arguments) {
-        return receiver != null && receiver.getClass().isHidden()
-                && (HOLDS_ATOMIC.get(receiver.getClass()) || arguments.length > 0 && arguments[0] != null && isAtomic(arguments[0].getClass()));
+        return receiver != null && receiver.getClass().isHidden() && (HOLDS_ATOMIC.get(receiver.getClass())
+                || arguments.length > 0 && arguments[0] != null && isAtomic(arguments[0].getClass()));
     }
 
     private static boolean isAtomic(Class<?> type) {
@@ -60,18 +60,16 @@ public final class OrdinaryCode {
         fetchesProbes |= method.equals("$jacocoInit");
     }
 
-    /** Sees the result of each call. {@link LincheckPatch} inserts the call. */
-    public static void onReturn(Object strategy, Object thread, int method, @Nullable Object receiver, @Nullable Object[] arguments,
-            @Nullable Object result) {
-        if (result instanceof boolean[] && Execution.current().ordinary.fetchesProbes) {
-            Execution.current().ordinary.fetchesProbes = false;
-            Execution.current().ordinary.probes.add(result);
+    /** Sees the result of each call. */
+    void onReturn(@Nullable Object result) {
+        if (fetchesProbes && result instanceof boolean[]) {
+            fetchesProbes = false;
+            probes.add(result);
         }
     }
 
-    /** Returns whether a write to an array is a switch point, given Lincheck's own answer. {@link LincheckPatch} inserts the call. */
-    public static boolean isTracked(boolean byLincheck, @Nullable Object array) {
-        return byLincheck && !(array instanceof boolean[] && Execution.current().ordinary.probes.contains(array));
+    boolean isProbes(@Nullable Object array) {
+        return array instanceof boolean[] && probes.contains(array);
     }
 
     /**

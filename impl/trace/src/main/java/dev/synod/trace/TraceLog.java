@@ -1,6 +1,5 @@
 package dev.synod.trace;
 
-import dev.synod.trace.Tracer.Durability;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -32,8 +31,13 @@ final class TraceLog implements Closeable {
     /** How many milliseconds to wait at the end for steps that other threads have begun. */
     private static final int GRACE = 1_000;
 
-    /** What a description says about a trace. */
-    record Settings(TraceHeader header, Durability durability, ValueConversion conversion, List<LoggedConstant> logged,
+    /**
+     * What a description says about a trace.
+     *
+     * @param durable whether a step waits until it is written
+     * @param synced  whether it also waits for the disk
+     */
+    record Settings(TraceHeader header, boolean durable, boolean synced, ValueConversion conversion, List<LoggedConstant> logged,
             Map<String, Object> initial) {}
 
     /** What an event says, with its arguments and state as JSON. */
@@ -197,7 +201,7 @@ final class TraceLog implements Closeable {
             if (waiting.size() == 1) {
                 notifyAll();
             }
-            await(() -> settings.durability != Durability.SOON && written < slot.n);
+            await(() -> settings.durable && written < slot.n);
         }
         return slot;
     }
@@ -246,14 +250,14 @@ final class TraceLog implements Closeable {
                     writer.writeJson(slot.n, slot.node, slot.stamp.json(), event.action, event.args, event.state, event.details);
                 }
                 writer.flush();
-                if (settings.durability == Durability.DISK) {
+                if (settings.synced) {
                     ((FileOutputStream) out).getFD().sync();
                 }
                 synchronized (this) {
                     written = writer.events();
                     notifyAll();
                 }
-                if (settings.durability == Durability.SOON) {
+                if (!settings.durable) {
                     // Otherwise a busy program pays for a wake-up and a write with nearly every event.
                     LockSupport.parkNanos(LINGER_NANOS);
                 }

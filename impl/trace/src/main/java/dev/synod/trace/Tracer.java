@@ -264,7 +264,7 @@ public final class Tracer implements Closeable {
         }
 
         private TraceLog.Settings settings() {
-            return new TraceLog.Settings(header, durability, conversion, logged, initial);
+            return new TraceLog.Settings(header, durability != Durability.SOON, durability == Durability.DISK, conversion, logged, initial);
         }
     }
 
@@ -409,8 +409,8 @@ public final class Tracer implements Closeable {
 
         /** Says that this step may have changed the other nodes' entries of observed variables. */
         public Step othersOpen() {
-            return trace == null ? this
-                    : change(() -> details = new EventDetails(details.checks(), details.bindings(), true, details.stutter(), details.time()));
+            return trace == null ? this : change(
+                    () -> details = new EventDetails(details.checks(), details.bindings(), true, details.stutter(), details.time()));
         }
 
         /** Gives the time of the step, by which the traces of several programs are merged. */

@@ -80,7 +80,8 @@ public final class ThreadTest {
         }
 
         private Summary with(String remark) {
-            return new Summary(description, scenarios, executions, histories, skipped, exhausted, CallCounts.of(calls).with(remark), blocked);
+            return new Summary(description, scenarios, executions, histories, skipped, exhausted, CallCounts.of(calls).with(remark),
+                    blocked);
         }
 
         @Override
