@@ -177,6 +177,7 @@ final class TestWatch {
     /** Gives a tracer on demand to the test or class in which it first logs, until that ends. */
     private static final class Binder implements TestBinding.Binder {
         @Override
+        @SuppressWarnings("LockOnNonEnclosingClassLiteral") // No test may start or stop during the choice.
         public @Nullable Closeable trace(Object tracer, Function<Path, Closeable> open) {
             synchronized (TestWatch.class) {
                 Optional<TestWatch> known = current();

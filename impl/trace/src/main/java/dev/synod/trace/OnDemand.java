@@ -89,6 +89,7 @@ final class OnDemand {
     }
 
     private void warn(String what, Exception why) {
-        System.getLogger(OnDemand.class.getPackageName()).log(Level.WARNING, "The trace of " + settings.header().spec() + " " + what + ": " + why);
+        System.getLogger(OnDemand.class.getPackageName())
+                .log(Level.WARNING, "The trace of " + settings.header().spec() + " " + what + ": " + why);
     }
 }
