@@ -32,7 +32,6 @@ public final class Execution {
     volatile @Nullable String obstacle;
     /** The first exception that has ended a thread. */
     volatile @Nullable Throwable uncaught;
-    private final OrdinaryCode ordinary = new OrdinaryCode();
     private final Managed managed;
     private final int testThreads;
 
@@ -64,7 +63,6 @@ public final class Execution {
 
     private @Nullable Callable<Object> replace(@Nullable Object receiver, @Nullable Object[] arguments, MethodCallInfo call) {
         String method = call.getMethodSignature().getName();
-        ordinary.onCall(method);
         if (OrdinaryCode.mayCallAtomic(receiver, arguments)) {
             managed.switchPoint(call.getCodeLocation());
         }
@@ -89,17 +87,6 @@ public final class Execution {
             managed.abort();
         }
         return timed.replace(receiver, arguments, call);
-    }
-
-    /** Sees the result of each call of the tested code. */
-    public static void onReturn(Object strategy, Object thread, int method, @Nullable Object receiver, @Nullable Object[] arguments,
-            @Nullable Object result) {
-        current().ordinary.onReturn(result);
-    }
-
-    /** Returns whether an access to an array is a switch point, given Lincheck's own answer. */
-    public static boolean isTracked(boolean byLincheck, @Nullable Object array) {
-        return byLincheck && !current().ordinary.isProbes(array);
     }
 
     /** Lincheck throws what this throws in the tested code, which expects the checked exceptions of the call. */

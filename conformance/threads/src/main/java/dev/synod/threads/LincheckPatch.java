@@ -71,8 +71,6 @@ final class LincheckPatch implements ClassFileTransformer {
             new Edit(LincheckInstrumentation.class, "canRetransformClass", null, OwnClasses.class, "isRetransformed"),
             new Edit(LocalObjectManager.class, "markObjectNonLocal", "isJavaLambdaClass(", ExtraClasses.class, "sharesItsFields"),
             new Edit(Managed.TYPE, "onMethodCall", "getDeterministicMethodDescriptorOrNull(", Execution.class, "onCall"),
-            new Edit(Managed.TYPE, "onMethodCallReturn", null, Execution.class, "onReturn"),
-            new Edit(Managed.TYPE, "shouldTrackArrayAccess", null, Execution.class, "isTracked"),
             new Edit(UnsafeHolderKt.class, "readFieldSafely", "setAccessible(", OrdinaryCode.class, "setAccessible"),
             new Edit(Managed.TYPE, "availableThreads", null, Execution.class, "available"),
             new Edit(Managed.TYPE, "chooseThreadSwitch", "chooseThread(", Execution.class, "choose").with(2),

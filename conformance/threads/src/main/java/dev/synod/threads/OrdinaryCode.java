@@ -3,8 +3,6 @@ package dev.synod.threads;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -12,7 +10,7 @@ import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Adapts Lincheck to what ordinary tests contain: method references, the JDK's lambdas, mocks, logging and coverage probes. */
+/** Adapts Lincheck to what ordinary tests contain: method references, the JDK's lambdas, mocks and logging. */
 @NullMarked
 public final class OrdinaryCode {
     private static final String[] LOGGING = {"org.slf4j.", "ch.qos.logback.", "org.apache.logging.log4j.", "java.util.logging."};
@@ -27,9 +25,7 @@ public final class OrdinaryCode {
         }
     };
 
-    /** The arrays in which JaCoCo records coverage. One thread runs at a time. */
-    private final Set<Object> probes = Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
-    private volatile boolean fetchesProbes;
+    private OrdinaryCode() {}
 
     /** Returns whether the methods of a class run without switch points, which would use up the schedules. */
     static boolean isIgnored(String type) {
@@ -52,24 +48,6 @@ public final class OrdinaryCode {
 
     private static boolean isAtomic(Class<?> type) {
         return type.getPackageName().equals("java.util.concurrent.atomic") || VarHandle.class.isAssignableFrom(type);
-    }
-
-    /** Sees the name of each method that is called. */
-    void onCall(String method) {
-        // A class that JaCoCo has instrumented fetches its probes at the start of each method.
-        fetchesProbes |= method.equals("$jacocoInit");
-    }
-
-    /** Sees the result of each call. */
-    void onReturn(@Nullable Object result) {
-        if (fetchesProbes && result instanceof boolean[]) {
-            fetchesProbes = false;
-            probes.add(result);
-        }
-    }
-
-    boolean isProbes(@Nullable Object array) {
-        return array instanceof boolean[] && probes.contains(array);
     }
 
     /**
