@@ -237,20 +237,26 @@ final class ModuleProofs {
         }
     }
 
-    /** Returns as few of some assumptions as a short search finds to contradict each other; empty if it finds no contradiction. */
-    List<Fact> contradictory(List<Fact> assumptions) {
-        if (!contradict(assumptions)) {
+    /**
+     * Returns as few of some assumptions as a short search finds to contradict each other; empty if it finds no contradiction.
+     *
+     * @param failed whether the module fails anyway, so that a long search would only delay the report
+     */
+    List<Fact> contradictory(List<Fact> assumptions, boolean failed) {
+        Duration tenth = Collections.max(List.of(GLANCE, settings.limit().dividedBy(10)));
+        Duration limit = failed ? Collections.min(List.of(tenth, Duration.ofSeconds(1))) : tenth;
+        if (!contradict(assumptions, limit)) {
             return List.of();
         }
         List<Fact> needed = assumptions;
         for (Fact each : assumptions) {
             List<Fact> others = needed.stream().filter(other -> !other.equals(each)).toList();
-            needed = !others.isEmpty() && contradict(others) ? others : needed;
+            needed = !others.isEmpty() && contradict(others, limit) ? others : needed;
         }
         return needed;
     }
 
-    private boolean contradict(List<Fact> assumptions) {
+    private boolean contradict(List<Fact> assumptions, Duration limit) {
         Leaf any = theorems.values().iterator().next().leaves().get(0);
         Set<Name> definitions = new HashSet<>();
         assumptions.stream().map(Fact::formula).filter(Objects::nonNull).forEach(formula -> Leaf.expand(formula,
@@ -258,7 +264,6 @@ final class ModuleProofs {
                         && (definitions.add(name) || definitions.contains(name))));
         Leaf leaf = new Leaf("", "", any.position(), any.scope(), assumptions, List.of(), definitions, Set.of(), Terms.FALSE, "", false);
         try {
-            Duration limit = Collections.max(List.of(GLANCE, settings.limit().dividedBy(10)));
             return new Backends(sorted, refuter, null, limit, settings.portfolio(), false).prove(leaf, null, EarlyEnd.never())
                     != Backends.Basis.NONE;
         } catch (UnsupportedException e) {

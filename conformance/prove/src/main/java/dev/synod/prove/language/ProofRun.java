@@ -157,7 +157,7 @@ final class ProofRun {
                 .forEach(theorem -> all.add(unchecked(theorem.named().orElse(syntax.root() + ":" + theorem.origin().beginLine()),
                         theorem.origin(), INNER)));
         assumptions.forEach((module, facts) -> {
-            List<Fact> contradictory = module.contradictory(List.copyOf(facts));
+            List<Fact> contradictory = module.contradictory(List.copyOf(facts), !all.stream().allMatch(CheckedTheorem::isProved));
             if (!contradictory.isEmpty()) {
                 all.add(unchecked(CONSISTENCY, ModuleProofs.origin(contradictory.get(0).position()),
                         "The assumptions that the proofs use contradict each other, so anything would follow from them: "
