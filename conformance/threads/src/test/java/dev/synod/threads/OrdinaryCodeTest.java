@@ -16,11 +16,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Races in code that was not written with the scheduler in mind. */
+@Tag("sweep")
 class OrdinaryCodeTest {
     static final class PassesReference implements Drivers.Opaque {
         private final AtomicInteger last = new AtomicInteger();
