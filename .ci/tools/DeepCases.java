@@ -52,6 +52,9 @@ final class DeepCases implements TestExecutionListener {
         ExpectedSkips expected = ExpectedSkips.read(root);
         List<String> tooLong = Files.readAllLines(root.resolve(".ci/too-long")).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(" +\\| +")[0]).toList();
+        if (tooLong.contains(type.substring(type.lastIndexOf('.') + 1) + "#")) {
+            return;
+        }
 
         // JUnit knows the cases of a parameterized test or a factory only when it runs them.
         DeepCases listing = new DeepCases(expected).run(DiscoverySelectors.selectClass(type), LISTING);

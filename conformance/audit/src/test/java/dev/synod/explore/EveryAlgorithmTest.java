@@ -78,7 +78,7 @@ class EveryAlgorithmTest {
     private static final Path TRACES = Path.of("../../traces");
     /** How far a build looks where the small model is a deep one. */
     private static final int FEW_STEPS = 12;
-    /** As many schedules, and as long, as the first command of the README runs. */
+    /** As many schedules as the sweep's audit runs. */
     private static final int SCHEDULES = 200;
     private static final int STEPS = 500;
     private static final long SEED = 42;
