@@ -6,6 +6,7 @@ import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.instance.OwnModels;
 import dev.synod.prove.instance.ProofChecks;
+import dev.synod.prove.modules.AddedTypes;
 import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.Induction;
@@ -197,7 +198,8 @@ public final class Prover {
             result = Retesting.consistent(result, induction, module, library, each);
             result = new StepLemmas(induction, limit, cache, kernelOnly).added(result, invariant, each);
             result = refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
-            if (kernelOnly) {
+            // A type that only the invariant gives to a constant would narrow the theorem, so the kernel must do without it.
+            if (kernelOnly || refuting && result.verdict() == ProofVerdict.PROVED && AddedTypes.byInvariant(induction)) {
                 result = confirmation.required(result, each);
             } else if (refuting) {
                 result = confirmation.attempted(result, module, library, each);

@@ -130,6 +130,21 @@ class ConfirmationTest {
         assertThat(result.rests()).endsWith("the kernel", "Start is an integer");
     }
 
+    /** Few holds for at most two nodes, as there are if they are truth values. */
+    @Test
+    void theInvariantCannotNarrowTheTypeOfAConstant() throws IOException {
+        Path module = module("Few_proof", """
+                CONSTANT Node
+                VARIABLE x
+                Spec == x \\in Node /\\ [][x' \\in Node]_x
+                Few == \\A a, b \\in Node : a = x \\/ b = x \\/ a = b
+                Invariant == x \\in Node /\\ \\A n \\in Node : n \\/ ~n
+                THEOREM Spec => []Few
+                """);
+
+        assertThat(prove(new Prover().within(Duration.ofMillis(200)), module).verdict()).isEqualTo(ProofVerdict.UNKNOWN);
+    }
+
     @Test
     void theKernelCountsAndUsesBagsWithoutALibrary() throws IOException {
         ProofResult result = prove(new Prover().kernelOnly(), module("Tally_proof", """

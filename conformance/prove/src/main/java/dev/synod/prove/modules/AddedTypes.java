@@ -36,13 +36,25 @@ public final class AddedTypes {
     public static List<String> of(Path module, Set<String> without, String author) {
         FlatModule flat = FlatModule.read(module, List.of(), Map.of());
         ProofModule proof = ProofModule.of(flat, ProofModule.INVARIANT).without(without);
+        return beyond(flat, proof, Stream.concat(proof.conjuncts().stream(), proof.properties().stream())
+                .filter(part -> isGiven(flat.resolved(), part.name(), author)));
+    }
+
+    /** Returns whether an inferred type depends on a conjunct that the proof module adds to the specification and the properties. */
+    public static boolean byInvariant(Induction induction) {
+        FlatModule flat = induction.specification();
+        ProofModule proof = induction.proof();
+        return !induction.inferred().isEmpty() && !beyond(flat, proof, Stream.concat(proof.properties().stream(),
+                proof.conjuncts().stream().filter(part -> isGiven(flat.resolved(), part.name(), flat.resolved().name())))).isEmpty();
+    }
+
+    private static List<String> beyond(FlatModule flat, ProofModule proof, Stream<ProofModule.Conjunct> given) {
         Map<String, String> types = types(flat, proof);
         if (types.isEmpty()) {
             return List.of();
         }
-        List<ProofModule.Conjunct> given = Stream.concat(proof.conjuncts().stream(), proof.properties().stream())
-                .filter(part -> isGiven(flat.resolved(), part.name(), author)).toList();
-        ProofModule bare = new ProofModule(proof.init(), proof.next(), proof.variables(), given, List.of(), Map.of(), List.of(), List.of());
+        ProofModule bare = new ProofModule(proof.init(), proof.next(), proof.variables(), given.toList(), List.of(), Map.of(), List.of(),
+                List.of());
         types.entrySet().removeAll(types(flat, bare).entrySet());
         return List.copyOf(types.keySet());
     }
