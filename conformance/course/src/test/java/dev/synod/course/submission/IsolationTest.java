@@ -54,7 +54,7 @@ class IsolationTest {
 
     @Test
     @Tag("sweep")
-    void aCorrectSolutionGetsAllPoints() throws IOException {
+    void aCorrectSolutionGetsAllPoints() throws IOException, InterruptedException {
         Lab lab = Lab.read(Path.of("labs", "time"));
         try (Grader grader = Grader.of(lab, Path.of("..", "..", "specs"), Limits.USUAL)) {
             Grade grade = grader.grade(new Submission("reference", lab.reference()));
