@@ -171,6 +171,7 @@ class BothCheckersTest {
         });
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             PROPERTY F                                 ; A!Fair                                                   ; 3

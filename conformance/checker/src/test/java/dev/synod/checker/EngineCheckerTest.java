@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,7 @@ class EngineCheckerTest {
                 .get(0);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             INVARIANT Fine PROPERTY Returns                | SUCCESS          | 0 | []
@@ -235,6 +237,7 @@ class EngineCheckerTest {
         assertThat(check("CONSTRAINT Low", nine, ModelChecker.SYNOD).reasons()).containsExactly("distinctStates is pinned at 9, found 5");
     }
 
+    @Tag("sweep")
     @Test
     void aDeclinedModelGoesToTlc() throws Exception {
         ModelReport report = check("INVARIANT Shallow", Expectation.success(), ModelChecker.SYNOD);

@@ -71,6 +71,7 @@ class FailureReportTest {
     @TempDir
     private Path folder;
 
+    @Tag("sweep")
     @Test
     void theEngineReportsEachFailure() throws IOException, InterruptedException {
         assertReports(ModelChecker.SYNOD, FAILURES.lines().filter(line -> !line.contains("Drawn")).toList());

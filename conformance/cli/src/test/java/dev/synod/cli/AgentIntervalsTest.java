@@ -61,6 +61,7 @@ class AgentIntervalsTest {
         return new CommandLine(new SynodCommand()).setOut(new PrintWriter(new StringWriter())).execute(arguments);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"interval", ""})
     void intervalsExplainStepsThatAreLoggedOutOfOrder(String option) throws Exception {
@@ -103,6 +104,7 @@ class AgentIntervalsTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void thePlanGivesConvertersSpellingAndLoggedIds() throws Exception {
         Path trace = folder.resolve("run.ndjson");
@@ -148,6 +150,7 @@ class AgentIntervalsTest {
         }
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"cancel", "cancelLocked"})
     void overlappingStepsKeepTheOrderInWhichAFieldHadTheirValues(String cancel) throws Exception {

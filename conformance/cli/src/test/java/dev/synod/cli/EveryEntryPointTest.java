@@ -181,6 +181,7 @@ class EveryEntryPointTest {
                 .map(column -> dynamicTest(fault.id() + " (" + fault.where() + ") in " + column.name(), () -> check(fault, column))));
     }
 
+    @Tag("sweep")
     @Test
     void theJsonOfReplayAndEvalListsTheErrorsOfLoading() throws IOException {
         for (Fault fault : Fault.all().stream().filter(Fault::error).toList()) {

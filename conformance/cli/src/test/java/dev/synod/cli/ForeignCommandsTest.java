@@ -23,6 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -276,6 +277,7 @@ class ForeignCommandsTest {
 
     // -- conversion --------------------------------------------------------------------------------------------------
 
+    @Tag("sweep")
     @Test
     void aTraceIsConvertedAndComesBack() throws IOException {
         String trace = shared.resolve("good.ndjson").toString();

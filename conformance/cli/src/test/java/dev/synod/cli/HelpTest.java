@@ -81,6 +81,7 @@ class HelpTest {
         assertThat(CommandRun.of("--help").out()).containsPattern("Main commands:\\R  check .*\\R  replay .*\\R  prove ");
     }
 
+    @Tag("sweep")
     @Test
     void linesBreakOnlyBetweenWords() {
         for (CommandSpec command : commands()) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -73,6 +74,7 @@ class HostileInputTest {
         assertThat(out.toString()).contains("a class beside modules");
     }
 
+    @Tag("sweep")
     @Test
     void deepInputIsUnusableAndNoDivergence() throws IOException {
         trace("{\"n\":" + "[".repeat(600) + "]".repeat(600) + "}");

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class JsonOptionTest {
         assertThat(result.at("/modules/0/location")).hasToString("{\"module\":\"Wrong\",\"line\":2,\"column\":9}");
     }
 
+    @Tag("sweep")
     @Test
     void aSeededBugIsReportedByEachCommand() throws IOException {
         JsonNode run = json(0, "run chang-roberts --mutant letsSmallerIdentitiesPass --nodes 5 --seed 3 --out @run.ndjson");

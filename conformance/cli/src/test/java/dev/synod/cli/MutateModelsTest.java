@@ -160,6 +160,7 @@ class MutateModelsTest {
         assertThat(mutate("--only", "SF_").ending(0)).containsOnlyOnce("no mutant of these models matches \"Gone: keep x\" in");
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "x' = 1                  | --threshold 0          | 1 | fails without any mutation (Zero)",

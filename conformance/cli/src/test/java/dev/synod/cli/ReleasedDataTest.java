@@ -43,6 +43,7 @@ class ReleasedDataTest {
         assertThat(manifests).hasSizeGreaterThan(9).allSatisfy(file -> assertThat(ManifestReader.read(file).models()).isNotEmpty());
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @EnumSource(names = {"SECOND", "THIRD", "FOURTH", "FIFTH"})
     void labsAreRead(Release release) throws Exception {
@@ -125,6 +126,7 @@ class ReleasedDataTest {
         assertThat(audit(store).ending(0)).contains(": ok");
     }
 
+    @Tag("sweep")
     @Test
     void theAuditRejectsAnEarlierPromiseThatHidesVotes() throws Exception {
         Path store = store("ledger-1");

@@ -64,6 +64,7 @@ class ReleasedProgramsTest {
         assertThat(starter.values()).allSatisfy(source -> assertThat(upgraded(source)).isEqualTo(source));
     }
 
+    @Tag("sweep")
     @Test
     void theRecipeUpgradesOtherProgramsAndWildcardImports() throws IOException {
         String wildcards = """

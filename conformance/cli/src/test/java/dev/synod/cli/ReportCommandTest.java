@@ -100,6 +100,7 @@ class ReportCommandTest {
         assertThat(CommandRun.of(out, err, suggest).status()).isEqualTo(3);
     }
 
+    @Tag("sweep")
     @Test
     void theProofBadgeComesFromTheLastProofOfTheCurrentModules() throws IOException {
         Files.writeString(folder.resolve("pom.xml"), "<project/>");

@@ -23,6 +23,7 @@ class StrongModelsPageTest {
     @TempDir
     Path folder;
 
+    @Tag("sweep")
     @Test
     void theListingsDoWhatThePageSays() throws IOException {
         Files.writeString(folder.resolve("pom.xml"), "");

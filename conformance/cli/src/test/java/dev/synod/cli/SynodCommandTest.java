@@ -70,6 +70,7 @@ class SynodCommandTest {
     }
 
     /** A command that stands alone, so that it starts sooner, is the one that stands among the others. */
+    @Tag("sweep")
     @Test
     void aCommandAloneIsTheSame() {
         CommandLine all = Main.commandLine();

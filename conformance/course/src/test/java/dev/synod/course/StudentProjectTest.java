@@ -36,6 +36,7 @@ class StudentProjectTest {
         return project;
     }
 
+    @Tag("sweep")
     @Test
     void nothingOfTheSolutionIsInIt(@TempDir Path folder) throws IOException {
         for (String name : LABS.names()) {

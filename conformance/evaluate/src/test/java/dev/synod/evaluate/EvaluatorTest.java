@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -198,6 +199,7 @@ class EvaluatorTest {
                 .containsExactlyInAnyOrder("<<2, 2>>", "<<3, 3>>");
     }
 
+    @Tag("sweep")
     @Test
     void aPrimeReachesAllThatAnExpressionStandsFor() throws IOException {
         check("""

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class RecordedTracesTest {
         }
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @MethodSource("folders")
     void aTraceOfAMutantHasItsName(Path folder) throws IOException {

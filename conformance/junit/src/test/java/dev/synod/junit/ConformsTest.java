@@ -207,6 +207,7 @@ class ConformsTest {
     }
 
     /** A machine that throws fails the test as one does that leaves its specification: with a story. */
+    @Tag("sweep")
     @Test
     void aMachineThatThrowsFailsTheTestWithAStory() {
         EngineExecutionResults results = Kit.run("junit-jupiter", Failing.class);

@@ -49,6 +49,7 @@ class ModelCheckTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void tlcsOptionsApply() {
         assertThat(Kit.failures(Kit.run("junit-jupiter", WithOptions.class))).singleElement()

@@ -428,6 +428,7 @@ class FalseTheoremsTest {
         }
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @MethodSource("falseTheorems")
     void aFalseTheoremIsNotProved(Entry entry) throws IOException {
@@ -441,6 +442,7 @@ class FalseTheoremsTest {
         expect(entry, Duration.ofSeconds(2), ProofVerdict.PROVED);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @MethodSource("validProofs")
     void aValidProofIsNotRefuted(Entry entry) throws IOException {
@@ -464,6 +466,7 @@ class FalseTheoremsTest {
         assertThat(verdict.get()).as("with a constant").isEqualTo(ProofVerdict.UNKNOWN);
     }
 
+    @Tag("sweep")
     @Test
     void allThatIsTakenForGrantedAboutConstantsIsListed() throws IOException {
         Path root = module("Root", "EXTENDS Sequences, FiniteSets; CONSTANTS Cost, Rows, S; ASSUME Large == Cardinality(S) > 1; "

@@ -84,6 +84,7 @@ class NeededTest {
     }
 
     /** What a conjunct forbids is found among states that are like reachable ones; where another says the same there is nothing to find. */
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"Same /\\ Below, true", "Same /\\ Again /\\ Below, false"})
     void findsNearbyStatesThatAConjunctForbids(String invariant, boolean found) throws IOException {

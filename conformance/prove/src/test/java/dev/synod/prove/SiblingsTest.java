@@ -86,6 +86,7 @@ class SiblingsTest {
         return replaced;
     }
 
+    @Tag("sweep")
     @Test
     void thereAreMistakesOfEachKind() throws IOException {
         assertThat(mistakes().stream().map(m -> m.get()[0])).contains("keepsThePrivilegeToo", "picksAnyDecree",

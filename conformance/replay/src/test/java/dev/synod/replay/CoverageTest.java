@@ -173,6 +173,7 @@ class CoverageTest {
     }
 
     /** An event may bear the name of a part of a disjunct: the places are those of the whole. */
+    @Tag("sweep")
     @Test
     void partsOfDisjuncts() {
         String spec = "---- MODULE Parts ----\nEXTENDS Integers\nVARIABLE x\nInit == x = 0\nUp == x' = x + 1\n"

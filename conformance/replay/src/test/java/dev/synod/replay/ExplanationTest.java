@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class ExplanationTest {
                 .doesNotContain("TLC");
     }
 
+    @Tag("sweep")
     @Test
     void membershipInEveryKindOfLargeSetIsReported() {
         String spec = "VARIABLE x\nInit == x = 0\nA(v) == x' = 1\nNext == \\E v \\in %s : A(v)";

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,7 @@ class HistoryOracleTest {
         assertThat(afterManyUpdates(folder, "append", "get", "v1v2")).isEqualTo(1);
     }
 
+    @Tag("sweep")
     @Test
     void verdictsAreThoseOfAnExhaustiveSearch(@TempDir Path folder) throws IOException {
         try (Replayer replayer = Replayer.of(new SpecFolders(List.of()))) {

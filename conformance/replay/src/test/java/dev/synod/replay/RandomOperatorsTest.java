@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class RandomOperatorsTest {
     @TempDir
     Path folder;
 
+    @Tag("sweep")
     @Test
     void eachPossibleValueIsAllowed() {
         String module = """

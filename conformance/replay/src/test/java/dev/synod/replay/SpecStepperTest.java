@@ -165,6 +165,7 @@ class SpecStepperTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void aStepIsTheSameWhateverWasAskedBefore() {
         try (BoundedSpec spec = new BoundedSpec(module, List.of(), HEADER, BOUNDS);
@@ -301,6 +302,7 @@ class SpecStepperTest {
      * What an action does is remembered without the variables that only its guards mention, since most guards are false in most
      * states.
      */
+    @Tag("sweep")
     @Test
     void anActionWhoseGuardsMentionOtherVariablesThanItsEffectIsTakenOnlyWhereTheyHold() throws IOException, InterruptedException {
         Path doors = Files.writeString(folder.resolve("Doors.tla"), """

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ class TlcFaultsTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void aReplayFollowsTheLanguage() {
         StringBuilder module = new StringBuilder(

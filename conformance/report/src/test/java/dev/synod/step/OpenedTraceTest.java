@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class OpenedTraceTest {
                 .contains("stays forever");
     }
 
+    @Tag("sweep")
     @Test
     void valuesOverNatAreMarkedAsBoundedAndDoNotDependOnTheBound() {
         StepTarget run = Targets.of("paxos/adopt");

@@ -94,6 +94,7 @@ class SessionTest {
         assertThat(user.send("view").step()).isEqualTo(1);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"JsonDeserialize(\"Io.cfg\")", "Load(\"Io.cfg\")", "IOEnv.PATH", "LET f == ndJsonDeserialize(\"Io.cfg\") IN f",
         "LET Call(Op(_)) == Op(\"Io.cfg\") IN Call(Load)", "LET J == INSTANCE Json IN 1", "IOExec(<<\"true\">>)",
@@ -191,6 +192,7 @@ class SessionTest {
         assertThatThrownBy(() -> ExpressionValue.of("1'", null, null, Duration.ofMinutes(1))).hasMessageContaining("needs a state");
     }
 
+    @Tag("sweep")
     @Test
     void aSearchSendsADroppedMessageAgain() throws InterruptedException {
         User user = new User(Targets.of("synod")).take("TryNewBallot p1 0)").take("SendNextBallot");

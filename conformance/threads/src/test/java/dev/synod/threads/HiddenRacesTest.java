@@ -91,6 +91,7 @@ class HiddenRacesTest {
     }
 
     @Tag("environment")
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(classes = {IgnoredTimeout.class, InConstructor.class})
     void theSmallestScenarioShowsTheRace(Class<? extends ModelDriver> driver) {
@@ -126,6 +127,7 @@ class HiddenRacesTest {
         synchronized boolean reserve() { return super.reserve(); }
     }
 
+    @Tag("sweep")
     @Test
     void threadsCompeteForTheLastItem() {
         assertThatThrownBy(() -> Drivers.of("Stock", Stock.class).threads(2).scenarios(2, 1))

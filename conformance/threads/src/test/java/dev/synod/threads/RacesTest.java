@@ -26,6 +26,7 @@ class RacesTest {
                 .run(name.equals("stack") ? List.of("Push(1)") : List.of(), threads, List.of());
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {"stack; x = Empty", "buffer; stays blocked although its action is enabled",
         "cache; not linearizable", "lock; not linearizable"})
@@ -35,6 +36,7 @@ class RacesTest {
         assertThat(smallest(name, false).histories()).isGreaterThan(1);
     }
 
+    @Tag("sweep")
     @Test
     void aCallMayBlockWhileItsActionIsDisabled() {
         assertThat(Drivers.jdk("ArrayBlockingQueue").threads(2).schedules(20)

@@ -132,6 +132,7 @@ class SchedulesTest {
         });
     }
 
+    @Tag("sweep")
     @Test
     void loggingAddsNoSwitchPoints() throws NoSuchMethodException {
         try (Tracer tracer = Tracer.of("Counter").to(OutputStream.nullOutputStream())) {

@@ -299,6 +299,7 @@ class ServicesTest {
         assertThat(run("virtual").getThrowable().orElseThrow()).hasMessageContaining("cannot control virtual threads");
     }
 
+    @Tag("sweep")
     @Test
     void aThreadFromBeforeTheTestIsNoDeadlock() {
         ExecutorService earlier = Executors.newSingleThreadExecutor(work -> new Thread(work, "earlier"));

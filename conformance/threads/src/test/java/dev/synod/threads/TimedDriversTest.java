@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Waits that expire before, during and after the concurrent calls. */
+@Tag("sweep")
 class TimedDriversTest {
     static class Waiting implements Drivers.Opaque {
         final AtomicInteger count = new AtomicInteger();

@@ -271,6 +271,7 @@ class VerdictsTest {
                 .isInstanceOf(AssertionFailedError.class).hasMessageContaining("a result from an infinite set");
     }
 
+    @Tag("sweep")
     @Test
     void aRaceOnGeneratedIdentifiersIsFound() {
         assertThatThrownBy(() -> Drivers.of("Registry", Registry.class).threads(2).scenarios(50, 1))

@@ -128,6 +128,7 @@ class ClusterNodeTest {
         assertThat(node.ended()).isCompleted();
     }
 
+    @Tag("sweep")
     @Test
     void whereMessagesMayBeLostAClusterTakesItAsItComes() throws Exception {
         Disturbance all = new Disturbance(0.2, 0.2, 0.2, 5);

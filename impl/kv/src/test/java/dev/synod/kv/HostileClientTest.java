@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ class HostileClientTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
+    @Tag("sweep")
     @Test
     void whatIsTooLongIsRefusedWithItsStatus() throws Exception {
         try (KvServer server = start(s -> s)) {

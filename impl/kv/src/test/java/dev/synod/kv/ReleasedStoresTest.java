@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class ReleasedStoresTest {
         }
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void keepsAVoteAndNoticesALedgerThatWasLostBeforeTheUpgrade(int format) throws Exception {
@@ -92,6 +94,7 @@ class ReleasedStoresTest {
         }
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"4ea56ef2", "1235888c", "e8aa13d1"})
     void aStoreOfALaterReleaseKeepsItsKeysAndAcceptsWrites(String release) throws Exception {

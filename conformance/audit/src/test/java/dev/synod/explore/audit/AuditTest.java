@@ -193,6 +193,7 @@ class AuditTest {
         assertThat(report.standing()).isEqualTo(Standing.WRONG);
     }
 
+    @Tag("sweep")
     @Test
     void aMutantThatIsRejectedForAnotherReasonIsWrong() throws IOException, InterruptedException {
         Audit audit = audit(model("00:00:01", STATES, ""), null);
@@ -213,6 +214,7 @@ class AuditTest {
     }
 
     /** A machine that throws is a finding like another, and the rest of the table is kept. The short schedule ends before. */
+    @Tag("sweep")
     @Test
     void aMachineThatThrowsIsWrongAndTheRestIsExamined() throws IOException, InterruptedException {
         Audit.Report report = audit(model("00:00:01", STATES, ""), null).explored(true)
@@ -266,6 +268,7 @@ class AuditTest {
         assertThat(wrong.standing()).isEqualTo(Standing.WRONG);
     }
 
+    @Tag("sweep")
     @Test
     void whatItTookIsRecordedAndAnActionThatNoScheduleTakesIsReported() throws IOException, InterruptedException {
         Audit audit = audit(model("00:00:01", STATES, ""), null);

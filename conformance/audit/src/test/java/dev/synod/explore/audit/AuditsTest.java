@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class AuditsTest {
     }
 
     /** The first takes longest, so that with three threads it is the last to be done. */
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void theReportsComeInOrder(int cores) throws InterruptedException {

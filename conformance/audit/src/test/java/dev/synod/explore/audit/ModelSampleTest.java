@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.ModelFinder;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sweep")
 class ModelSampleTest {
 
     @Test

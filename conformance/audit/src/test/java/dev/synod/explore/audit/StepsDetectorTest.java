@@ -65,6 +65,7 @@ class StepsDetectorTest {
         assertThat(result().result()).isEqualTo("steps: paxos: the specification allows this step, and the code refuses it");
     }
 
+    @Tag("sweep")
     @Test
     void aDifferenceThatIsThereWithoutTheChangeKillsNoMutant() throws IOException, InterruptedException {
         Files.writeString(module(), weakened());

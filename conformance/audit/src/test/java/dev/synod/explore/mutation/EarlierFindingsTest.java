@@ -65,6 +65,7 @@ class EarlierFindingsTest {
         assertThat(List.of(first, second, third, kept())).containsExactly(1L, 1L, 2L, 2L);
     }
 
+    @Tag("sweep")
     @Test
     void aChangedSpecificationIsAskedAgainAndAComment() throws Exception {
         Evidence good = fixture.traces().get(0);

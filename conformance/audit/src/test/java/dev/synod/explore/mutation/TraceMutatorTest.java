@@ -9,8 +9,10 @@ import dev.synod.runtime.Algorithms;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("sweep")
 class TraceMutatorTest {
     private static final Path SPECS = Path.of("../../specs");
 

@@ -291,6 +291,7 @@ class TlaConverterTest {
         assertThat(explained(spec, traces.toArray(SpecTrace[]::new))).isEqualTo(engine);
     }
 
+    @Tag("sweep")
     @Test
     void refusesWhatItCannotWriteExactly() throws IOException {
         refuses("Next == x' = x", "an event cannot name it");

@@ -74,6 +74,7 @@ class StepCheckTest {
         assertThat(String.join("\n", check.result().difference())).contains("refuses it", "ReceiveSuccess(", "a random walk from step");
     }
 
+    @Tag("sweep")
     @Test
     void theSearchFromADeepStateFindsABugThatNeedsSeveralStepsOfOneNode() {
         StepCheck<?, ?> check = begun(seeded(SYNOD, "SendLastVote", (step, arguments) -> Step.disabled()), 1);

@@ -6,11 +6,13 @@ import dev.synod.replay.source.SpecFolders;
 import dev.synod.runtime.Algorithms;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StepBenchTest {
 
     /** The network of Raymond's algorithm loses nothing, and nobody crashes there. */
+    @Tag("sweep")
     @Test
     void replayingAndParsingAreMeasured() {
         StepBench.Row row = StepBench.of(Algorithms.named("raymond"), SpecFolders.near(Path.of("").toAbsolutePath()))

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 @Tag("sweep")
 class WithheldMethodsTest {
 
+    @Tag("sweep")
     @Test
     void whatOnlyTheSolutionCallsIsWithheldOrNamed() throws IOException {
         Map<String, String> given = new TreeMap<>(Map.of("Tally", """
@@ -44,6 +45,7 @@ class WithheldMethodsTest {
         assertThat(draft.warnings()).singleElement().asString().contains("gives Tally.wins,");
     }
 
+    @Tag("sweep")
     @Test
     void inheritedMethodsAreWithheldEvenIfAnotherCannotBe() throws IOException {
         Map<String, String> given = new TreeMap<>(Map.of("Counting", """

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +120,7 @@ class ComparisonTest {
         return new Comparison(own, new Example("example", Map.of(), List.of())).with(lamps("Reference", "TRUE", "{0}"), List.of(), 100, 1);
     }
 
+    @Tag("sweep")
     @Test
     void aStepThatIsMissingOnlyLateIsFoundAndOnlyTheEndIsPrinted() throws IOException {
         Comparison.Outcome allows = comparedWithLamps(lamps("Own", "h < 200 \\/ i = 1", "{h + 1}")).get(Comparison.Check.ALLOWS);

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +136,7 @@ class ModelEvaluatorTest {
         assertThat(new ModelEvaluator(model).falseAssumption().orElseThrow().line()).isEqualTo(5);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"'', 42", "'System.getenv(\"HOME\");', 1"})
     void aModelWithAConfigurationUsesHarmlessJavaOperators(String statement, int expected) throws IOException {

@@ -57,6 +57,7 @@ class TreeDifferentialTest {
         }
     }
 
+    @Tag("sweep")
     @Test
     void severalWorkersCountTheSameStatesAndSteps() throws IOException, InterruptedException {
         Model model = TreeModels.load(folder, "Count Send Take Copy Reshape Put Get Swap", "");

@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each new message takes a bit, so the states outgrow the two words for which repeated steps are dropped early. */
+@Tag("sweep")
 class WideningTest {
     private static final String MODULE = """
             ---- MODULE M ----

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class ModelVacuityTest {
     @TempDir
     Path folder;
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '?', textBlock = """
             A == s = "Busy" /\\ x' = 0 /\\ s' = s | Next == Step \\/ A ; ; the action A is never taken: `s = "Busy"` is never true
@@ -63,6 +65,7 @@ class ModelVacuityTest {
         assertFindings(COUNTER + definitions, config, expected);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '?', textBlock = """
             P == s = "Busy" => x > 0 ; INVARIANT P ; in P, the antecedent `s = "Busy"` is never true (is "busy" meant

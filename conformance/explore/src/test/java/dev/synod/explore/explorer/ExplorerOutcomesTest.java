@@ -80,6 +80,7 @@ class ExplorerOutcomesTest {
                 .isInstanceOf(UnusableInputException.class).hasMessageContaining("The constants are Node");
     }
 
+    @Tag("sweep")
     @Test
     void guardsAndConditionsBesideTheActionsAreExplored() throws IOException, InterruptedException {
         Exploration e = explorer("\\E p \\in Node : IF count[p] < Most THEN Step(p) \\/ Reset(p) ELSE Reset(p)", TWO).run();

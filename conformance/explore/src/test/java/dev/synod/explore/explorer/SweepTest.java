@@ -94,6 +94,7 @@ class SweepTest {
         assertThat(ExplorationJson.of(e, null).path("instance").asText()).isEqualTo("graph=" + RING);
     }
 
+    @Tag("sweep")
     @Test
     void randomWalksGoThroughTheInstancesInTurn() throws Exception {
         int ring = Graphs.connected(4).indexOf(RING);
@@ -107,6 +108,7 @@ class SweepTest {
         assertThat(explorer(Spread.wrongOn(RING), "Graph").walk(1, 50, walks.seed()).instance()).isEqualTo(walks.instance());
     }
 
+    @Tag("sweep")
     @Test
     void everyPlantedMistakeIsFound() throws Exception {
         PlantedSends sends = explorer(new Spread.Provider(), "Graph").planted(ALL.instances().size(), 100, 1);
@@ -116,6 +118,7 @@ class SweepTest {
                 .isInstanceOf(UnusableInputException.class).hasMessageContaining("as it is");
     }
 
+    @Tag("sweep")
     @Test
     void anInstanceThatTheSpecificationLacksIsRefused() throws Exception {
         String noRing = "{E \\in @ : \\E p \\in Node : Cardinality(Neighbours(E, p)) # 2}";

@@ -124,6 +124,7 @@ class TraitorsTest {
                 .map(state -> state.getValue().delivered()).filter(Objects::nonNull).distinct().count();
     }
 
+    @Tag("sweep")
     @Test
     void theLoyalDeliverOneValueAtMostAndWithSmallerQuorumsTwo() {
         assertThat(torn(null)).isZero();

@@ -405,6 +405,7 @@ class ValencesTest {
                 .anyMatch(step -> step.startsWith("Prepare(p2"));
     }
 
+    @Tag("sweep")
     @Test
     void whoWaitsForAllButOneGivesUpAgreementAndWhoWaitsForAllTermination() throws Exception {
         AlgorithmProvider<?, ?> algorithm = Algorithms.named("set-agreement");

@@ -117,6 +117,7 @@ class LinearizabilityTest {
         assertThat(verdicts.get("diverged")).isGreaterThan(count / 8);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "stale-read               ; a put x 1, a ok, b get x, b = -",

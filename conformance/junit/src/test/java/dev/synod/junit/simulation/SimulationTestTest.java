@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.AssertionFailedError;
 
@@ -186,6 +187,7 @@ class SimulationTestTest {
     }
 
     /** Each duplicate takes the server one stage further, and a run has 0.1 of them on average. The fourth is a bug. */
+    @Tag("sweep")
     @Test
     void steeringFindsABugBehindSeveralRareBranches() {
         SimulationTest<Integer> test = stages();

@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A theorem of X counts as proved by {@code X_proofs} only if that proves the same. */
+@Tag("sweep")
 class CompanionModulesTest {
     private static final String STATED = """
             EXTENDS Integers

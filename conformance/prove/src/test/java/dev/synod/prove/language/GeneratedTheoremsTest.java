@@ -24,6 +24,7 @@ class GeneratedTheoremsTest {
     private static final int MODULE = 250;
     private static final int CYCLE = 25;
 
+    @Tag("sweep")
     @Test
     void aSample(@TempDir Path folder) throws IOException {
         long seed = Long.getLong("synod.seed", 1);
@@ -97,6 +98,7 @@ class GeneratedTheoremsTest {
         judge(trial, first);
     }
 
+    @Tag("sweep")
     @Test
     void aSampleOfRecursions(@TempDir Path folder) throws IOException {
         long seed = Long.getLong("synod.seed", 1);

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class LivenessProofsTest {
                 "---- MODULE M ----\nEXTENDS Integers, TLAPS\nVARIABLE x\n" + units + "\n====\n"), List.of(), leaf -> { });
     }
 
+    @Tag("sweep")
     @Test
     void theExamplesOfTheManualAreProvedInAnyFolder() throws IOException {
         assertThat(Pattern.compile("(?s)---- MODULE (\\w+).*?====\n").matcher(Files.readString(PAGE)).results()).hasSize(3)

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class SlipsTest {
         assertThat(new Addition(List.of("F"), List.of("D")).edit(Position.NONE, before)).map(Addition.Edit::text).hasValue(after);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             \\A n \\in Nat : Odds(n) = n * (n + 1) BY DEF Odds;                       n = 1
@@ -129,6 +131,7 @@ class SlipsTest {
         assertThat(leaf.story()).contains("  " + value);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             FiniteSetsExt;         FiniteSetsExtTheorems has similar theorems: SumSetEmpty,

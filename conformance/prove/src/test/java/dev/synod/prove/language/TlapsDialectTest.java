@@ -138,6 +138,7 @@ class TlapsDialectTest {
         assertThatThrownBy(() -> check(units, 300)).isInstanceOf(UnusableInputException.class).hasMessageContaining("rename the inner");
     }
 
+    @Tag("sweep")
     @Test
     void aFailedLeafIsTriedAgainWhenAVariableBecomesAConstant() throws IOException {
         String theorem = " k THEOREM (k = 1 /\\ v = 1) => [](k = 1) \\/ [](v = 2) BY PTL";

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,12 +71,14 @@ class UnconfirmedTest {
         assertThat(session.outline()).extracting(Outline::status).containsExactly(Status.UNCONFIRMED, Status.UNCONFIRMED, Status.PROVED);
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"\\E k \\in {0} : k = k, PROVED", "\\E k : k = k, UNKNOWN"})
     void aLeafWithAnUnlistedConstructNeedsTheKernel(String fact, ProofVerdict verdict) throws IOException {
         assertThat(check("THEOREM ASSUME " + fact + " PROVE CopiesIn(1, SetToBag({2})) = 0 OBVIOUS").verdict()).isEqualTo(verdict);
     }
 
+    @Tag("sweep")
     @Test
     void soDoesAnAutomaticProofWithARecursion() throws IOException {
         ProofResult result = new Prover().within(Duration.ofMillis(300)).prove(module("""

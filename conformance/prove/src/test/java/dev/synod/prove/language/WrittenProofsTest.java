@@ -184,6 +184,7 @@ class WrittenProofsTest {
         });
     }
 
+    @Tag("sweep")
     @Test
     void lemmasAboutVariablesAndActionsAreInstantiatedOnlyWhereThatIsValid() throws IOException {
         Path file = Files.writeString(folder.resolve("Count.tla"), MODULE.formatted("""

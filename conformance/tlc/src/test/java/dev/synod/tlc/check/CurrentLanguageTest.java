@@ -106,6 +106,7 @@ class CurrentLanguageTest {
                 """, "INIT Init NEXT Next CONSTRAINT Short INVARIANT Inv POSTCONDITION Done").distinct()).isEqualTo(4);
     }
 
+    @Tag("sweep")
     @Test
     void anAliasChangesHowACounterexampleIsShown() throws Exception {
         ModelReport report = check(WHEEL + "Low == x < 2\nShown == [ten |-> 10 * x, next |-> x']",

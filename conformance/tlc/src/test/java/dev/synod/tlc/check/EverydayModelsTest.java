@@ -87,6 +87,7 @@ class EverydayModelsTest {
         assertThat(check(TRACE, "SPECIFICATION Spec INVARIANT Small", ModelVerdict.UNEXPECTED)).contains("for the log line log.ndjson:2");
     }
 
+    @Tag("sweep")
     @Test
     void membershipInAHugeSetOfSubsetsIsTestedWithoutEnumeration() throws Exception {
         check(COUNTER + "F == INSTANCE FiniteSetsExt\nASSUME 1..20 \\in F!kSubset(20, 1..40) /\\ 1..19 \\notin F!kSubset(20, 1..40)",

@@ -60,6 +60,7 @@ class SearchRepairsTest {
         assertThat(outcome(init + "\nNext == UNCHANGED vars", SAFETY).distinct()).isEqualTo(3);
     }
 
+    @Tag("sweep")
     @Test
     void parametersOfAnInstanceAreFollowed() throws IOException, InterruptedException {
         Files.writeString(folder.resolve("Gate.tla"), """

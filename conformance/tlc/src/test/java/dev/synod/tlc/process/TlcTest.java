@@ -259,6 +259,7 @@ class TlcTest {
         expect(CheckResult.Success.class, check(Specs.run("OnlyAssumptions", "OnlyAssumptions")));
     }
 
+    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({
             "CounterMissingConstant,  -1, The constant parameter Max is not assigned a value",

@@ -29,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class TracerTest {
     }
 
     /** The order of a lock is the order of the trace, and no event is lost or written twice. */
+    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void threadsThatLogUnderALockAreLoggedInItsOrder(boolean locked) throws Exception {
