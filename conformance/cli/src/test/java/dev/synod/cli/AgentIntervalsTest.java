@@ -61,7 +61,6 @@ class AgentIntervalsTest {
         return new CommandLine(new SynodCommand()).setOut(new PrintWriter(new StringWriter())).execute(arguments);
     }
 
-    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"interval", ""})
     void intervalsExplainStepsThatAreLoggedOutOfOrder(String option) throws Exception {
@@ -104,7 +103,6 @@ class AgentIntervalsTest {
         }
     }
 
-    @Tag("sweep")
     @Test
     void thePlanGivesConvertersSpellingAndLoggedIds() throws Exception {
         Path trace = folder.resolve("run.ndjson");
@@ -150,7 +148,6 @@ class AgentIntervalsTest {
         }
     }
 
-    @Tag("sweep")
     @ParameterizedTest
     @ValueSource(strings = {"cancel", "cancelLocked"})
     void overlappingStepsKeepTheOrderInWhichAFieldHadTheirValues(String cancel) throws Exception {

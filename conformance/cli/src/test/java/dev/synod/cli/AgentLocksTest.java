@@ -128,7 +128,6 @@ class AgentLocksTest {
         }
     }
 
-    @Tag("sweep")
     @ParameterizedTest
     @CsvSource({"block,3,0", "method,3,0", "lock,3,0", "read-write,5,0", "two locks,3,0", "second section,3,0", "outside,3,0",
         "many threads,2003,0", "lost update,3,1", "nested,3,0", "getter,3,0", "projection,3,0", "first outside,2,0", "first observed,1,0"})

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("sweep")
 class BenchCommandTest {
 
-    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "bench | no benchmark is named",

@@ -67,7 +67,6 @@ class CheckOpinionTest {
         return new CheckOpinion(settings()).of(report).models().get(0);
     }
 
-    @Tag("sweep")
     @Test
     void aSuccessIsConfirmedOrBecomesUndecided() throws IOException, InterruptedException {
         CheckReport report = checked("INVARIANT Small SYMMETRY Symmetry");
@@ -89,7 +88,6 @@ class CheckOpinionTest {
         assertThat(unsupported.notes()).anyMatch(note -> note.startsWith("no second opinion: TLCGet"));
     }
 
-    @Tag("sweep")
     @Test
     void levelsAreThoseOfTlc() throws IOException, InterruptedException {
         CheckReport report = checked("CONSTRAINT Shallow INVARIANT Deep");
@@ -97,7 +95,6 @@ class CheckOpinionTest {
         assertThat(opinion(report, "Depth < 4", "Depth < 5").verdict()).isEqualTo(ModelVerdict.UNDECIDED);
     }
 
-    @Tag("sweep")
     @Test
     void aStateThatOnlyOneSideHasIsFound() throws IOException, InterruptedException {
         Model model = checked("SYMMETRY Symmetry").models().get(0).model();
@@ -121,7 +118,6 @@ class CheckOpinionTest {
         return ModelLoader.load(model.module(), Configuration.parse("Ring.cfg", model.config().text() + " " + more), List.of());
     }
 
-    @Tag("sweep")
     @Test
     void aViolationIsConfirmedOrBecomesUndecided() throws IOException, InterruptedException {
         CheckReport report = checked("INVARIANT Few");

@@ -43,7 +43,6 @@ class SignedRoundsTest {
         return rounds;
     }
 
-    @Tag("sweep")
     @Test
     void whoSignsWithAnotherKeyIsNotBelievedAndTheOthersAgree() throws Exception {
         Ensemble<?, ?> generals = Ensemble.of(Algorithms.named("signed-messages"), 4, Map.of("order", "attack"));

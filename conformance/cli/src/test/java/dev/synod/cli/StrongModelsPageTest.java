@@ -23,7 +23,6 @@ class StrongModelsPageTest {
     @TempDir
     Path folder;
 
-    @Tag("sweep")
     @Test
     void theListingsDoWhatThePageSays() throws IOException {
         Files.writeString(folder.resolve("pom.xml"), "");

@@ -54,7 +54,6 @@ class IgnoredSettingsTest {
         return lab;
     }
 
-    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'kind': 'conforms', 'actions': ['Giv']                | "Giv", which is not an action
@@ -81,13 +80,11 @@ class IgnoredSettingsTest {
         assertThatThrownBy(() -> reference(lab)).isInstanceOf(UnusableInputException.class).hasMessageContainingAll(Lab.FILE, message);
     }
 
-    @Tag("sweep")
     @Test
     void namesOfActionsAreAccepted(@TempDir Path folder) throws IOException, InterruptedException {
         assertThat(reference(token(folder, "'kind': 'conforms', 'actions': ['Give'], 'rare': ['ReceiveToken']")).full()).isTrue();
     }
 
-    @Tag("sweep")
     @Test
     void theActionsAreThoseOfTheCriterionsOwnInstances(@TempDir Path folder) throws IOException, InterruptedException {
         Path lab = token(folder, "");
@@ -111,7 +108,6 @@ class IgnoredSettingsTest {
         assertThat(reference(lab).full()).isTrue();
     }
 
-    @Tag("sweep")
     @Test
     void everyNumberOfNodesIsExplored(@TempDir Path folder) throws IOException, InterruptedException {
         Grade grade = reference(token(folder, "'kind': 'explores', 'nodes': [2, 3]"));
@@ -138,7 +134,6 @@ class IgnoredSettingsTest {
         return folder;
     }
 
-    @Tag("sweep")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'kind': 'refines', 'instances': ['good'], 'probes': ['jumps']       | not a behaviour of the reference (It does not allow step 2
@@ -155,7 +150,6 @@ class IgnoredSettingsTest {
         assertThatThrownBy(() -> reference(lab)).isInstanceOf(UnusableInputException.class).hasMessageContainingAll(Lab.FILE, message);
     }
 
-    @Tag("sweep")
     @Test
     void inAStudentsProjectAWrongSpecificationIsNoErrorOfTheLab(@TempDir Path folder) throws IOException, InterruptedException {
         Path lab = counter(folder, "'kind': 'examples', 'instances': ['jumps']");
@@ -164,7 +158,6 @@ class IgnoredSettingsTest {
         assertThat(reference(lab).marks().get(0).story()).first().asString().contains("It does not allow step 2 of jumps");
     }
 
-    @Tag("sweep")
     @Test
     void anInstanceOfAComparisonNeedsOnlyItsConstants(@TempDir Path folder) throws IOException, InterruptedException {
         Path lab = counter(folder, "'kind': 'properties', 'instances': ['late'], 'probes': ['good'], 'invariants': ['Small']");

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 @Tag("sweep")
 class WithheldMethodsTest {
 
-    @Tag("sweep")
     @Test
     void whatOnlyTheSolutionCallsIsWithheldOrNamed() throws IOException {
         Map<String, String> given = new TreeMap<>(Map.of("Tally", """
@@ -45,7 +44,6 @@ class WithheldMethodsTest {
         assertThat(draft.warnings()).singleElement().asString().contains("gives Tally.wins,");
     }
 
-    @Tag("sweep")
     @Test
     void inheritedMethodsAreWithheldEvenIfAnotherCannotBe() throws IOException {
         Map<String, String> given = new TreeMap<>(Map.of("Counting", """
