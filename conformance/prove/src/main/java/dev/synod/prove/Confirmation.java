@@ -12,6 +12,7 @@ import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.KindFormula;
+import dev.synod.prove.reports.Unconfirmed;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Proposal;
 import dev.synod.prove.search.Search;
@@ -120,7 +121,7 @@ final class Confirmation {
         InvarianceClaim claim = claim();
         List<ProofResult.Judged> obligations = new ArrayList<>(result.obligations());
         BiConsumer<String, Boolean> report = (name, proved) -> {
-            obligations.add(new ProofResult.Judged("the kernel confirms that " + name, "", "",
+            obligations.add(new ProofResult.Judged(Unconfirmed.OBLIGATION + "that " + name, "", "",
                     proved ? ProofVerdict.PROVED : ProofVerdict.UNKNOWN, proved ? "" : OPEN, Optional.empty()));
             each.accept(obligations.get(obligations.size() - 1));
         };

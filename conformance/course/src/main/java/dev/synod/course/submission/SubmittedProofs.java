@@ -45,7 +45,7 @@ final class SubmittedProofs {
     private static final Pattern FIELD_DEFINITION = Pattern.compile("[\\[,]\\s*(\\w+)\\s*(?:\\|->|:(?![>=:]))|\"(\\w+)\"");
     private static final String WRAPPER = "SynodClaims_proof";
     private static final String LAST_PROPERTY = "TRUE";
-    private static final String CONFIRMATION = "the kernel confirms the proof";
+    private static final String CONFIRMATION = Unconfirmed.OBLIGATION + "the proof";
     private static final String FOR_THE_TEACHER = "Only the sorted encoding accepts it, which gives no points, so a teacher has to look. "
             + "Smaller steps or hints help the kernel";
 
@@ -307,7 +307,7 @@ final class SubmittedProofs {
                 // A counterexample to the weakened invariant need not be one to the submitted invariant.
                 story.addAll(without.isEmpty() ? failure.story()
                         : List.of("not proved once " + without + " is left out of the invariant: " + failure.name()));
-                undecided |= Obligations.isGivenUp(failure) || failure.name().equals(CONFIRMATION);
+                undecided |= Obligations.isGivenUp(failure) || failure.name().startsWith(Unconfirmed.OBLIGATION);
                 fewer |= !failure.goal().isEmpty() && (Obligations.isProperty(failure) ? failed : dropped).add(failure.goal());
             }
             if (!fewer) {

@@ -14,6 +14,8 @@ public final class Unconfirmed {
             "only the sorted encoding accepts what is unconfirmed; the kernel has found no proof");
     /** The warning as a line of a report. */
     public static final String WARNING = FINDING.labelled();
+    /** How the names of the obligations begin that ask for the kernel's confirmation. */
+    public static final String OBLIGATION = "the kernel confirms ";
 
     private Unconfirmed() {
     }
