@@ -8,7 +8,6 @@ import dev.synod.cli.options.SpecsOption;
 import dev.synod.cli.options.SynodVersion;
 import dev.synod.explore.Mutants;
 import dev.synod.explore.audit.LastResults;
-import dev.synod.explore.explorer.DifferenceTraces;
 import dev.synod.explore.explorer.Exploration;
 import dev.synod.explore.explorer.Exploration.Departure;
 import dev.synod.explore.explorer.ExplorationJson;
@@ -40,6 +39,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -124,6 +124,8 @@ final class ExploreCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
+    private Optional<Supplier<Exploration.Departure>> differing = Optional.empty();
+
     @Override
     public Integer call() throws InterruptedException {
         AlgorithmProvider<?, ?> provider;
@@ -156,6 +158,11 @@ final class ExploreCommand implements Callable<Integer> {
                     public void warning(String text) {
                         err.println("warning: " + text);
                         err.flush();
+                    }
+
+                    @Override
+                    public void differs(Supplier<Exploration.Departure> run) {
+                        differing = Optional.of(run);
                     }
 
                     @Override
@@ -193,8 +200,7 @@ final class ExploreCommand implements Callable<Integer> {
         if (own && e.outcome() != Exploration.Outcome.UNDECIDED) {
             new LastResults(WorkFiles.defaultFolder(specs.folder(List.of(algorithm))), specs.folder(List.of(algorithm))).record(e, mutant);
         }
-        String trace = write(e.departure().or(() -> e.difference().flatMap(DifferenceTraces::of))
-                .or(() -> e.refusal().flatMap(DifferenceTraces::of)), algorithm + "-explored.ndjson");
+        String trace = write(e.departure().or(() -> differing.map(Supplier::get)), algorithm + "-explored.ndjson");
         tell(withOpen(ExplorationStory.of(e, trace), e.outcome().exitCode(), trace), ExplorationJson.of(e, trace));
         return e.outcome().exitCode();
     }
@@ -202,8 +208,7 @@ final class ExploreCommand implements Callable<Integer> {
     private int walk(Explorer explorer, SmallModel explored) throws InterruptedException {
         long first = seed == null ? System.nanoTime() : seed;
         RandomWalks walks = explorer.walk(random, depth == null ? WALK_STEPS : depth, first);
-        String trace = write(walks.departure().or(() -> walks.difference().flatMap(DifferenceTraces::of)),
-                algorithm + "-walk-" + walks.seed() + ".ndjson");
+        String trace = write(walks.departure().or(() -> differing.map(Supplier::get)), algorithm + "-walk-" + walks.seed() + ".ndjson");
         tell(withOpen(ExplorationStory.of(algorithm, explored, walks, trace), walks.exitCode(), trace),
                 ExplorationJson.of(algorithm, explored, walks, trace));
         return walks.exitCode();

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Visits every state that an algorithm's machines can reach in a finite model, breadth first, and compares them with the
@@ -81,6 +82,12 @@ public final class Explorer {
 
         /** Reports the actions that the machines took in the search of one instance. */
         default void took(Set<String> actions) {}
+
+        /**
+         * Reports the run that leads to the result's difference or refusal. Its trace is made when it is asked for; validation may accept
+         * it, because it does not log what is sent.
+         */
+        default void differs(Supplier<Departure> run) {}
 
         /** Reports the number of random walks so far, and the seed of the last one. */
         default void walked(int walks, long transitions, long seed) {}
@@ -313,6 +320,11 @@ public final class Explorer {
                     @Override
                     public void took(Set<String> actions) {
                         progress.took(actions);
+                    }
+
+                    @Override
+                    public void differs(Supplier<Departure> run) {
+                        progress.differs(run);
                     }
                 });
         try {

@@ -16,7 +16,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -106,25 +105,27 @@ final class InstanceStates<S extends Record, M> {
     }
 
     Difference difference(List<Move<S>> moves, Agreement.Unlike unlike) {
-        return DifferenceTraces.attach(new Difference(moves.stream().map(move -> move.transition().toString()).toList(),
-                unlike.variable(), unlike.network(), unlike.place(), unlike.spec(), unlike.code()),
-                failing(moves, unlike.place() + " is " + unlike.code() + " in the code, and " + unlike.spec() + " in the specification"));
+        reportRun(moves, unlike.place() + " is " + unlike.code() + " in the code, and " + unlike.spec() + " in the specification");
+        return new Difference(moves.stream().map(move -> move.transition().toString()).toList(),
+                unlike.variable(), unlike.network(), unlike.place(), unlike.spec(), unlike.code());
     }
 
     /** Returns the refusal of the last of some steps, which starts in a state of the specification unless that is negative. */
     Refusal refusal(List<String> steps, long missing, int from) {
-        Refusal refusal = new Refusal(steps, missing);
-        return from < 0 || !specTable.marked(from) ? refusal : DifferenceTraces.attach(refusal, failing(path(specTable.mark(from)),
-                "The specification allows " + steps.get(steps.size() - 1) + " here, and the code does not take it"));
+        if (from >= 0 && specTable.marked(from)) {
+            reportRun(path(specTable.mark(from)),
+                    "The specification allows " + steps.get(steps.size() - 1) + " here, and the code does not take it");
+        }
+        return new Refusal(steps, missing);
     }
 
-    private Supplier<Departure> failing(List<Move<S>> moves, String failure) {
+    private void reportRun(List<Move<S>> moves, String failure) {
         Map<String, Value> source = new LinkedHashMap<>(header.source());
         source.put("failure", Value.of(failure));
-        // The result must not keep the tables of states alive.
+        // The listener must not keep the tables of states alive.
         TraceHeader failing = header.withSource(source);
         Steps<S, M> steps = Steps.of(ensemble, moves);
         SpecFolders specs = settings.specs();
-        return () -> steps.trace(failing, null, specs);
+        settings.progress().differs(() -> steps.trace(failing, null, specs));
     }
 }

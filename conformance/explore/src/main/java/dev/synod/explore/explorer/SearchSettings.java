@@ -7,6 +7,7 @@ import dev.synod.runtime.system.SmallModel;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** What an exploration is asked to do, and within which limits. */
@@ -23,6 +24,8 @@ record SearchSettings(AlgorithmProvider<?, ?> algorithm, SpecFolders specs, Smal
         void level(int depth, long specStates, long systemStates);
 
         void took(Set<String> actions);
+
+        void differs(Supplier<Exploration.Departure> run);
     }
 
     /**
