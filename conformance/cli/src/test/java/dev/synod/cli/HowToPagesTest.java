@@ -28,7 +28,7 @@ class HowToPagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"mutation.md, 1", "proofs.md, 0", "structured-proofs.md, 0"})
+    @CsvSource({"mutation.md, 0", "proofs.md, 0", "structured-proofs.md, 0"})
     void theFirstCommandPrintsWhatIsQuoted(String name, int status) throws IOException {
         String page = page(name);
         Listing.write(page, directory);

@@ -92,6 +92,53 @@ class MutateModelsTest {
                 "NotBoth never fails first, but catches Enter: drop inside = {}", "Hollow catches nothing" + System.lineSeparator());
     }
 
+    @Test
+    void droppedGuardsComeFirstAndMutantsThatOnlyRemoveStepsAreSetApart() throws IOException {
+        model(COUNTER + "Up == x' = 1\nDown == x = 1 /\\ x' = 2 /\\ TRUE\nNext == Down \\/ Up\nLow == x < 3", STEPS + "INVARIANT Low");
+        assertThat(mutate().ending(1)).containsSubsequence("Survivors that drop a guard in", "Down: drop x = 1", "Survivors in",
+                "Init: 0 to 1", "Set apart", "Next: never Down", "more would need a liveness property");
+        assertThat(mutate("--only", "never Down", "--only", "2 to 3").ending(0)).contains("ok: 1 of 1 mutant killed");
+        assertThat(results()).containsEntry("Next: never Down", "guard survived");
+    }
+
+    @Test
+    void aMutantIsNotSetApartIfALivenessPropertyCouldHaveNoticedIt() throws IOException {
+        model(LOCK, "SPECIFICATION Spec INVARIANT Mutex CHECK_DEADLOCK FALSE");
+        assertThat(mutate("--only", "Enter: keep inside").out()).contains("Survivors in");
+        assertThat(mutate("--only", "never \\E").out()).contains("1 set apart");
+        Files.writeString(folder.resolve("MLive.cfg"), "SPECIFICATION Spec PROPERTY Freed CHECK_DEADLOCK FALSE");
+        assertThat(mutate("--only", "never \\E").ending(1)).contains("1 survived");
+    }
+
+    @Test
+    void aPropertyThatCatchesNothingPreventsAPlainOk() throws IOException {
+        model("VARIABLE on\nInit == on = FALSE\nNext == ~on /\\ on' = TRUE\nSpec == Init /\\ [][Next]_on /\\ WF_on(Next)\n"
+                + "Done == <>on\nTyped == on \\in BOOLEAN", "SPECIFICATION Spec PROPERTY Done INVARIANT Typed CHECK_DEADLOCK FALSE");
+        assertThat(mutate().ending(3)).contains("UNKNOWN: 2 of 2 mutants killed", "no mutant is caught by Typed");
+        assertThat(mutate("--threshold", "90").ending(0)).contains("no mutant is caught by Typed");
+        Files.writeString(folder.resolve("mutants.json"), """
+                {"Typed": {"kind": "explained", "why": "It is a type"}, "Done": {"kind": "explained", "why": "It was hollow"}}""");
+        assertThat(mutate().ending(0)).contains("It is a type", "Done  (it catches a mutant)").doesNotContain("caught by", "no mutant of");
+    }
+
+    @Test
+    void aMutantThatIsCalledEquivalentCountsOnceItsStepsDiffer() throws IOException {
+        model(LOCK, CHECKS);
+        Files.writeString(folder.resolve("mutants.json"), """
+                {"Enter: keep used": {"kind": "equivalent", "why": "It was once"}}""");
+        assertThat(mutate("--only", "keep used").ending(1)).contains("Enter: keep used  (not equivalent: it adds steps");
+    }
+
+    @Test
+    void anEntryCoversTheMutantOfOneModule() throws IOException {
+        model(COUNTER + "Next == x = 0 /\\ x' = x + 1 /\\ x' < 3\nLow == x < 3", STEPS + "INVARIANT Low");
+        module("N", COUNTER + "Next == x = 0 /\\ x' = x + 1 /\\ x' < 3\nLow == x < 3");
+        Files.copy(folder.resolve("M.cfg"), folder.resolve("N.cfg"));
+        Files.writeString(folder.resolve("mutants.json"), """
+                {"Next: drop x = 0": {"kind": "explained", "why": "Counting on is harmless"}}""");
+        assertThat(mutate("--only", "drop").ending(1)).contains("covers only the module M", "N!Next: drop x = 0", "1 survived, 1 expl");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "Assert(x < 2, 0) | x >= 0               | Late never fails first, but catches",

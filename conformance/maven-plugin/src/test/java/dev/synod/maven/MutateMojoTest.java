@@ -28,11 +28,11 @@ class MutateMojoTest {
 
     @Test
     void theThresholdDecidesTheBuild() throws Exception {
-        goal("x \\in 0..2", 40).execute();
-        assertThat(folder.resolve("target/synod/mutation.json")).content().contains("\"score\" : 40.0");
-        assertThatThrownBy(goal("x \\in 0..2", 41)::execute).isInstanceOf(MojoFailureException.class)
-                .hasMessageContaining("FAILED: 4 of 10 mutants killed");
-        assertThat(folder.resolve("target/synod/mutation.txt")).content().contains("^^^^^ Next: keep x");
+        goal("x \\in 0..2", 66).execute();
+        assertThat(folder.resolve("target/synod/mutation.json")).content().contains("\"score\" : 66.6");
+        assertThatThrownBy(goal("x \\in 0..2", 67)::execute).isInstanceOf(MojoFailureException.class)
+                .hasMessageContaining("FAILED: 4 of 6 mutants killed");
+        assertThat(folder.resolve("target/synod/mutation.txt")).content().contains("^ Init: 0 to 1");
     }
 
     @Test

@@ -1,5 +1,10 @@
 package dev.synod.explore.mutation;
 
+import dev.synod.explore.score.MutantStatus;
+import dev.synod.explore.score.Scorecard;
+import dev.synod.explore.score.ScorecardText;
+import dev.synod.tlc.Words;
+import dev.synod.tlc.check.ModelVerdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,6 +80,16 @@ public record MutationReport(String spec, List<Row> rows, List<String> stale) {
             };
         }
 
+        private Scorecard.Entry entry() {
+            return switch (status) {
+                case CAUGHT -> new Scorecard.Entry(mutant, place, MutantStatus.KILLED, "by " + by + ": " + detail, null);
+                case UNDECIDED -> new Scorecard.Entry(mutant, place, MutantStatus.UNDECIDED, detail, null);
+                case SURVIVES -> explanation == null ? new Scorecard.Entry(mutant, place, MutantStatus.SURVIVED, detail, null)
+                        : new Scorecard.Entry(mutant, place, MutantStatus.EXPLAINED, explanation.kind().word() + ": " + explanation.why(),
+                                null);
+            };
+        }
+
         /** Returns whether it survives and nobody says why it may. */
         public boolean unexplained() {
             return status == Status.SURVIVES && explanation == null;
@@ -88,15 +103,15 @@ public record MutationReport(String spec, List<Row> rows, List<String> stale) {
 
     /** Returns whether every survivor is explained, and every explanation explains one. */
     public boolean good() {
-        return unexplained().isEmpty() && stale.isEmpty();
+        return card().verdict() != ModelVerdict.UNEXPECTED && stale.isEmpty();
     }
 
     /** Returns whether some mutant is undecided. */
     public boolean undecided() {
-        return rows.stream().anyMatch(r -> r.status() == Status.UNDECIDED);
+        return card().count(MutantStatus.UNDECIDED) > 0;
     }
 
-    /** Returns how many were caught by each check, how many survive: the last line of the table. */
+    /** Returns how many were caught by each check, and how many survive. */
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
         for (Side side : Side.values()) {
@@ -115,26 +130,25 @@ public record MutationReport(String spec, List<Row> rows, List<String> stale) {
         return figures;
     }
 
-    /** Returns the table, one line a mutant, and a summary. */
+    /** Returns the report: the mutants by their results, and a summary. */
     public List<String> table() {
-        List<String> lines = new ArrayList<>();
-        int place = rows.stream().mapToInt(r -> r.place().length()).max().orElse(0);
-        int mutant = Math.min(70, rows.stream().mapToInt(r -> r.mutant().length()).max().orElse(0));
-        for (Row row : rows) {
-            lines.add(row.side().name().toLowerCase(Locale.ROOT) + "  " + pad(row.place(), place) + "  "
-                    + pad(row.mutant(), mutant) + "  " + row.result());
+        if (rows.isEmpty() && stale.isEmpty()) {
+            return List.of(spec + ": no mutants");
         }
+        List<String> lines = new ArrayList<>(List.of(spec + ": " + Words.of(rows.size(), "mutant")));
+        lines.addAll(ScorecardText.lists(card(), true));
+        lines.add("");
         lines.addAll(stale);
-        lines.add(spec + ": " + figures().entrySet().stream().map(e -> e.getValue() + " " + e.getKey().replace("undecided", "unknown"))
-                .reduce((a, b) -> a + ", " + b).orElse("no mutants"));
         if (!unexplained().isEmpty()) {
             lines.add("Explain each survivor in " + Explanation.FILE_NAME
                     + " beside the specification (equivalent, explained or gap), or add a check that detects it");
         }
+        ModelVerdict otherwise = undecided() ? ModelVerdict.UNDECIDED : ModelVerdict.AS_EXPECTED;
+        lines.add(ScorecardText.label(good() ? otherwise : ModelVerdict.UNEXPECTED) + ": " + ScorecardText.counts(card()));
         return lines;
     }
 
-    private static String pad(String text, int width) {
-        return text + " ".repeat(Math.max(0, width - text.length()));
+    private Scorecard card() {
+        return new Scorecard(rows.stream().map(Row::entry).toList(), 100);
     }
 }

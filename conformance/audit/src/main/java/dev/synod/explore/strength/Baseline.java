@@ -7,6 +7,7 @@ import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.explore.edit.ModelMutant;
 import dev.synod.explore.mutation.ModelMutants;
+import dev.synod.explore.score.MutantStatus;
 import dev.synod.explore.strength.StrengthReport.ModelRow;
 import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.config.ConfigParser;
@@ -87,13 +88,13 @@ record Baseline(ModelRow row, @Nullable Subject subject) {
         SearchResult found = SearchLimits.ofOriginal(settings).search(loader.original(), states::add);
         SearchLimits limits = SearchLimits.ofMutants(settings, states.size(), Duration.ofNanos(System.nanoTime() - start));
         Trial trial = Trial.of(found);
-        if (trial.status() == Trial.Status.UNDECIDED) {
+        if (trial.status() == MutantStatus.UNDECIDED) {
             return without(model, ModelVerdict.UNDECIDED, "the engine cannot check it: " + found.reason()
                     + (found.failure() == null ? ". Use a smaller model, or raise --max-states or the time limit" : ""), findings);
         } else if (found.verdict() != SearchResult.Verdict.SAFE) {
             return without(model, ModelVerdict.UNEXPECTED, "it fails without any mutation (" + trial.detail() + "); check it first",
                     findings);
-        } else if (trial.status() == Trial.Status.INVALID) {
+        } else if (trial.status() == MutantStatus.INVALID) {
             return without(model, ModelVerdict.UNDECIDED, trial.detail(), findings);
         }
         ModelExtras.pairing(model).ifPresent(findings::add);

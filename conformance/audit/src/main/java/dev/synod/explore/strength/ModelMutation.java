@@ -2,18 +2,15 @@ package dev.synod.explore.strength;
 
 import dev.synod.engine.search.ModelSearch;
 import dev.synod.explore.edit.ModelMutant;
-import dev.synod.explore.mutation.Explanation;
+import dev.synod.explore.score.MutantStatus;
 import dev.synod.explore.strength.Baseline.Subject;
 import dev.synod.explore.strength.StrengthReport.ModelRow;
 import dev.synod.explore.strength.StrengthReport.MutantRow;
 import dev.synod.explore.strength.StrengthReport.PropertyRow;
-import dev.synod.explore.strength.Trial.Status;
 import dev.synod.files.TemporaryFiles;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Folders;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.Words;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,9 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -55,7 +50,7 @@ public final class ModelMutation {
     private final ExecutorService threads;
     private final long start = System.nanoTime();
     private long lastProgress = start;
-    private final Map<Path, Map<String, Explanation>> explanations = new HashMap<>();
+    private final Explanations explanations = new Explanations();
     private final Map<Id, MutantRow> rows = new HashMap<>();
     private final Map<Property, Catches> properties = new LinkedHashMap<>();
     private final List<String> unmatched = new ArrayList<>();
@@ -114,8 +109,9 @@ public final class ModelMutation {
             for (ModelMutant mutant : subject.mutants()) {
                 all.putIfAbsent(new Id(mutant), mutant);
                 sources.put(mutant.file(), subject.loader().original().engine().spec().sources().get(mutant.position().module()));
-                explanations.computeIfAbsent(mutant.file(), file -> Explanation.read(file.resolveSibling("")));
+                explanations.add(mutant.file(), mutant.key());
             }
+            subject.loader().properties().forEach(property -> explanations.add(property.file(), property.name()));
         }
         Set<Id> selected = selected(all.values()).stream().map(Id::new).collect(Collectors.toCollection(LinkedHashSet::new));
         List<List<ModelMutant>> killed = new ArrayList<>();
@@ -128,14 +124,14 @@ public final class ModelMutation {
             }
         }
         List<PropertyRow> caught = new ArrayList<>();
-        properties.forEach((property, known) ->
-                caught.add(new PropertyRow(property, known.first, known.hidden, known.none() ? known.undecided.size() : 0)));
-        return new StrengthReport(modelRows(baselines, all.values()), selected.stream().map(rows::get).toList(), caught,
+        properties.forEach((property, known) -> caught.add(new PropertyRow(property, known.first, known.hidden,
+                known.none() ? known.undecided.size() : 0, explanations.of(property.file(), property.name()))));
+        return new StrengthReport(modelRows(baselines), selected.stream().map(rows::get).toList(), caught,
                 all.size(), unmatched, sources, settings.threshold(), Duration.ofNanos(System.nanoTime() - start));
     }
 
     /** Returns the rows of the models. The first that uses a {@code mutants.json} reports its entries that have no effect. */
-    private List<ModelRow> modelRows(List<Baseline> baselines, Collection<ModelMutant> all) {
+    private List<ModelRow> modelRows(List<Baseline> baselines) {
         Set<Path> folders = new HashSet<>();
         List<ModelRow> models = new ArrayList<>();
         for (Baseline baseline : baselines) {
@@ -143,21 +139,12 @@ public final class ModelMutation {
             List<Finding> findings = new ArrayList<>(row.findings());
             for (ModelMutant mutant : baseline.subject() == null ? List.<ModelMutant>of() : baseline.subject().mutants()) {
                 if (folders.add(mutant.file().resolveSibling(""))) {
-                    unusedExplanations(mutant.file(), all).ifPresent(findings::add);
+                    findings.addAll(explanations.findings(mutant.file()));
                 }
             }
             models.add(new ModelRow(row.model(), row.verdict(), row.detail(), findings));
         }
         return models;
-    }
-
-    private Optional<Finding> unusedExplanations(Path module, Collection<ModelMutant> all) {
-        Set<String> unused = new TreeSet<>(explanations.getOrDefault(module, Map.of()).keySet());
-        all.stream().filter(mutant -> Objects.equals(mutant.file().getParent(), module.getParent()))
-                .flatMap(mutant -> Stream.of(mutant.key(), mutant.qualifiedKey())).forEach(unused::remove);
-        return unused.stream().findFirst().map(first -> Finding.of(FindingKind.NOT_HONOURED, "no mutant of these models matches \""
-                + first + '"' + (unused.size() == 1 ? "" : " and " + (unused.size() - 1) + " more") + " in "
-                + Words.path(module.resolveSibling(Explanation.FILE_NAME))));
     }
 
     private List<ModelMutant> selected(Collection<ModelMutant> all) {
@@ -183,12 +170,10 @@ public final class ModelMutation {
         List<Catches> checked = subject.loader().properties().stream().map(this::catches).toList();
         List<ModelMutant> alive = mutants.stream().filter(mutant -> !isKilled(mutant)).toList();
         inParallel("mutants of " + subject.model().name(), alive, subject.judge()::judge, (mutant, trial) -> {
-            Map<String, Explanation> written = explanations.getOrDefault(mutant.file(), Map.of());
-            Explanation explanation = written.get(written.containsKey(mutant.qualifiedKey()) ? mutant.qualifiedKey() : mutant.key());
-            rows.merge(new Id(mutant), new MutantRow(mutant, subject.model(), trial, explanation),
+            rows.merge(new Id(mutant), new MutantRow(mutant, subject.model(), trial, explanations.of(mutant.file(), mutant.key())),
                     (old, now) -> prevails(now.trial(), old.trial(), subject) ? now : old);
             trial.property().ifPresent(name -> catches(subject.loader().property(name)).first++);
-            if (trial.status() == Status.UNDECIDED) {
+            if (trial.status() == MutantStatus.UNDECIDED) {
                 checked.forEach(known -> known.undecided.add(new Id(mutant)));
             }
         });
@@ -203,7 +188,7 @@ public final class ModelMutation {
 
     private boolean isKilled(ModelMutant mutant) {
         MutantRow row = rows.get(new Id(mutant));
-        return row != null && row.trial().status() == Status.KILLED;
+        return row != null && row.trial().status() == MutantStatus.KILLED;
     }
 
     private Catches catches(Property property) {
@@ -222,7 +207,7 @@ public final class ModelMutation {
             Catches known = Objects.requireNonNull(checked.get(name));
             if (known.none() && trial.property().isPresent()) {
                 known.hidden = mutant;
-            } else if (trial.status() == Status.UNDECIDED) {
+            } else if (trial.status() == MutantStatus.UNDECIDED) {
                 unfinished.add(mutant);
                 if (divisor == 1) {
                     known.undecided.add(new Id(mutant));

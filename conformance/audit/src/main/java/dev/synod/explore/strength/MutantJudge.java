@@ -6,7 +6,7 @@ import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.explore.edit.ModelMutant;
-import dev.synod.explore.strength.Trial.Status;
+import dev.synod.explore.score.MutantStatus;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -14,12 +14,15 @@ import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolutionException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,7 +50,7 @@ final class MutantJudge {
     /** Searches a mutant until anything fails. */
     Trial judge(ModelMutant mutant) throws IOException, InterruptedException {
         if (mutant.kind() == ModelMutant.Kind.FAIRNESS && loader.original().liveness().isEmpty()) {
-            return new Trial(Status.SURVIVED, "no liveness property is checked");
+            return new Trial(MutantStatus.SURVIVED, "no liveness property is checked");
         }
         return guarded(() -> judge(loader.load(mutant), mutant));
     }
@@ -55,22 +58,27 @@ final class MutantJudge {
     private Trial judge(Model model, ModelMutant mutant) throws InterruptedException {
         ModelMutant.Kind kind = mutant.kind();
         boolean same = kind != ModelMutant.Kind.FAIRNESS && steps.areSameIn(model, mutant, limits);
-        Trial equivalent = new Trial(Status.EQUIVALENT, "");
+        Trial equivalent = new Trial(MutantStatus.EQUIVALENT, "");
         if (same && !seesActions) {
             return equivalent;
         }
-        Trial trial = search(model, limits);
-        if (trial.status() != Status.SURVIVED) {
+        LongStream.Builder reached = LongStream.builder();
+        Trial trial = search(model, limits, state -> reached.add(state.hash()));
+        if (trial.status() != MutantStatus.SURVIVED && trial.status() != MutantStatus.UNDECIDED) {
             return trial;
         } else if (same) {
-            return equivalent;
+            return trial.status() == MutantStatus.SURVIVED ? equivalent : trial;
         } else if (kind == ModelMutant.Kind.FAIRNESS) {
-            return new Trial(Status.SURVIVED, "every property still holds");
+            return trial.status() == MutantStatus.SURVIVED ? new Trial(MutantStatus.SURVIVED, "every property still holds") : trial;
         }
-        String what = kind == ModelMutant.Kind.INITIAL ? "initial states; " : "steps; ";
-        return switch (steps.changeIn(model, mutant, limits)) {
-            case ADDS -> new Trial(Status.SURVIVED, "adds " + what + trial.detail());
-            case REMOVES -> new Trial(Status.SURVIVED, "only removes " + what + trial.detail());
+        String what = (kind == ModelMutant.Kind.INITIAL ? "initial states; " : "steps; ") + trial.detail();
+        boolean onlySafety = trial.status() == MutantStatus.SURVIVED && loader.original().liveness().isEmpty();
+        // A search that ended early, or that kept one state of each class, does not show which states the mutant cannot reach.
+        boolean allSeen = trial.status() == MutantStatus.SURVIVED && model.view() == null && model.symmetry().isEmpty();
+        long[] seen = reached.build().sorted().toArray();
+        return switch (steps.changeIn(model, mutant, limits, state -> !allSeen || Arrays.binarySearch(seen, state.hash()) >= 0)) {
+            case ADDS -> new Trial(trial.status(), "adds " + what, null, true);
+            case REMOVES -> new Trial(onlySafety ? MutantStatus.SET_APART : trial.status(), "only removes " + what, null, true);
             case NONE, UNKNOWN -> trial;
         };
     }
@@ -86,8 +94,8 @@ final class MutantJudge {
         Trial last = guarded(() -> {
             Model model = loader.loadWithoutAssertions(mutant);
             while (true) {
-                Trial trial = search(checking(model, open), limits.dividedBy(divisor));
-                if (trial.status() != Status.KILLED || open.size() == 1 || !open.remove(trial.detail())) {
+                Trial trial = search(checking(model, open), limits.dividedBy(divisor), state -> { });
+                if (trial.status() != MutantStatus.KILLED || open.size() == 1 || !open.remove(trial.detail())) {
                     return trial;
                 }
                 trials.put(trial.detail(), trial);
@@ -98,20 +106,20 @@ final class MutantJudge {
     }
 
     /** Searches a model. A property that cannot be evaluated does not hide the others. */
-    private Trial search(Model model, SearchLimits within) throws InterruptedException {
-        SearchResult found = within.search(model, state -> { });
+    private Trial search(Model model, SearchLimits within, Consumer<State> reached) throws InterruptedException {
+        SearchResult found = within.search(model, reached);
         Trial trial = Trial.of(found);
         List<String> names = Stream.concat(model.checks().stream().map(Model.Check::name),
                 model.liveness().stream().map(Model.Temporal::name)).distinct().toList();
-        if (found.failure() == null || trial.status() == Status.KILLED || names.size() < 2 || failsInBehaviour(model, found)) {
+        if (found.failure() == null || trial.status() == MutantStatus.KILLED || names.size() < 2 || failsInBehaviour(model, found)) {
             return trial;
         }
         for (String name : names) {
-            Trial single = search(checking(model, List.of(name)), within);
-            if (single.status() == Status.KILLED) {
+            Trial single = search(checking(model, List.of(name)), within, state -> { });
+            if (single.status() == MutantStatus.KILLED) {
                 return single;
             }
-            trial = single.status() == Status.UNDECIDED ? single : trial;
+            trial = single.status() == MutantStatus.UNDECIDED ? single : trial;
         }
         return trial;
     }
@@ -145,15 +153,15 @@ final class MutantJudge {
         try {
             return attempt.run();
         } catch (ResolutionException e) {
-            return new Trial(Status.INVALID, "it does not parse");
+            return new Trial(MutantStatus.INVALID, "it does not parse");
         } catch (EvalException e) {
             return Trial.of(e);
         } catch (LimitException e) {
-            return new Trial(Status.UNDECIDED, String.valueOf(e.getMessage()));
+            return new Trial(MutantStatus.UNDECIDED, String.valueOf(e.getMessage()));
         } catch (OutOfMemoryError | StackOverflowError e) {
-            return new Trial(Status.UNDECIDED, "the search ran out of memory");
+            return new Trial(MutantStatus.UNDECIDED, "the search ran out of memory");
         } catch (IllegalStateException e) {
-            return new Trial(Status.UNDECIDED, "the engine failed with " + e.getMessage());
+            return new Trial(MutantStatus.UNDECIDED, "the engine failed with " + e.getMessage());
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,22 +55,23 @@ final class ReachableSteps {
 
     /** Returns whether a mutant is known to have the same steps. */
     boolean areSameIn(Model mutant, ModelMutant edit, SearchLimits limits) {
-        return compare(mutant, edit, limits, true) == Change.NONE;
+        return compare(mutant, edit, limits, state -> true, true) == Change.NONE;
     }
 
-    /** Returns how a mutant differs. One that both adds and removes steps counts as adding. */
-    Change changeIn(Model mutant, ModelMutant edit, SearchLimits limits) {
-        return compare(mutant, edit, limits, false);
+    /** Returns how a mutant differs in the states that it may reach. One that both adds and removes steps counts as adding. */
+    Change changeIn(Model mutant, ModelMutant edit, SearchLimits limits, Predicate<State> reaches) {
+        return compare(mutant, edit, limits, reaches, false);
     }
 
-    private Change compare(Model mutant, ModelMutant edit, SearchLimits limits, boolean firstOnly) {
+    private Change compare(Model mutant, ModelMutant edit, SearchLimits limits, Predicate<State> reaches, boolean firstOnly) {
         ModelEvaluator evaluator = limits.evaluator(mutant);
         Change change = rows.isEmpty() ? Change.UNKNOWN : Change.NONE;
         try {
             IntPredicate unaffected = unaffected(mutant, edit, limits);
             for (int row = 0; row < rows.size() && (change == Change.NONE || !firstOnly); row++) {
                 long[] before = rows.get(row);
-                long[] after = row > 0 && unaffected.test(row - 1) ? before : row(mutant, evaluator, row);
+                boolean skipped = row > 0 && (!reaches.test(states.get(row - 1)) || unaffected.test(row - 1));
+                long[] after = skipped ? before : row(mutant, evaluator, row);
                 if (!Arrays.equals(before, after)) {
                     if (LongStream.of(after).anyMatch(state -> state != DEADLOCK && Arrays.binarySearch(before, state) < 0)) {
                         return Change.ADDS;

@@ -4,6 +4,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.explore.edit.ModelMutant;
+import dev.synod.explore.mutation.Explanation;
+import dev.synod.explore.score.MutantStatus;
+import dev.synod.explore.score.Scorecard;
+import dev.synod.explore.score.ScorecardText;
 import dev.synod.explore.strength.StrengthReport.ModelRow;
 import dev.synod.explore.strength.StrengthReport.MutantRow;
 import dev.synod.explore.strength.StrengthReport.PropertyRow;
@@ -12,8 +16,8 @@ import dev.synod.spec.resolved.Position;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.ModelVerdict;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON of a {@link StrengthReport}. */
 @NullMarked
@@ -24,12 +28,15 @@ public final class StrengthJson {
     public static String text(StrengthReport report) {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("verdict", label(report.verdict())).put("threshold", report.threshold()).put("millis", report.duration().toMillis());
-        if (report.counted() > 0) {
-            root.put("score", report.score());
+        Scorecard card = report.card();
+        if (card.counted() > 0) {
+            root.put("score", card.score());
         }
         ObjectNode counts = root.putObject("counts").put("generated", report.generated());
-        Stream.of(Trial.Status.values()).forEach(status -> counts.put(status.label(), report.with(status).size()));
-        counts.put("explained", report.explained().size());
+        for (MutantStatus status : MutantStatus.values()) {
+            counts.put(label(status), counts.path(label(status)).asInt() + card.count(status));
+        }
+        counts.put("setApart", card.count(MutantStatus.SET_APART));
         ArrayNode models = root.putArray("models");
         report.models().forEach(row -> model(row, models.addObject()));
         ArrayNode properties = root.putArray("properties");
@@ -40,7 +47,12 @@ public final class StrengthJson {
     }
 
     private static String label(ModelVerdict verdict) {
-        return StrengthText.label(verdict).toLowerCase(Locale.ROOT);
+        return ScorecardText.label(verdict).toLowerCase(Locale.ROOT);
+    }
+
+    /** A mutant that is set apart is a survivor with one more key, so that the released statuses are the only ones. */
+    private static String label(MutantStatus status) {
+        return (status == MutantStatus.SET_APART ? MutantStatus.SURVIVED : status).name().toLowerCase(Locale.ROOT);
     }
 
     private static void model(ModelRow row, ObjectNode node) {
@@ -54,6 +66,7 @@ public final class StrengthJson {
         if (row.hidden() != null) {
             node.put("example", row.hidden().key());
         }
+        explanation(row.explanation(), node);
     }
 
     private static void mutant(MutantRow row, ObjectNode node) {
@@ -61,10 +74,14 @@ public final class StrengthJson {
         Position at = mutant.position();
         node.put("mutant", mutant.key()).put("kind", mutant.kind().label()).put("file", Words.path(mutant.file()))
                 .put("line", at.line()).put("column", at.column()).put("endLine", at.endLine()).put("endColumn", at.endColumn())
-                .put("status", row.isExplained() ? "explained" : row.trial().status().label()).put("model", row.model().name())
-                .put(row.trial().status() == Trial.Status.KILLED ? "by" : "detail", row.trial().detail());
-        if (row.explanation() != null) {
-            node.putObject("explanation").put("kind", row.explanation().kind().word()).put("why", row.explanation().why());
+                .put("status", label(row.status())).put("setApart", row.status() == MutantStatus.SET_APART).put("model", row.model().name())
+                .put(row.trial().status() == MutantStatus.KILLED ? "by" : "detail", row.trial().detail());
+        explanation(row.explanation(), node);
+    }
+
+    private static void explanation(@Nullable Explanation explanation, ObjectNode node) {
+        if (explanation != null) {
+            node.putObject("explanation").put("kind", explanation.kind().word()).put("why", explanation.why());
         }
     }
 }

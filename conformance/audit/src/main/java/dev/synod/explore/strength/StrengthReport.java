@@ -2,15 +2,19 @@ package dev.synod.explore.strength;
 
 import dev.synod.explore.edit.ModelMutant;
 import dev.synod.explore.mutation.Explanation;
-import dev.synod.explore.strength.Trial.Status;
+import dev.synod.explore.score.MutantStatus;
+import dev.synod.explore.score.Scorecard;
 import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.manifest.Model;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +45,15 @@ public record StrengthReport(List<ModelRow> models, List<MutantRow> mutants, Lis
      * @param explanation what {@code mutants.json} says about it; null if nothing
      */
     public record MutantRow(ModelMutant mutant, Model model, Trial trial, @Nullable Explanation explanation) {
-        /** Returns whether the mutant would lower the score, but the user has given a reason for it. */
-        public boolean isExplained() {
-            return explanation != null && explanation.kind() != Explanation.Kind.GAP
-                    && (trial.status() == Status.SURVIVED || trial.status() == Status.UNDECIDED);
+        /** Returns whether the user calls the mutant equivalent, although its steps are known to differ. */
+        boolean isRefuted() {
+            return explanation != null && explanation.kind() == Explanation.Kind.EQUIVALENT && trial.differs();
+        }
+
+        /** Returns the result, once the explanation is taken into account. */
+        public MutantStatus status() {
+            boolean lowersScore = trial.status() == MutantStatus.SURVIVED || trial.status() == MutantStatus.UNDECIDED;
+            return lowersScore && isAccepted(explanation) && !isRefuted() ? MutantStatus.EXPLAINED : trial.status();
         }
     }
 
@@ -54,8 +63,10 @@ public record StrengthReport(List<ModelRow> models, List<MutantRow> mutants, Lis
      * @param first     the number of mutants on which it was the first to fail
      * @param hidden    if that is 0, a mutant that it catches when checked alone; else null
      * @param undecided if it catches nothing, the number of mutants on which it was checked only up to a limit
+     * @param explanation what {@code mutants.json} says about it; null if nothing
      */
-    public record PropertyRow(Property property, int first, @Nullable ModelMutant hidden, int undecided) {
+    public record PropertyRow(Property property, int first, @Nullable ModelMutant hidden, int undecided,
+            @Nullable Explanation explanation) {
         /** Returns whether the property is known to catch a mutant. */
         public boolean catches() {
             return first > 0 || hidden != null;
@@ -71,39 +82,47 @@ public record StrengthReport(List<ModelRow> models, List<MutantRow> mutants, Lis
         return this;
     }
 
-    /** Returns the mutants with a status, apart from the explained ones. */
-    public List<MutantRow> with(Status status) {
-        return mutants.stream().filter(row -> row.trial().status() == status && !row.isExplained()).toList();
+    private static boolean isAccepted(@Nullable Explanation explanation) {
+        return explanation != null && explanation.kind() != Explanation.Kind.GAP;
     }
 
-    /** Returns the explained mutants. */
-    public List<MutantRow> explained() {
-        return mutants.stream().filter(MutantRow::isExplained).toList();
+    /** Returns the mutants' results and their score. */
+    public Scorecard card() {
+        return new Scorecard(mutants.stream().map(this::entry).toList(), threshold);
     }
 
-    /** Returns the number of mutants that the score counts. */
-    public int counted() {
-        return with(Status.KILLED).size() + with(Status.SURVIVED).size() + with(Status.UNDECIDED).size();
+    private Scorecard.Entry entry(MutantRow row) {
+        ModelMutant mutant = row.mutant();
+        String detail = switch (row.status()) {
+            case KILLED -> "by " + row.trial().detail();
+            case SURVIVED -> mutant.kind().label() + "; " + row.trial().detail();
+            case EXPLAINED -> Objects.requireNonNull(row.explanation()).why();
+            default -> row.trial().detail();
+        };
+        String line = Objects.requireNonNull(sources.get(mutant.file())).get(mutant.position().line() - 1);
+        return new Scorecard.Entry(mutant.key(), mutant.position().toString(), row.status(), detail,
+                new Scorecard.Excerpt(mutant.file(), mutant.position(), line));
     }
 
-    /** Returns the percentage of the counted mutants that were killed, rounded down to a tenth; 0 if none counts. */
-    public double score() {
-        return counted() == 0 ? 0 : Math.floor(1000.0 * with(Status.KILLED).size() / counted()) / 10;
+    /** Returns whether only some of the mutants were tried. */
+    boolean isSelection() {
+        return mutants.size() < generated;
     }
 
-    /** Returns the verdict on the score. It is undecided if it depends on the undecided mutants, or if no mutant counts. */
-    public ModelVerdict scoreVerdict() {
-        int killed = with(Status.KILLED).size();
-        if (counted() > 0 && 100.0 * killed >= threshold * counted()) {
-            return ModelVerdict.AS_EXPECTED;
-        }
-        return 100.0 * (killed + with(Status.UNDECIDED).size()) < threshold * counted() ? ModelVerdict.UNEXPECTED : ModelVerdict.UNDECIDED;
+    /** Returns the properties that catch nothing, and for which the user has given no reason. */
+    List<String> idle() {
+        return properties.stream().filter(row -> !row.catches() && !isAccepted(row.explanation())).map(row -> row.property().name())
+                .toList();
     }
 
-    /** Returns the worst of the verdicts on the unchanged models and on the score. */
+    /** Returns the worst of the verdicts on the unchanged models and on the score. A full score also needs a catch by each property. */
     public ModelVerdict verdict() {
-        return Stream.of(ModelVerdict.UNEXPECTED, ModelVerdict.UNUSABLE, ModelVerdict.UNDECIDED)
-                .filter(verdict -> verdict == scoreVerdict() || models.stream().anyMatch(model -> model.verdict() == verdict))
-                .findFirst().orElse(ModelVerdict.AS_EXPECTED);
+        Set<ModelVerdict> all = EnumSet.of(card().verdict());
+        models.forEach(model -> all.add(model.verdict()));
+        if (threshold == 100 && !isSelection() && !idle().isEmpty()) {
+            all.add(ModelVerdict.UNDECIDED);
+        }
+        return Stream.of(ModelVerdict.UNEXPECTED, ModelVerdict.UNUSABLE, ModelVerdict.UNDECIDED).filter(all::contains).findFirst()
+                .orElse(ModelVerdict.AS_EXPECTED);
     }
 }

@@ -3,8 +3,8 @@ package dev.synod.explore.strength;
 import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.engine.value.EvalException;
+import dev.synod.explore.score.MutantStatus;
 import dev.synod.tlc.Words;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -14,53 +14,39 @@ import org.jspecify.annotations.Nullable;
  *
  * @param detail    what killed it, or else an explanation of the status
  * @param violation how it was killed; null if it was not
+ * @param differs   whether it is known to have other initial states or steps
  */
 @NullMarked
-public record Trial(Status status, String detail, @Nullable Verdict violation) {
+public record Trial(MutantStatus status, String detail, @Nullable Verdict violation, boolean differs) {
 
-    /** The possible results. Of those of several models, the first in this order counts. */
-    public enum Status {
-        /** A property, an assertion or the deadlock check fails. */
-        KILLED,
-        /** The search reached a limit. */
-        UNDECIDED,
-        /** The behaviours differ, and a complete search finds nothing. */
-        SURVIVED,
-        /** The mutant cannot be evaluated or has no fair behaviour, which says nothing about the properties. */
-        INVALID,
-        /** No reachable step differs. */
-        EQUIVALENT;
-
-        /** Returns the word in reports. */
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+    Trial(MutantStatus status, String detail) {
+        this(status, detail.strip().replaceAll("\\s+", " "), null, false);
     }
 
-    Trial(Status status, String detail) {
-        this(status, detail.strip().replaceAll("\\s+", " "), null);
+    private Trial(String killer, Verdict violation) {
+        this(MutantStatus.KILLED, killer, violation, false);
     }
 
     static Trial of(SearchResult found) {
         Verdict verdict = found.verdict();
         if (verdict.isUndecided()) {
-            return found.failure() == null ? new Trial(Status.UNDECIDED, found.reason()) : of(found.failure());
+            return found.failure() == null ? new Trial(MutantStatus.UNDECIDED, found.reason()) : of(found.failure());
         }
         return switch (verdict) {
             case SAFE -> {
                 String vacuous = found.distinct() == 0 ? "there is no initial state" : found.reason();
-                yield vacuous.isEmpty() ? new Trial(Status.SURVIVED, Words.of(found.distinct(), "state"))
-                        : new Trial(Status.INVALID, vacuous);
+                yield vacuous.isEmpty() ? new Trial(MutantStatus.SURVIVED, Words.of(found.distinct(), "state"))
+                        : new Trial(MutantStatus.INVALID, vacuous);
             }
-            case ASSUMPTION -> new Trial(Status.INVALID, found.reason() + " does not hold");
-            case ASSERTION -> new Trial(Status.KILLED, "an assertion", verdict);
-            case DEADLOCK -> new Trial(Status.KILLED, "the deadlock check", verdict);
-            default -> new Trial(Status.KILLED, found.reason(), verdict);
+            case ASSUMPTION -> new Trial(MutantStatus.INVALID, found.reason() + " does not hold");
+            case ASSERTION -> new Trial("an assertion", verdict);
+            case DEADLOCK -> new Trial("the deadlock check", verdict);
+            default -> new Trial(found.reason(), verdict);
         };
     }
 
     static Trial of(EvalException failure) {
-        return new Trial(failure.isOfSpecification() ? Status.INVALID : Status.UNDECIDED, failure.reason());
+        return new Trial(failure.isOfSpecification() ? MutantStatus.INVALID : MutantStatus.UNDECIDED, failure.reason());
     }
 
     /** Returns the invariant or property that killed the mutant; empty if none did. */

@@ -176,11 +176,11 @@ class MutationTest {
                 new Row(Side.CODE, "forgets", "A", Status.SURVIVES, null, "it passes", null)), List.of());
 
         assertThat(report.table()).containsExactly(
-                "spec  Count.tla:1:1  A: drop x  replay: rejects t at event 1",
-                "code  A              forgets    SURVIVES: it passes",
-                "count/Count: 1 spec mutants, 1 spec caught by replay, 1 code mutants, 1 code SURVIVE",
+                "count/Count: 2 mutants", "", "Killed", "  Count.tla:1:1  A: drop x  (by replay: rejects t at event 1)",
+                "", "Survivors", "  A  forgets  (it passes)", "",
                 "Explain each survivor in mutants.json beside the specification (equivalent, explained or gap), or add"
-                        + " a check that detects it");
+                        + " a check that detects it",
+                "FAILED: 1 killed, 1 survived");
     }
 
     @ParameterizedTest
