@@ -6,8 +6,7 @@ import dev.synod.cli.options.SynodVersion;
 import dev.synod.cluster.processes.ClusterPlan;
 import dev.synod.cluster.processes.ClusterResult;
 import dev.synod.cluster.processes.ClusterRun;
-import dev.synod.replay.result.ReplayJson;
-import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.validated.ValidatedTrace;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -65,12 +64,12 @@ final class ClusterCommand implements Callable<Integer> {
             return common.withProgress(plan, progress -> ClusterRun.run(plan, progress));
         });
         common.tell(console, name, result);
-        List<ReplayResult> replayed = new ArrayList<>(List.of(common.replayNodes(console, result)));
+        List<ValidatedTrace> replayed = new ArrayList<>(List.of(common.replayNodes(console, result)));
         if (!result.clients().isEmpty()) {
             replayed.add(common.replayClients(console, result));
         }
         json.result().setAll(ResultJson.of(result));
-        replayed.forEach(each -> json.result().withArray("results").add(ReplayJson.of(each)));
+        replayed.forEach(each -> json.result().withArray("results").add(each.json(false)));
         return json.finish(ClusterOptions.status(replayed, !result.failures().isEmpty()));
     }
 }

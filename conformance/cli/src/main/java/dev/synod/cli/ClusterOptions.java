@@ -13,8 +13,8 @@ import dev.synod.cluster.processes.Nemesis;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.result.ReplayResult;
-import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import java.io.IOException;
@@ -136,43 +136,45 @@ final class ClusterOptions {
     }
 
     /** Merges the nodes' traces, and replays them against the specification. */
-    ReplayResult replayNodes(PrintWriter console, ClusterResult result) {
+    ValidatedTrace replayNodes(PrintWriter console, ClusterResult result) {
         return replayMerged(console, result.logs(), "traces");
     }
 
     /** Merges the traces of the algorithm above a synchronizer, and replays them against its own specification. */
-    ReplayResult replayClients(PrintWriter console, ClusterResult result) {
+    ValidatedTrace replayClients(PrintWriter console, ClusterResult result) {
         return replayMerged(console, result.clients(), "rounds");
     }
 
-    private ReplayResult replayMerged(PrintWriter console, List<Path> logs, String folder) {
+    private ValidatedTrace replayMerged(PrintWriter console, List<Path> logs, String folder) {
         try (Replayer replayer = ReplayCommand.replayer(null, specs, new LibraryOptions(), logs)) {
-            return printed(console, replayer.replayMerged(logs, TraceFormats.OWN),
+            return printed(console, replayer.validate(logs, true, TraceFormats.OWN),
                     "synod replay --merge " + Words.shell(out.resolve(folder)));
         }
     }
 
     /** Replays a history of clients against its specification, separated by the value of an argument. */
-    ReplayResult replayHistory(PrintWriter console, Path history, String by) {
+    ValidatedTrace replayHistory(PrintWriter console, Path history, String by) {
         try (Replayer replayer = ReplayCommand.replayer(null, specs, new LibraryOptions(), List.of(history)).separatedBy(by)) {
-            return printed(console, replayer.replay(history), "synod replay --by " + by + " " + Words.shell(history));
+            return printed(console, replayer.validate(List.of(history), false, TraceFormats.OWN),
+                    "synod replay --by " + by + " " + Words.shell(history));
         }
     }
 
     /** Prints the result of a replay, and the command that shows it again. */
-    static ReplayResult printed(PrintWriter console, ReplayResult replayed, String again) {
-        ReplayStory.of(replayed, again).forEach(console::println);
+    static ValidatedTrace printed(PrintWriter console, ValidatedTrace trace, String again) {
+        ReplayResult replayed = trace.result();
+        trace.lines(again, false).forEach(console::println);
         if (replayed.verdict() instanceof Verdict.Ok) {
             console.printf("  %,.0f events a second, %d of %d actions taken%n", replayed.eventsPerSecond(),
                     replayed.actionsCovered(), replayed.actions().size());
         }
         console.flush();
-        return replayed;
+        return trace;
     }
 
     /** Returns the exit status: that of the worst verdict, or a failure if something besides the replays has failed. */
-    static int status(List<ReplayResult> replayed, boolean failed) {
-        List<Integer> found = replayed.stream().map(ReplayResult::exitCode).toList();
+    static int status(List<ValidatedTrace> replayed, boolean failed) {
+        List<Integer> found = replayed.stream().map(trace -> trace.result().exitCode()).toList();
         for (ExitCode worse : List.of(ExitCode.WRONG, ExitCode.UNUSABLE, ExitCode.UNDECIDED)) {
             if (found.contains(worse.status()) || worse == ExitCode.WRONG && failed) {
                 return worse.status();

@@ -14,10 +14,8 @@ import dev.synod.replay.convert.ShiVizWriter;
 import dev.synod.replay.convert.SpecTrace;
 import dev.synod.replay.convert.TlaConverter;
 import dev.synod.replay.convert.TlaModule;
-import dev.synod.replay.result.ReplayJson;
-import dev.synod.replay.result.ReplayResult;
-import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.SharedModules;
@@ -172,22 +170,23 @@ final class ConvertCommand implements Callable<Integer> {
 
     private int itf(TraceSource source) throws IOException {
         ItfWriter.Outcome outcome;
+        List<ValidatedTrace> whole = new ArrayList<>();
         try (Replayer replayer = ReplayCommand.replayer(module, specs, library, List.of(trace))
                         .withConfiguration(reading.configuration()).withLimits(limits.limits());
                 OutputFile file = OutputFile.open(out)) {
-            outcome = ItfWriter.write(source, replayer, file.stream());
+            outcome = ItfWriter.write(source, replayer, file.stream(), whole::add);
             if (outcome.result().verdict() instanceof Verdict.Ok && outcome.ambiguous() < 0) {
                 file.commit();
             }
         }
-        ReplayResult result = outcome.result();
-        json.result().withArray("results").add(ReplayJson.of(result));
+        ValidatedTrace result = whole.get(0);
+        json.result().withArray("results").add(result.json(false));
         if (!(result.verdict() instanceof Verdict.Ok)) {
-            ReplayStory.of(result, "synod replay " + Words.shell(trace) + reading.againReading() + reading.again()
+            result.lines("synod replay " + Words.shell(trace) + reading.againReading() + reading.again()
                     + limits.limits().options()
                     + (module == null ? "" : " --spec " + Words.shell(module))
                     + (specs == null ? "" : " --specs " + Words.shell(specs))
-                    + library.again())
+                    + library.again(), false)
                     .forEach(this::tell);
             return result.verdict().exitCode();
         }
@@ -196,7 +195,7 @@ final class ConvertCommand implements Callable<Integer> {
                     + ", and it is unknown which one occurred. Log more of the variables");
             return ExitCode.UNDECIDED.status();
         }
-        tell(out + ": " + (result.events() + 1) + " states" + (result.complete() ? "" : " of an incomplete trace"));
+        tell(out + ": " + (outcome.result().events() + 1) + " states" + (outcome.result().complete() ? "" : " of an incomplete trace"));
         return ExitCode.AS_EXPECTED.status();
     }
 

@@ -4,8 +4,7 @@ import dev.synod.replay.ReplayListener;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.SpecChecker;
 import dev.synod.replay.TraceFormats;
-import dev.synod.replay.result.ReplayResult;
-import dev.synod.replay.result.Verdict;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.GrowingFile;
@@ -20,7 +19,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 
 /**
  * Replays a trace while it is being written: from a growing file, the standard input or a loopback socket. Tells on the
@@ -83,24 +81,20 @@ final class Following {
     }
 
     /** Replays events as they arrive, up to the trace's footer, its first divergence or the end of the input. */
-    ReplayResult replay(Replayer replayer, TraceFormats formats, InputStream in, String name) {
+    ValidatedTrace replay(Replayer replayer, TraceFormats formats, InputStream in, String name) {
         Thread hook = new Thread(this::interrupted);
         Runtime.getRuntime().addShutdownHook(hook);
         try (TraceSource source = formats.openLive(in, name)) {
-            return replayer.replay(source, listener());
+            return replayer.validate(source, listener());
         } catch (TraceFormatException e) {
-            return malformed(name, e.getMessage());
+            return ValidatedTrace.unusable(name, e.getMessage());
         } catch (UncheckedIOException e) {
-            return malformed(name, name + ": cannot be read further (" + e.getCause().getMessage() + "). Check the program that writes it");
+            return ValidatedTrace.unusable(name, name + ": cannot be read further (" + e.getCause().getMessage()
+                    + "). Check the program that writes it");
         } finally {
             done = true;
             remove(hook);
         }
-    }
-
-    private static ReplayResult malformed(String name, String error) {
-        return new ReplayResult(name, null, new Verdict.Malformed(error), false, 0, Map.of(), java.util.List.of(),
-                Duration.ZERO);
     }
 
     private static void remove(Thread hook) {

@@ -7,8 +7,7 @@ import dev.synod.cluster.ledger.LedgerException;
 import dev.synod.kv.KvServer;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
-import dev.synod.replay.result.ReplayJson;
-import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import java.io.IOException;
@@ -55,9 +54,9 @@ final class KvAuditCommand implements Callable<Integer> {
         }
         PrintWriter console = json.text();
         try (Replayer replayer = ReplayCommand.replayer(null, specs, new LibraryOptions(), traces)) {
-            ReplayResult result = replayer.replayMerged(traces, TraceFormats.OWN);
-            json.result().putArray("results").add(ReplayJson.of(result));
-            return json.finish(ClusterOptions.printed(console, result, "synod replay --merge " + Words.shell(out)).exitCode());
+            ValidatedTrace result = replayer.validate(traces, true, TraceFormats.OWN);
+            json.result().putArray("results").add(result.json(false));
+            return json.finish(ClusterOptions.printed(console, result, "synod replay --merge " + Words.shell(out)).result().exitCode());
         }
     }
 }

@@ -6,8 +6,7 @@ import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.cluster.processes.ClusterPlan;
 import dev.synod.kv.StoreTrial;
-import dev.synod.replay.result.ReplayJson;
-import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.validated.ValidatedTrace;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -101,12 +100,12 @@ final class KvTrialCommand implements Callable<Integer> {
         }
         outcome.failures().forEach(failure -> console.println("failed: " + failure));
         console.flush();
-        ReplayResult nodes = common.replayNodes(console, outcome.cluster());
-        ReplayResult history = common.replayHistory(console, outcome.history(), "k");
+        ValidatedTrace nodes = common.replayNodes(console, outcome.cluster());
+        ValidatedTrace history = common.replayHistory(console, outcome.history(), "k");
         json.result().setAll(ResultJson.of(outcome.cluster()));
         json.result().set("clients", ResultJson.of(outcome).put("gapTooLong", tooLong).put("calmGapTooLong", calmTooLong)
                 .put("tooFewCalls", tooFew));
-        json.result().putArray("results").add(ReplayJson.of(nodes)).add(ReplayJson.of(history));
+        json.result().putArray("results").add(nodes.json(false)).add(history.json(false));
         int status = ClusterOptions.status(List.of(nodes, history),
                 tooLong || calmTooLong || tooFew || !outcome.failures().isEmpty() || !outcome.cluster().failures().isEmpty());
         if (status == ExitCode.AS_EXPECTED.status() && (outcome.writes() == 0 || !outcome.unread().isEmpty())) {

@@ -27,6 +27,7 @@ import dev.synod.replay.run.ReplayRunner;
 import dev.synod.replay.run.RunReport;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.replay.tamper.TamperReport;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import java.io.IOException;
@@ -152,19 +153,20 @@ final class ReplayCommand implements Callable<Integer> {
                 examined.wanted(), OptionStyle.COMMAND_LINE))) {
             examination = runner.examination();
             runs = new RunReport(examination, formats);
-            ReplayRunner.Listener listener = (file, result) -> {
+            ReplayRunner.Listener listener = (file, validated) -> {
+                ReplayResult result = validated.result();
                 List<Path> logs = merge || rotated ? named : List.of(file);
                 if (json) {
-                    printJson(out, result);
+                    printJson(out, validated);
                 } else if (formats.hasRuns()) {
-                    List<String> story = runs.add(result, () -> again(file));
+                    List<String> story = runs.add(validated, () -> again(file));
                     story.forEach(out::println);
                     if (story.size() > 1) {
                         printStep(out, logs, result);
                     }
                     out.flush();
                 } else {
-                    tell(out, file, result);
+                    tell(out, file, validated);
                     printStep(out, logs, result);
                 }
                 Optional<Written> written = !minimisation.wanted() ? Optional.empty()
@@ -172,9 +174,12 @@ final class ReplayCommand implements Callable<Integer> {
                 written.ifPresent(small -> minimised.add(MinimiseOptions.json(file, small)));
                 written.filter(small -> !json).ifPresent(small -> small.lines(reading.againReading() + options()).forEach(out::println));
             };
-            results = live ? List.of(runner.using(files.get(0), this::follow)) : runner.replay(files, listener);
             if (live) {
-                listener.replayed(files.get(0), results.get(0));
+                ValidatedTrace followed = runner.using(files.get(0), this::follow);
+                listener.replayed(files.get(0), followed);
+                results = List.of(followed.result());
+            } else {
+                results = runner.replay(files, listener);
             }
             if (tampering.wanted() && results.stream().noneMatch(result -> result.verdict() instanceof Verdict.Malformed)) {
                 tampered = tampering.run(runner, files, merge, formats);
@@ -208,9 +213,9 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     /** Prints a result as the next element of an array. A log may have more runs than fit in memory. */
-    private void printJson(PrintWriter out, ReplayResult result) {
+    private void printJson(PrintWriter out, ValidatedTrace trace) {
         String opening = hasSummary() ? "{" + System.lineSeparator() + "  \"results\" : [ " : "[ ";
-        String text = ReplayJson.of(result, examination.isUnfinished(result)).toPrettyString();
+        String text = trace.json(examination.isUnfinished(trace.result())).toPrettyString();
         out.print((hasPrinted ? ", " : opening) + (hasSummary() ? text.replace("\n", "\n  ") : text));
         hasPrinted = true;
     }
@@ -270,7 +275,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
     }
 
-    private ReplayResult follow(Replayer replayer) {
+    private ValidatedTrace follow(Replayer replayer) {
         Following following = new Following(spec.commandLine().getErr());
         if (port != null) {
             return following.replay(replayer, formats, following.listen(port), "tcp:" + port);
@@ -300,8 +305,9 @@ final class ReplayCommand implements Callable<Integer> {
         return SpecFolders.near(places.toArray(Path[]::new)).orElse(BundledSpecs::folder);
     }
 
-    private void tell(PrintWriter out, Path file, ReplayResult result) {
-        examination.story(result, again(file), formats).forEach(out::println);
+    private void tell(PrintWriter out, Path file, ValidatedTrace trace) {
+        ReplayResult result = trace.result();
+        examination.lines(trace, again(file), formats).forEach(out::println);
         if (result.verdict() instanceof Verdict.Ok && !result.saysNothing()) {
             out.printf("  %,.0f events a second, %d of %d actions taken%n", result.eventsPerSecond(),
                     result.actionsCovered(), result.actions().size());

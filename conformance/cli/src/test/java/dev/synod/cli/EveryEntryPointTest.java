@@ -3,6 +3,7 @@ package dev.synod.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.synod.course.refinement.Comparison;
@@ -44,6 +45,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -60,6 +63,7 @@ class EveryEntryPointTest {
     private static final String DIR = SPECS + "/gate";
     private static final String MODULE = DIR + "/Gate.tla";
     private static final String CFG = DIR + "/Gate.cfg";
+    private static final String TRACE = DIR + "/run.ndjson";
     private static final String NO_PROPERTY = "it reports PROPERTY as not honoured";
 
     private record Said(boolean passed, String text) {
@@ -195,6 +199,65 @@ class EveryEntryPointTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            unlogged-variable      | 'observed':[]                                                   | 'args':{'n':1}
+            unlogged-argument      | 'observed':[],'shared':['inside'],'initial':{'inside':0}        | 'state':{'inside':1}
+            unlogged-initial-value | 'observed':[],'shared':['inside']                               | 'args':{'n':1},'state':{'inside':1}
+            mid-run-start | 'observed':[],'shared':['inside'],'initial':{'inside':5},'start':'mid-run' | 'args':{'n':1},'state':{'inside':6}
+            """)
+    void eachGapOfATraceHasItsIdInTextAndJson(String id, String header, String event) throws Exception {
+        writeCounter();
+        Files.writeString(Path.of(TRACE), """
+                {'format':'synod-trace/1','spec':'Gate','constants':{},%s}
+                {'n':1,'node':'a','action':'Enter',%s}
+                {'end':true,'events':1}
+                """.formatted(header, event).replace('\'', '"'));
+        String line = "replay " + TRACE + " --spec " + MODULE;
+        for (Said said : List.of(command(line).run().call(), junit("recorded", TraceRecorder.class.getName()))) {
+            assertThat(said.passed()).as(said.text()).isTrue();
+            assertThat(idsIn(said.text())).as(said.text()).containsExactly(id);
+        }
+        JsonNode result = new ObjectMapper().readTree(CommandRun.of((line + " --json").split(" ")).out()).get(0);
+        assertThat(result.get("findings").findValuesAsText("id")).containsExactly(id);
+        assertThat(result.at("/findings/0/file").asText()).isEqualTo(Path.of(TRACE).toString());
+        assertThat(result.at("/findings/0/message")).isEqualTo(result.at("/weaknesses/0"));
+    }
+
+    @Test
+    void linearizeHasTheSameFindingsInTextAndJson() throws Exception {
+        writeCounter();
+        Files.writeString(Path.of(CFG), "INIT Init NEXT Next INVARIANT Sure");
+        Files.writeString(Path.of(DIR, "history.json"), """
+                {"process":0,"type":"invoke","f":"enter","value":1}
+                {"process":0,"type":"ok","f":"enter","value":1}
+                {"process":0,"type":"invoke","f":"enter","value":2}
+                {"process":0,"type":"fail","f":"enter","value":2}
+                {"process":1,"type":"invoke","f":"enter","value":1}
+                """);
+        String line = "linearize " + DIR + "/history.json --spec " + MODULE;
+        List<String> ids = List.of("pending-calls", "skipped-calls", "constant-property");
+        assertThat(idsIn(command(line).run().call().text())).containsExactlyInAnyOrderElementsOf(ids);
+        JsonNode findings = new ObjectMapper().readTree(CommandRun.of((line + " --json").split(" ")).out()).get("findings");
+        assertThat(findings.findValuesAsText("id")).isEqualTo(ids);
+        assertThat(findings.findValuesAsText("severity")).containsExactly("note", "note", "warning");
+    }
+
+    private static void writeCounter() throws IOException {
+        new Fault("none", false, "module", Map.of("Gate.tla", """
+                EXTENDS Naturals
+                VARIABLE inside
+                Init == inside = 0
+                Enter(n) == inside' = inside + n
+                Next == \\E n \\in 1..2 : Enter(n)
+                Sure == 1 < 2
+                """)).write(Path.of(DIR), Path.of(LIBRARY));
+    }
+
+    private static Stream<String> idsIn(String text) {
+        return Stream.of(FindingKind.values()).map(FindingKind::id).filter(id -> text.contains("[" + id + "]"));
+    }
+
     private static void check(Fault fault, Column column) throws Exception {
         fault.write(Path.of(DIR), Path.of(LIBRARY));
         Said said;
@@ -205,7 +268,7 @@ class EveryEntryPointTest {
         }
         String expected = fault.where().equals("override") && column.name().startsWith("prove") ? "unused-java-override" : fault.id();
         String cell = fault.id() + " (" + fault.where() + ") in " + column.name() + ":\n" + said.text();
-        assertThat(Stream.of(FindingKind.values()).map(FindingKind::id).filter(id -> cell.contains("[" + id + "]"))).as(cell)
+        assertThat(idsIn(cell)).as(cell)
                 .containsExactlyElementsOf(expected.equals("none") ? List.of() : List.of(expected));
         assertThat(said.passed()).as(cell).isEqualTo(!fault.error() || column.lenient().containsKey(fault.id()));
     }
@@ -281,6 +344,12 @@ class EveryEntryPointTest {
         void conforms(TraceRecorder recorder) throws IOException {
             Files.write(recorder.file(), new Example("run", Map.of(),
                     List.of(Map.of("inside", Value.of(0)), Map.of("inside", Value.of(1)))).written("Gate"));
+        }
+
+        @Test
+        @Conforms(module = MODULE)
+        void recorded(TraceRecorder recorder) throws IOException {
+            Files.write(recorder.file(), Files.readAllBytes(Path.of(TRACE)));
         }
 
         @ModelBasedTest(spec = MODULE, driver = Gate.class, walks = 3, library = LIBRARY)

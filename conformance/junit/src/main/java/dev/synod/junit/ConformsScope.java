@@ -163,16 +163,16 @@ final class ConformsScope {
         boolean mayBeEmpty = !passed || !hasOwnAnnotation() || isProperty();
         for (List<Path> logs : conforms().merge() ? List.of(files) : files.stream().map(List::of).toList()) {
             for (TraceReplay.Judgement judgement : replay().judge(logs, conforms().merge(), conforms().incomplete(), mayBeEmpty, again)) {
-                ReplayResult result = judgement.result();
-                List<String> weaknesses = counting.get(0).taken().add(result);
+                ReplayResult result = judgement.trace().result();
+                counting.get(0).taken().add(result);
                 counting.stream().skip(1).forEach(scope -> scope.taken().credit(result));
                 if (judgement.story() != null) {
                     diagnostics.add(judgement.story());
                     continue;
                 }
                 // Not as report entries, which Surefire keeps to itself.
-                weaknesses.forEach(weakness -> System.out.println(result.trace() + ": ok, warning: " + weakness));
-                counting.get(0).taken().newWarnings(result).forEach(warning -> System.out.println(result.trace() + ": ok, " + warning));
+                counting.get(0).taken().newWarnings(judgement.trace())
+                        .forEach(warning -> System.out.println(result.trace() + ": ok, " + warning));
                 if (result.skipped().lines() > 0) {
                     System.out.println(result.trace() + ": ok, skipped " + result.skipped());
                 }

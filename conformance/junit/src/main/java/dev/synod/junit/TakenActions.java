@@ -1,8 +1,8 @@
 package dev.synod.junit;
 
 import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.trace.reader.SkippedLines;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,20 +49,15 @@ final class TakenActions {
         this.unseen = new TreeSet<>(Arrays.asList(unseen));
     }
 
-    /**
-     * Adds the actions that a trace took.
-     *
-     * @return what the trace leaves open, as far as none before it did
-     */
-    synchronized List<String> add(ReplayResult result) {
+    /** Adds the actions that a trace took. */
+    synchronized void add(ReplayResult result) {
         results.add(result);
         result.actions().forEach((action, count) -> times.merge(new Action(spec(result), action), count, Long::sum));
-        return result.weaknesses().stream().filter(told::add).toList();
     }
 
-    /** Returns the warnings about a result's specification that have not been returned before. */
-    synchronized List<String> newWarnings(ReplayResult result) {
-        return Remarks.copyOf(result.warnings()).findings().stream().map(Finding::labelled).filter(told::add).toList();
+    /** Returns the warnings of an accepted trace that have not been returned before. */
+    synchronized List<String> newWarnings(ValidatedTrace trace) {
+        return trace.findings().stream().map(Finding::labelled).filter(told::add).toList();
     }
 
     private static String spec(ReplayResult result) {

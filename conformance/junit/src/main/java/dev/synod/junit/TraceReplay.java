@@ -10,13 +10,13 @@ import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.minimise.SmallerTraces;
 import dev.synod.replay.result.ReplayResult;
-import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.run.OptionNames;
 import dev.synod.replay.run.ReplayRequest;
 import dev.synod.replay.run.ReplayRunner;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.classpath.ClassPathSpecs;
 import dev.synod.trace.Value;
@@ -199,30 +199,31 @@ public final class TraceReplay implements AutoCloseable {
      * The result for a trace.
      *
      * @param story  why it does not conform; null if it does
-     * @param result the replay of it
+     * @param trace  the replay of it
      */
-    record Judgement(String story, ReplayResult result) {
+    record Judgement(String story, ValidatedTrace trace) {
     }
 
     /** Judges each run in one trace, or in the logs of several processes. The files are kept unless all runs conform. */
     List<Judgement> judge(List<Path> files, boolean merge, boolean incomplete, boolean mayBeEmpty, String test) {
         List<Path> traces = files.stream().map(file -> Path.of(Words.path(file))).toList();
         List<Judgement> runs = runner.runs(traces, merge).stream()
-                .map(result -> mayBeEmpty && result.saysNothing() && (incomplete || result.complete()) ? new Judgement(null, result)
-                        : judged(result, traces, merge, incomplete, test)).toList();
+                .map(run -> mayBeEmpty && run.result().saysNothing() && (incomplete || run.result().complete()) ? new Judgement(null, run)
+                        : judged(run, traces, merge, incomplete, test)).toList();
         if (runs.stream().allMatch(run -> run.story() == null)) {
             files.forEach(TraceReplay::delete);
         }
         return runs;
     }
 
-    private Judgement judged(ReplayResult result, List<Path> traces, boolean merge, boolean incomplete, String test) {
+    private Judgement judged(ValidatedTrace run, List<Path> traces, boolean merge, boolean incomplete, String test) {
+        ReplayResult result = run.result();
         if (runner.passes(result) || incomplete && examination.isUnfinished(result)) {
-            return new Judgement(null, result);
+            return new Judgement(null, run);
         }
         String command = "synod replay " + (merge ? "--merge " : "")
                 + traces.stream().map(Words::shell).collect(Collectors.joining(" ")) + options(result);
-        List<String> lines = new ArrayList<>(examination.story(result, command, formats));
+        List<String> lines = new ArrayList<>(examination.lines(run, command, formats));
         if (traces.stream().anyMatch(Files::notExists)) {
             lines.add("  fix       let the program write its log to the file that recorder.file() returns");
         }
@@ -233,7 +234,7 @@ public final class TraceReplay implements AutoCloseable {
         if (test != null) {
             lines.add("  test      " + test);
         }
-        return new Judgement(names.in(String.join(System.lineSeparator(), lines)), result);
+        return new Judgement(names.in(String.join(System.lineSeparator(), lines)), run);
     }
 
     /** Shrinks a trace that fails. */
@@ -269,13 +270,14 @@ public final class TraceReplay implements AutoCloseable {
      */
     public void assertDiverges(String trace, String action, String conjunct) {
         Path file = SpecPaths.find(trace);
-        ReplayResult result = runner.replay(file);
+        ValidatedTrace run = runner.replay(file);
+        ReplayResult result = run.result();
         if (result.verdict() instanceof Verdict.Diverged diverged
                 && diverged.divergence().closest().action().equals(action)
                 && diverged.divergence().closest().conjunct().equals(conjunct)) {
             return;
         }
-        List<String> lines = new ArrayList<>(ReplayStory.of(result, "synod replay " + Words.shell(Words.path(file)) + options(result)));
+        List<String> lines = new ArrayList<>(run.lines("synod replay " + Words.shell(Words.path(file)) + options(result), false));
         lines.add("  expected  the trace to leave the specification where " + action + " has " + conjunct);
         throw Failures.of(names.in(String.join(System.lineSeparator(), lines)));
     }

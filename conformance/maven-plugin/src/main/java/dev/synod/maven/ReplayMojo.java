@@ -188,10 +188,11 @@ public final class ReplayMojo extends AbstractWorkMojo {
         RunReport runs = new RunReport(examination, formats);
         List<ReplayResult> results;
         try (runner) {
-            results = runner.replay(files, (first, result) -> {
+            results = runner.replay(files, (first, validated) -> {
+                ReplayResult result = validated.result();
                 Path file = merge ? traces : first;
                 boolean good = runner.passes(result);
-                (formats.hasRuns() ? runs.add(result, () -> again(file)) : examination.story(result, again(file), formats))
+                (formats.hasRuns() ? runs.add(validated, () -> again(file)) : examination.lines(validated, again(file), formats))
                         .forEach(good ? getLog()::info : getLog()::error);
                 if (!good) {
                     int run = result.trace().endsWith("]") ? result.trace().lastIndexOf('[') : -1;

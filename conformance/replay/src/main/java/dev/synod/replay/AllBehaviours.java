@@ -1,9 +1,9 @@
 package dev.synod.replay;
 
 import dev.synod.replay.result.KnownDivergences;
-import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.TraceSource;
@@ -59,7 +59,7 @@ final class AllBehaviours {
     }
 
     /** Goes on until there is a verdict, and explains it. The time is counted from a value of {@link System#nanoTime}. */
-    ReplayResult result(long start) {
+    ValidatedTrace result(long start) {
         followUntil(states -> false);
         return Objects.requireNonNull(findings).explained(trace, session, order, known, Duration.ofNanos(System.nanoTime() - start));
     }

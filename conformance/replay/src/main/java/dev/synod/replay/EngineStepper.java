@@ -5,6 +5,7 @@ import dev.synod.replay.engine.specification.ModelFiles;
 import dev.synod.replay.engine.stepping.EventSteps;
 import dev.synod.replay.engine.stepping.Stepper;
 import dev.synod.replay.engine.stepping.StepsFrom;
+import dev.synod.spec.finding.Finding;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import java.util.List;
@@ -20,7 +21,7 @@ final class EngineStepper extends Stepper implements SpecStepper {
 
     EngineStepper(LoadedSpecification specification, TraceHeader header) {
         super(specification, header);
-        warnings = specification.notes();
+        warnings = Finding.texts(specification.notes());
     }
 
     @Override

@@ -4,7 +4,9 @@ import dev.synod.replay.result.KnownDivergences;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.replay.validated.ValidatedTrace;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceSource;
 import java.time.Duration;
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Met> met, boolean stopped) {
+    static final Finding CUT_SHORT = Finding.of(FindingKind.TRUNCATED_LINE, "the last line is cut short and was left out");
+
     /** Returns the verdict on input that turned out to be unusable during a search. */
     static Verdict malformed(RuntimeException error, TraceSource events) {
         return new Verdict.Malformed(error instanceof SpecException ? events.name() + ":" + events.line() + ": " + error.getMessage()
@@ -30,30 +34,31 @@ record Findings(@Nullable Verdict against, long events, List<KnownDivergences.Me
     }
 
     /** Returns the result for the user: the verdict with its warnings and counts. */
-    ReplayResult explained(MappedTrace trace, SpecChecker.Session session, LineOrder order, KnownDivergences known, Duration duration) {
+    ValidatedTrace explained(MappedTrace trace, SpecChecker.Session session, LineOrder order, KnownDivergences known, Duration duration) {
         TraceSource reader = trace.events();
         SpecCache.Spec spec = trace.spec();
         Verdict verdict = against != null ? against : accepted();
-        List<String> warnings = new ArrayList<>();
+        List<Finding> warnings = new ArrayList<>(spec.engine().findings());
         if (spec.earlier() != null) {
-            warnings.add("the header fits an earlier version of the specification, which was used: " + spec.earlier());
+            warnings.add(Finding.of(FindingKind.EARLIER_SPECIFICATION,
+                    "the header fits an earlier version of the specification, which was used: " + spec.earlier()));
         }
-        warnings.addAll(reader.notes());
+        warnings.addAll(MappingFindings.of(reader.notes(), verdict, () -> LogFiles.gaps(reader)));
         String besides = verdict instanceof Verdict.Diverged diverged ? known.besides(trace.header(), diverged.divergence()) : null;
         if (besides != null) {
-            warnings.add("that conjunct is a known divergence, but " + besides + " is false, too");
+            warnings.add(Finding.of(FindingKind.PARTLY_KNOWN_DIVERGENCE,
+                    "that conjunct is a known divergence, but " + besides + " is false, too"));
         }
         if (against == null && reader.cutShort()) {
-            warnings.add("the last line is cut short and was left out");
+            warnings.add(CUT_SHORT);
         }
         if (against == null && !reader.complete() && !stopped) {
-            warnings.add(reader.missingEnd() + ": it may be a prefix of the run");
+            warnings.add(Finding.of(FindingKind.INCOMPLETE_TRACE, reader.missingEnd() + ": it may be a prefix of the run"));
         }
         warnings.addAll(TypeHints.of(verdict, reader.names(), session));
-        warnings.addAll(order.notes(verdict));
-        Remarks remarks = spec.engine().mappingFindings.with(warnings, verdict, () -> LogFiles.gaps(reader));
-        return spec.judged(new ReplayResult(reader.name(), trace.header(), verdict, reader.complete(), events, session.coverage(),
-                Remarks.copyOf(spec.engine().notes()).plus(remarks), duration, session.places(), spec.engine().steps())
+        warnings.addAll(Finding.each(FindingKind.LINE_ORDER, order.notes(verdict)));
+        return spec.judged(ValidatedTrace.of(new ReplayResult(reader.name(), trace.header(), verdict, reader.complete(), events,
+                session.coverage(), List.of(), duration, session.places(), spec.engine().steps()), warnings)
                 .leaving(session.unlogged().withGap(reader.gap()), reader.skipped()));
     }
 

@@ -11,14 +11,15 @@ import dev.synod.replay.history.Parts;
 import dev.synod.replay.history.Timeline;
 import dev.synod.replay.result.Attempt;
 import dev.synod.replay.result.Divergence;
-import dev.synod.replay.result.HistoryFailures;
 import dev.synod.replay.result.KnownDivergences;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Unlogged;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecFolders;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.replay.validated.ValidatedTrace;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.trace.Fields;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
@@ -34,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Decides a history of registers or of a map with append, whose events are those of a bundled specification, by the {@link Linearizer}. */
 @NullMarked
@@ -50,6 +52,8 @@ final class HistoryReplay {
     private final List<History.Interval> intervals = new ArrayList<>();
     /** The same with the times of a coarse clock, which may leave the order of some events open. */
     private final List<History.Interval> ticks = new ArrayList<>();
+
+    private record Explained(Verdict verdict, ValidatedTrace.@Nullable FailedHistory calls) {}
 
     private record Call(TraceEvent event, long line) {
         String key() {
@@ -82,7 +86,7 @@ final class HistoryReplay {
      * Returns the result for such a history. It is empty for any other trace, and if the settings change the specification or ask about its
      * steps and states, so that the events have to be validated against it. The last parameter is called before the search of each key.
      */
-    static Optional<ReplayResult> of(MappedTrace trace, ReplaySettings settings, Runnable nextKey) {
+    static Optional<ValidatedTrace> of(MappedTrace trace, ReplaySettings settings, Runnable nextKey) {
         SpecConfiguration configuration = settings.configuration;
         if (!trace.header().source().containsKey("partition") || !settings.known.equals(KnownDivergences.NONE) || !configuration.isPlain()
                 || !Set.of("Initial").containsAll(configuration.constants().keySet()) || !new SpecFolders(List.of())
@@ -112,7 +116,7 @@ final class HistoryReplay {
         }
     }
 
-    private ReplayResult result(Runnable nextKey) {
+    private ValidatedTrace result(Runnable nextKey) {
         long start = System.nanoTime();
         read();
         Parts<Object> parts = new Parts<>(History.of(intervals, 0), call -> calls.get(call).key(), (part, history) -> {
@@ -130,13 +134,18 @@ final class HistoryReplay {
         Map<String, Long> actions = new LinkedHashMap<>();
         trace.spec().engine().specification().actions().forEach(action -> actions.put(action, 0L));
         events.stream().limit(explained).forEach(event -> actions.merge(event.action(), 1L, Long::sum));
-        Remarks warnings = Remarks.copyOf(trace.spec().engine().notes()).plus(reader.notes())
-                .plus(failure == null && actions.getOrDefault("Return", 0L) == 0
-                        ? List.of("no call has succeeded, so no result was checked") : List.of())
-                .plus(reader.cutShort() ? List.of("the last line is cut short and was left out") : List.of());
-        return new ReplayResult(reader.name(), trace.header(), failure == null ? new Verdict.Ok() : verdict(failure),
-                failure == null && reader.complete(), explained, actions, warnings, Duration.ofNanos(System.nanoTime() - start), null,
-                trace.spec().engine().steps()).leaving(Unlogged.NOTHING, reader.skipped());
+        List<Finding> warnings = new ArrayList<>(trace.spec().engine().findings());
+        warnings.addAll(Finding.each(FindingKind.INPUT_WARNING, reader.notes()));
+        if (failure == null && actions.getOrDefault("Return", 0L) == 0) {
+            warnings.add(Finding.of(FindingKind.NO_SUCCESSFUL_CALL, "no call has succeeded, so no result was checked"));
+        }
+        if (reader.cutShort()) {
+            warnings.add(Findings.CUT_SHORT);
+        }
+        Explained outcome = failure == null ? new Explained(new Verdict.Ok(), null) : explain(failure);
+        return ValidatedTrace.of(new ReplayResult(reader.name(), trace.header(), outcome.verdict(), failure == null && reader.complete(),
+                explained, actions, List.of(), Duration.ofNanos(System.nanoTime() - start), null, trace.spec().engine().steps()), warnings)
+                .with(outcome.calls()).leaving(Unlogged.NOTHING, reader.skipped());
     }
 
     private Parts.Part<Object> decideByTicks(List<Integer> part) {
@@ -156,11 +165,11 @@ final class HistoryReplay {
                 .on(Cell.exact(initial, accesses)));
     }
 
-    private Verdict verdict(Parts.Part<Object> part) {
+    private Explained explain(Parts.Part<Object> part) {
         Call call = calls.get(part.lastCall());
         if (part.verdict() instanceof Linearizability.Unknown) {
-            return new Verdict.Unknown("no linearization was found, and too many remain possible at line " + call.line() + " "
-                    + ReplayLimits.limit("candidates", limits.candidates()), List.of());
+            return new Explained(new Verdict.Unknown("no linearization was found, and too many remain possible at line " + call.line()
+                    + " " + ReplayLimits.limit("candidates", limits.candidates()), List.of()), null);
         }
         FailureView<Object> view = new FailureView<>(part, each -> calls.get(each).event().node(), each -> text(calls.get(each)));
         String object = call.key().equals("register") ? "the register" : "key " + call.key();
@@ -171,9 +180,9 @@ final class HistoryReplay {
         LoadedSpecification specification = trace.spec().engine().specification();
         Attempt attempt = new Attempt("Return", Fields.of(call.event().args(), Value::toString), "p \\notin DOMAIN waiting[k]",
                 specification.location(Objects.requireNonNull(specification.definition("Return")).body()), reason, List.of(), List.of(), 0);
-        return new Verdict.Diverged(HistoryFailures.noted(new Divergence(call.event(), call.line(), List.of(attempt), 1, 1,
+        return new Explained(new Verdict.Diverged(new Divergence(call.event(), call.line(), List.of(attempt), 1, 1,
                 value.map(known -> Map.of(object, known)).orElse(Map.of()), List.of(),
-                new Divergence.Enabled(List.of(), 0, List.of(), false)), timeline));
+                new Divergence.Enabled(List.of(), 0, List.of(), false))), new ValidatedTrace.FailedHistory(timeline));
     }
 
     private String text(Call call) {

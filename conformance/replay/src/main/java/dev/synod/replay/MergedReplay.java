@@ -1,12 +1,13 @@
 package dev.synod.replay;
 
-import dev.synod.replay.result.LoadErrors;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
-import dev.synod.spec.finding.Attachments;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.replay.validated.ValidatedTrace;
+import dev.synod.replay.validated.ValidatedTrace.Rejection;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Words;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -25,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +33,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Replays the logs of several processes of one run, ordered by their vector clocks or times.
@@ -60,7 +61,6 @@ final class MergedReplay {
     private static final int MAX_CHECKPOINTS = 32;
     /** The most logs that are named in the message if no order was found. */
     private static final int MAX_STOPS = 8;
-    private static final Attachments<Verdict, Rejection> REJECTIONS = new Attachments<>();
 
     /** Loads the specification that a header names. */
     private final BiFunction<TraceHeader, String, Loaded> specifications;
@@ -71,7 +71,7 @@ final class MergedReplay {
     /** Whether properties are judged. Then all behaviours that explain the logs count, and not only one. */
     private final boolean judges;
     /** The notes on what is not judged of the properties. */
-    private List<String> notes = List.of();
+    private List<Finding> notes = List.of();
     private Supplier<StepCounts> counts = () -> null;
     private Set<String> actions = Set.of();
     private TraceHeader header;
@@ -84,10 +84,10 @@ final class MergedReplay {
     /** Why the search may have missed orders; null as long as it is complete. */
     private String lost;
     /** Searches depth-first, briefly or not; returns null if that decides nothing. */
-    private Function<Boolean, ReplayResult> depthFirst = brief -> null;
+    private Function<Boolean, ValidatedTrace> depthFirst = brief -> null;
     /** The depth-first searches that were made, by whether they were brief. */
     private final Set<Boolean> searched = new HashSet<>();
-    private ReplayResult decided;
+    private ValidatedTrace decided;
     /** Whether a limit on states or steps was reached. */
     private boolean crowded;
     private Failure furthest;
@@ -168,29 +168,21 @@ final class MergedReplay {
     }
 
     /** Validates logs. Where sorting a file that looks shuffled gives a divergence, the order of its lines is tried too. */
-    ReplayResult replay(List<Path> files, TraceFormats formats) {
+    ValidatedTrace replay(List<Path> files, TraceFormats formats) {
         AtomicBoolean guessed = new AtomicBoolean();
-        ReplayResult sorted = replay(files, formats, () -> {
+        ValidatedTrace sorted = replay(files, formats, () -> {
             guessed.set(true);
             return true;
         });
         if (!guessed.get() || !(sorted.verdict() instanceof Verdict.Diverged)) {
             return sorted;
         }
-        ReplayResult asWritten = new MergedReplay(specifications, limits, maxSteps, judges).replay(files, formats, () -> false);
+        ValidatedTrace asWritten = new MergedReplay(specifications, limits, maxSteps, judges).replay(files, formats, () -> false);
         return asWritten.verdict() instanceof Verdict.Ok ? asWritten : sorted;
     }
 
-    private ReplayResult replay(List<Path> files, TraceFormats formats, BooleanSupplier maySort) {
+    private ValidatedTrace replay(List<Path> files, TraceFormats formats, BooleanSupplier maySort) {
         return replay(name(files), () -> open(files, formats, maySort));
-    }
-
-    /** The cut after which the next event of a log was rejected. */
-    record Rejection(long[] cut, int log) {}
-
-    /** Returns where the logs have diverged; empty for another verdict, and for one of the depth-first search. */
-    static Optional<Rejection> rejection(Verdict verdict) {
-        return REJECTIONS.of(verdict);
     }
 
     static CausalMerge open(List<Path> files, TraceFormats formats, BooleanSupplier maySort) {
@@ -219,7 +211,7 @@ final class MergedReplay {
     }
 
     /** @param logs opens the logs; more than once where all orders have to be tried */
-    ReplayResult replay(String name, Supplier<CausalMerge> logs) {
+    ValidatedTrace replay(String name, Supplier<CausalMerge> logs) {
         long start = System.nanoTime();
         Function<SpecException, String> headerError = error -> name + ": " + error.getMessage();
         try (CausalMerge merge = logs.get()) {
@@ -231,10 +223,10 @@ final class MergedReplay {
             checker.checkNames(merge.names());
             if (checker instanceof SpecEngine engine) {
                 engine.specification().readBy(LogFiles.mapping(merge));
+                notes = engine.findings();
             }
             actions = checker.outline().actions().keySet();
             LogFiles.expectActions(merge, actions);
-            notes = checker.notes();
             counts = checker::steps;
             // Properties are judged on all behaviours; to explain the logs one is enough.
             SpecChecker.Session origin = judges || !merge.hasOneLogANode() ? checker.open(name, header)
@@ -280,9 +272,9 @@ final class MergedReplay {
                 return end != null ? ok(name, again, end, start) : failed(name, again, origin, start);
             }
         } catch (TraceFormatException e) {
-            return ReplayResult.unusable(name, null, e.getMessage());
+            return ValidatedTrace.unusable(name, e.getMessage());
         } catch (SpecException e) {
-            return LoadErrors.noted(ReplayResult.unusable(name, null, headerError.apply(e)), e);
+            return ValidatedTrace.refused(ReplayResult.unusable(name, null, headerError.apply(e)), e);
         }
     }
 
@@ -295,7 +287,7 @@ final class MergedReplay {
         return decided != null;
     }
 
-    private ReplayResult depthFirst(String name, Supplier<CausalMerge> logs, SpecChecker checker, boolean brief, long start) {
+    private ValidatedTrace depthFirst(String name, Supplier<CausalMerge> logs, SpecChecker checker, boolean brief, long start) {
         try (CausalMerge merge = logs.get()) {
             LogFiles.expectActions(merge, actions);
             MergedEvents all = new MergedEvents(merge, maxSteps);
@@ -310,8 +302,8 @@ final class MergedReplay {
             most = Math.max(most, found.events());
             return found.verdict() instanceof Verdict.Diverged diverged && merge.doubtfulOrder() == null
                     ? result(all.logOf(diverged.divergence().event()), merge, diverged, session, found.events(), start, List.of(
-                            "no order that the clocks allow explains more than " + found.events() + " events of these " + merge.size()
-                            + " logs; event numbers are those of one of the orders")) : null;
+                            Finding.of(FindingKind.MERGED_ORDER, "no order that the clocks allow explains more than " + found.events()
+                            + " events of these " + merge.size() + " logs; event numbers are those of one of the orders"))) : null;
         } catch (TraceFormatException | SpecException | MergedEvents.TooManySteps e) {
             // The search through all states reports the limit, or what is wrong with the input.
             return null;
@@ -534,18 +526,19 @@ final class MergedReplay {
         Failure failure = new Failure(at.events(), at.session(), event, merge.name(log), line, unfit, session.mayComeFirst(), null);
         if (failure.tellsMoreThan(furthest)) {
             furthest = new Failure(at.events(), at.session().fork(), event, merge.name(log), line, unfit, failure.inAny(),
-                    new Rejection(at.cut().clone(), log));
+                    new Rejection(Arrays.stream(at.cut()).boxed().toList(), log));
         }
         return false;
     }
 
     // -- results -----------------------------------------------------------------------------------------------------
 
-    private ReplayResult ok(String name, CausalMerge merge, Reached end, long start) {
-        List<String> warnings = new ArrayList<>();
+    private ValidatedTrace ok(String name, CausalMerge merge, Reached end, long start) {
+        List<Finding> warnings = new ArrayList<>();
         long left = merge.left(end.cut());
         if (left > 0) {
-            warnings.add(left + " or more events wait for others that the logs do not have, and were not replayed");
+            warnings.add(Finding.of(FindingKind.UNREPLAYED_EVENTS,
+                    left + " or more events wait for others that the logs do not have, and were not replayed"));
         }
         Verdict judged = end.session().ended(left > 0 ? null : merge.ending(), end.events(), 1);
         if (judges && lost != null) {
@@ -554,7 +547,7 @@ final class MergedReplay {
         return result(name, merge, judged == null ? new Verdict.Ok() : judged, end.session(), end.events(), start, warnings);
     }
 
-    private ReplayResult failed(String name, CausalMerge merge, SpecChecker.Session origin, long start) {
+    private ValidatedTrace failed(String name, CausalMerge merge, SpecChecker.Session origin, long start) {
         if (lost != null) {
             return result(name, merge, new Verdict.Unknown("no order that the clocks allow was found to be a behaviour, but "
                     + lost + ". " + stopped(merge), List.of()), origin, most, start);
@@ -569,12 +562,12 @@ final class MergedReplay {
             return result(name, merge, new Verdict.Malformed(furthest.log() + ":" + furthest.line() + ": no order explains this line, but "
                     + merge.doubtfulOrder() + "; otherwise raise the skew"), furthest.session(), level, start);
         }
-        Verdict verdict = REJECTIONS.attach(furthest.session().accept(furthest.event(), furthest.line()), furthest.place());
+        Verdict verdict = furthest.session().accept(furthest.event(), furthest.line());
         return result(furthest.log(), merge, verdict, furthest.session(), furthest.level(), start,
-                List.of(reduced ? "no order of the events of these " + merge.size() + " logs that the clocks allow is a "
-                        + "behaviour; event numbers are those of one of them"
+                List.of(Finding.of(FindingKind.MERGED_ORDER, reduced ? "no order of the events of these " + merge.size()
+                        + " logs that the clocks allow is a behaviour; event numbers are those of one of them"
                         : "no order that the clocks allow explains more than " + furthest.level() + " events of these "
-                        + merge.size() + " logs; event numbers are those of one that goes as far"));
+                        + merge.size() + " logs; event numbers are those of one that goes as far"))).with(furthest.place());
     }
 
     /** Returns how far the orders came that were tried, and which event of each log stopped them. */
@@ -594,26 +587,29 @@ final class MergedReplay {
                         + (more > 0 ? ", nor the next events of " + more + " other logs" : ""));
     }
 
-    private ReplayResult result(String name, CausalMerge merge, Verdict verdict, SpecChecker.Session session, long events,
+    private ValidatedTrace result(String name, CausalMerge merge, Verdict verdict, SpecChecker.Session session, long events,
             long start) {
         return result(name, merge, verdict, session, events, start, List.of());
     }
 
-    private ReplayResult result(String name, CausalMerge merge, Verdict verdict, SpecChecker.Session session,
-            long events, long start, List<String> more) {
-        List<String> warnings = new ArrayList<>(merge.notes());
+    private ValidatedTrace result(String name, CausalMerge merge, Verdict verdict, SpecChecker.Session session,
+            long events, long start, List<Finding> more) {
+        List<Finding> warnings = new ArrayList<>(notes);
+        warnings.addAll(MappingFindings.of(merge.notes(), verdict, () -> LogFiles.gaps(merge)));
         warnings.addAll(more);
         warnings.addAll(TypeHints.of(verdict, merge.names(), session));
         boolean complete = merge.complete();
         if (verdict instanceof Verdict.Ok) {
-            merge.cutShort().forEach(log -> warnings.add("the last line of " + log + " is cut short and was left out"));
+            merge.cutShort().forEach(log -> warnings.add(Finding.of(FindingKind.TRUNCATED_LINE,
+                    "the last line of " + log + " is cut short and was left out")));
             if (!complete) {
-                warnings.add("a log has no footer: the logs may be prefixes");
+                warnings.add(Finding.of(FindingKind.INCOMPLETE_TRACE, "a log has no footer: the logs may be prefixes"));
             }
         }
-        Remarks remarks = new MappingFindings().with(warnings, verdict, () -> LogFiles.gaps(merge));
-        return new ReplayResult(name, header, verdict, complete, events, session.coverage(), Remarks.copyOf(notes).plus(remarks),
-                Duration.ofNanos(System.nanoTime() - start), session.places(), counts.get())
+        ReplayResult result = new ReplayResult(name, header, verdict, complete, events, session.coverage(), List.of(),
+                Duration.ofNanos(System.nanoTime() - start), session.places(), counts.get());
+        boolean isOneFile = IntStream.range(0, merge.size()).mapToObj(merge::name).anyMatch(name::equals);
+        return new ValidatedTrace(result, isOneFile ? name : "", warnings, null)
                 .leaving(session.unlogged().withGap(merge.gap()), merge.skipped());
     }
 }

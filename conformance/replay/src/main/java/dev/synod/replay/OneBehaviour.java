@@ -1,9 +1,9 @@
 package dev.synod.replay;
 
 import dev.synod.replay.result.KnownDivergences;
-import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.reader.TraceSource;
@@ -44,7 +44,7 @@ final class OneBehaviour implements Closeable {
      * @param brief whether to give up early, because another search is still to come
      * @param start the value of {@link System#nanoTime} from which the time is counted
      */
-    ReplayResult result(boolean brief, long start) {
+    ValidatedTrace result(boolean brief, long start) {
         read = read != null ? read : read();
         MappedTrace trace = read.trace();
         SpecEngine engine = trace.spec().engine();

@@ -3,8 +3,9 @@ package dev.synod.replay;
 import dev.synod.replay.engine.search.EventOrder;
 import dev.synod.replay.engine.search.ExplainingPath;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
+import dev.synod.replay.validated.ValidatedTrace;
+import dev.synod.replay.validated.ValidatedTrace.Rejection;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.CausalMerge;
@@ -27,32 +28,34 @@ import org.jspecify.annotations.Nullable;
 record OrderedLogs(LoadedSpecification specification, TraceHeader header, List<TraceEvent> events, @Nullable ExplainingPath path) {
 
     /** Like validation, it tries the order of the lines if sorting a file that looks shuffled does not explain it. */
-    static OrderedLogs of(Replayer replayer, List<Path> logs, TraceFormats formats, ReplayResult result) {
-        OrderedLogs sorted = of(replayer, logs, formats, result, true);
-        boolean isShort = sorted.path != null && sorted.path.events() < result.events();
-        return isShort && result.verdict() instanceof Verdict.Ok ? of(replayer, logs, formats, result, false) : sorted;
+    static OrderedLogs of(Replayer replayer, List<Path> logs, TraceFormats formats, ValidatedTrace trace) {
+        OrderedLogs sorted = of(replayer, logs, formats, trace, true);
+        boolean isShort = sorted.path != null && sorted.path.events() < trace.result().events();
+        return isShort && trace.verdict() instanceof Verdict.Ok ? of(replayer, logs, formats, trace, false) : sorted;
     }
 
-    private static OrderedLogs of(Replayer replayer, List<Path> logs, TraceFormats formats, ReplayResult result, boolean maySort) {
+    private static OrderedLogs of(Replayer replayer, List<Path> logs, TraceFormats formats, ValidatedTrace trace, boolean maySort) {
         try (CausalMerge merge = MergedReplay.open(logs, formats, () -> maySort)) {
             MergedReplay.Loaded loaded = replayer.loaded(merge.header(), merge.headerOrigin());
             LoadedSpecification specification = ((SpecEngine) loaded.checker()).specification();
             specification.readBy(LogFiles.mapping(merge));
             LogFiles.expectActions(merge, loaded.checker().outline().actions().keySet());
             MergedEvents all = new MergedEvents(merge, Long.MAX_VALUE);
-            Optional<MergedReplay.Rejection> rejection = MergedReplay.rejection(result.verdict());
-            Set<Integer> valid = all.before(rejection.map(MergedReplay.Rejection::cut).orElse(all.end));
+            Optional<Rejection> rejection = trace.detail() instanceof Rejection place ? Optional.of(place) : Optional.empty();
+            Set<Integer> valid = all.before(rejection.map(place -> place.cut().stream().mapToLong(Long::longValue).toArray())
+                    .orElse(all.end));
             EventOrder allowed = (taken, cut) -> all.next(taken, cut).stream().filter(next -> valid.contains(next.event())).toList();
             Optional<ExplainingPath> path = ExplainingPath.search(specification, replayer.specs().settings().limits.ofSearch(),
-                    result.trace(), loaded.header(), all.events, all.lines, allowed, (int) Math.min(valid.size(), result.events()));
+                    trace.result().trace(), loaded.header(), all.events, all.lines, allowed,
+                    (int) Math.min(valid.size(), trace.result().events()));
 
             Set<Integer> order = new LinkedHashSet<>();
             path.ifPresent(found -> found.steps().stream().map(ExplainingPath.Step::event).filter(index -> index >= 0).forEach(order::add));
             order.addAll(valid);
-            rejection.ifPresent(place -> order.add(all.index(place.log(), place.cut()[place.log()])));
+            rejection.ifPresent(place -> order.add(all.index(place.log(), place.cut().get(place.log()))));
             order.addAll(all.before(all.end));
             // A divergence of the depth-first search has the number that its event has in the list.
-            boolean keepsNumbers = rejection.isEmpty() && result.verdict() instanceof Verdict.Diverged;
+            boolean keepsNumbers = rejection.isEmpty() && trace.verdict() instanceof Verdict.Diverged;
             List<TraceEvent> events = new ArrayList<>();
             order.stream().map(all.events::get).forEach(event -> events.add(keepsNumbers ? event : event.withN(events.size() + 1)));
             return new OrderedLogs(specification, loaded.header(), events, path.map(OrderedLogs::renumbered).orElse(null));

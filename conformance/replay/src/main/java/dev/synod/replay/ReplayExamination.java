@@ -6,6 +6,7 @@ import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.PropertyChoice;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.manifest.Model;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** The options with which traces are examined, and the summary over all of them. The command line, Maven and JUnit share it. */
 public final class ReplayExamination {
@@ -179,7 +181,18 @@ public final class ReplayExamination {
      * @param unfinished whether it does, and a whole trace is asked for
      */
     public List<String> story(ReplayResult result, String again, TraceFormats formats, boolean unfinished) {
-        List<String> lines = new ArrayList<>(ReplayStory.of(result, again, unfinished));
+        return withFix(ReplayStory.of(result, again, unfinished), formats, unfinished);
+    }
+
+    /** Returns the same for a whole result. */
+    @API(status = API.Status.INTERNAL)
+    public List<String> lines(ValidatedTrace trace, String again, TraceFormats formats) {
+        boolean unfinished = isUnfinished(trace.result());
+        return withFix(trace.lines(again, unfinished), formats, unfinished);
+    }
+
+    private List<String> withFix(List<String> report, TraceFormats formats, boolean unfinished) {
+        List<String> lines = new ArrayList<>(report);
         if (unfinished) {
             lines.add("  fix       " + (formats.isMapped() ? "let \"end\" in the mapping say which line ends a complete log, record the log"
                     : "record the trace") + " to its end, or accept a prefix of a run (" + style.name("incomplete") + ")");

@@ -8,7 +8,9 @@ import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.replay.validated.ValidatedTrace;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Words;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /**
  * Replays traces against their specifications.
@@ -194,7 +197,7 @@ public final class Replayer implements Closeable {
 
     /** Replays the trace in a file of one of these formats. Of several runs, the result is that of the first with the worst verdict. */
     public ReplayResult replay(Path trace, TraceFormats formats) {
-        return worst(replayRuns(List.of(trace), false, formats));
+        return validate(List.of(trace), false, formats).released();
     }
 
     /**
@@ -215,10 +218,34 @@ public final class Replayer implements Closeable {
      * must not use this replayer.
      */
     public void replayRuns(List<Path> logs, boolean merge, TraceFormats formats, Consumer<ReplayResult> results) {
+        validateRuns(logs, merge, formats, run -> results.accept(run.released()));
+    }
+
+    /** Returns the whole result of the first run with the worst verdict. */
+    @API(status = API.Status.INTERNAL)
+    public ValidatedTrace validate(List<Path> logs, boolean merge, TraceFormats formats) {
+        List<ValidatedTrace> runs = new ArrayList<>();
+        validateRuns(logs, merge, formats, runs::add);
+        List<Integer> worstFirst = List.of(1, 2, 3, 0);
+        return runs.stream().min(Comparator.comparing((ValidatedTrace run) -> worstFirst.indexOf(run.result().exitCode()))
+                .thenComparing(run -> run.result().complete())).orElseThrow();
+    }
+
+    /** Returns the whole result of the rest of a trace. */
+    @API(status = API.Status.INTERNAL)
+    public ValidatedTrace validate(TraceSource reader, ReplayListener listener) {
+        Validation.Outcome outcome = new Validation(specs).ofStream(reader, listener);
+        // The trace cannot be read again.
+        return outcome.dependsOnRelease() ? undecidedByRelease(outcome.result()) : outcome.result();
+    }
+
+    /** Passes on the whole result of each run. */
+    @API(status = API.Status.INTERNAL)
+    public void validateRuns(List<Path> logs, boolean merge, TraceFormats formats, Consumer<ValidatedTrace> results) {
         if (logs.isEmpty() || !merge && logs.size() > 1) {
             throw new IllegalArgumentException(logs.size() + " logs");
         }
-        RunBatches batches = new RunBatches(run -> named(replayRun(logs, merge, run), run.runName()), this::close, results);
+        RunBatches batches = new RunBatches(run -> replayRun(logs, merge, run).ofRun(run.runName()), this::close, results);
         String error = null;
         try {
             Optional<Supplier<TraceSource>> readers = merge ? Optional.empty() : formats.readersInOrder(logs.get(0));
@@ -227,7 +254,7 @@ public final class Replayer implements Closeable {
                 return;
             }
             formats.eachRun(logs, formats.hasRuns() ? batches::add
-                    : run -> results.accept(named(replayRun(logs, merge, run), run.runName())));
+                    : run -> results.accept(replayRun(logs, merge, run).ofRun(run.runName())));
         } catch (TraceFormatException e) {
             error = e.getMessage();
         } catch (UncheckedIOException e) {
@@ -235,16 +262,11 @@ public final class Replayer implements Closeable {
         }
         batches.finish();
         if (error != null) {
-            results.accept(ReplayResult.unusable(MergedReplay.name(logs), null, error));
+            results.accept(ValidatedTrace.unusable(MergedReplay.name(logs), error));
         }
     }
 
-    private static ReplayResult named(ReplayResult of, String run) {
-        return run.isEmpty() ? of : new ReplayResult(of.trace() + "[" + run + "]", of.header(), of.verdict(), of.complete(), of.events(),
-                of.actions(), of.warnings(), of.duration(), of.coverage(), of.second(), of.steps(), of.open(), of.skipped());
-    }
-
-    ReplayResult replayRun(List<Path> logs, boolean merge, TraceFormats formats) {
+    ValidatedTrace replayRun(List<Path> logs, boolean merge, TraceFormats formats) {
         Path first = logs.get(0);
         if (merge || formats.isUnordered(first)) {
             return inEitherRelease(release -> orWithLowerLimits(new Validation(release).ofLogs(logs, formats), release,
@@ -253,51 +275,41 @@ public final class Replayer implements Closeable {
         return replayInOrder(first, () -> formats.open(first), formats);
     }
 
-    private ReplayResult replayInOrder(Path file, Supplier<TraceSource> readers, TraceFormats formats) {
-        ReplayResult result = inEitherRelease(release -> orWithLowerLimits(
+    private ValidatedTrace replayInOrder(Path file, Supplier<TraceSource> readers, TraceFormats formats) {
+        ValidatedTrace inOrder = inEitherRelease(release -> orWithLowerLimits(
                 new Validation(release).ofFile(file, readers, true, formats.hasRuns()), release,
                 lower -> lower.ofFile(file, readers, false, formats.hasRuns())));
+        ReplayResult result = inOrder.result();
         // In the wrong order a step may also be undefined, such as the head of an empty queue.
         if (result.exitCode() == 0 || result.verdict() instanceof Verdict.Violated || result.header() == null
                 || !LogFiles.hasIntervals(result.header())) {
-            return result;
+            return inOrder;
         }
         try (TraceSource trace = readers.get()) {
-            return LogFiles.hasOverlaps(trace) ? replayRun(List.of(file), true, formats) : result;
+            return LogFiles.hasOverlaps(trace) ? replayRun(List.of(file), true, formats) : inOrder;
         }
-    }
-
-    private static ReplayResult worst(List<ReplayResult> runs) {
-        List<Integer> worstFirst = List.of(1, 2, 3, 0);
-        return runs.stream().min(Comparator.comparing((ReplayResult run) -> worstFirst.indexOf(run.exitCode()))
-                .thenComparing(ReplayResult::complete)).orElseThrow();
     }
 
     /** Lets a trace fail only if it also fails with the choices of the other releases of TLC, where these differ. */
-    private ReplayResult inEitherRelease(Function<SpecCache, Validation.Outcome> validate) {
+    private ValidatedTrace inEitherRelease(Function<SpecCache, Validation.Outcome> validate) {
         Validation.Outcome outcome = validate.apply(specs);
-        ReplayResult bundled = outcome.result();
+        ValidatedTrace bundled = outcome.result();
         if (!outcome.dependsOnRelease()) {
             return bundled;
         }
-        ReplayResult later = validate.apply(laterReleases).result();
-        if (later.exitCode() == 0 && bundled.verdict() instanceof Verdict.Diverged) {
-            return amended(later, later.verdict(), List.of(OTHER_RELEASE + ". The trace follows the later releases"));
+        ValidatedTrace later = validate.apply(laterReleases).result();
+        if (later.result().exitCode() == 0 && bundled.verdict() instanceof Verdict.Diverged) {
+            return later.plus(Finding.of(FindingKind.RELEASE_DEPENDENT_CHOICE, OTHER_RELEASE + ". The trace follows the later releases"));
         } else if (later.verdict() instanceof Verdict.Malformed) {
             return later;
         }
-        return later.exitCode() == 1 ? bundled : undecidedByRelease(bundled);
+        return later.result().exitCode() == 1 ? bundled : undecidedByRelease(bundled);
     }
 
-    private static ReplayResult undecidedByRelease(ReplayResult result) {
-        return amended(result, new Verdict.Unknown("the trace fails after " + result.events() + " events, but " + OTHER_RELEASE
-                + ". Make the choice unique", List.of()), List.of());
-    }
-
-    private static ReplayResult amended(ReplayResult of, Verdict verdict, List<String> warnings) {
-        return new ReplayResult(of.trace(), of.header(), verdict, of.complete(), of.events(), of.actions(),
-                Remarks.copyOf(of.warnings()).plus(warnings), of.duration(), of.coverage(), of.second(), of.steps(),
-                of.open(), of.skipped());
+    private static ValidatedTrace undecidedByRelease(ValidatedTrace failed) {
+        long events = failed.result().events();
+        return failed.with(new Verdict.Unknown("the trace fails after " + events + " events, but " + OTHER_RELEASE
+                + ". Make the choice unique", List.of()), events);
     }
 
     /** Where raised limits leave a trace undecided, tries lower ones, so that more effort never decides less. */
@@ -319,7 +331,7 @@ public final class Replayer implements Closeable {
      * @param formats how they are read
      */
     public ReplayResult replayMerged(List<Path> logs, TraceFormats formats) {
-        return worst(replayRuns(logs, true, formats));
+        return validate(logs, true, formats).released();
     }
 
     /** Replays the rest of a trace; it stays open. */
@@ -330,9 +342,7 @@ public final class Replayer implements Closeable {
 
     /** Replays the rest of a trace, and tells the listener after each event; the trace stays open. */
     public ReplayResult replay(TraceSource reader, ReplayListener listener) {
-        Validation.Outcome outcome = new Validation(specs).ofStream(reader, listener);
-        // The trace cannot be read again.
-        return outcome.dependsOnRelease() ? undecidedByRelease(outcome.result()) : outcome.result();
+        return validate(reader, listener).released();
     }
 
     /**

@@ -3,10 +3,10 @@ package dev.synod.replay;
 import dev.synod.engine.checks.Tool;
 import dev.synod.replay.engine.specification.LoadRequests;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.source.Library;
 import dev.synod.replay.source.SpecBounds;
 import dev.synod.replay.source.SpecSource;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import java.nio.file.Path;
@@ -33,8 +33,8 @@ final class SpecCache {
      */
     record Spec(SpecEngine engine, @Nullable SecondOpinion opinion, @Nullable Path earlier) {
         /** Adds what the second evaluator says to a result. */
-        ReplayResult judged(ReplayResult result) {
-            return opinion == null ? result : opinion.judged(result);
+        ValidatedTrace judged(ValidatedTrace trace) {
+            return opinion == null ? trace : trace.with(opinion.judged(trace.result()));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.synod.replay.engine.analysis.Property;
 import dev.synod.replay.engine.analysis.Separability;
 import dev.synod.replay.engine.search.Assignment;
 import dev.synod.replay.engine.search.SecondJudge;
+import dev.synod.replay.engine.specification.LoadRequests;
 import dev.synod.replay.engine.specification.LoadedSpecification;
 import dev.synod.replay.engine.specification.MappedNames;
 import dev.synod.replay.engine.specification.SpecLoader;
@@ -15,7 +16,7 @@ import dev.synod.replay.result.StepCounts;
 import dev.synod.replay.source.PropertyChoice;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecSource;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
 import dev.synod.trace.TraceHeader;
@@ -28,14 +29,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** One specification in the engine. */
 final class SpecEngine implements SpecChecker {
-    final MappingFindings mappingFindings = new MappingFindings();
     private final LoadedSpecification specification;
     private final ReplayLimits limits;
     private final List<Property> properties;
-    private final List<String> notes;
+    private final List<Finding> notes;
     /** The places of the next-state relation to be counted, or null. */
     private final CoveragePoints places;
     private final Map<List<Object>, Optional<Footprints>> footprints = new HashMap<>();
@@ -65,7 +66,8 @@ final class SpecEngine implements SpecChecker {
         this.specification = specification;
         this.limits = limits;
         this.properties = properties(choice);
-        this.notes = Remarks.copyOf(specification.configuration().notes()).plus(specification.notes()).plus(unjudged());
+        this.notes = Stream.of(LoadRequests.notHonoured(specification.configuration()), specification.notes(), unjudged())
+                .flatMap(List::stream).toList();
         this.places = coverage ? new CoveragePoints(specification) : null;
     }
 
@@ -105,10 +107,10 @@ final class SpecEngine implements SpecChecker {
         return operator;
     }
 
-    private Remarks unjudged() {
-        return Remarks.of(properties.stream().filter(property -> !property.unjudged().isEmpty())
+    private List<Finding> unjudged() {
+        return properties.stream().filter(property -> !property.unjudged().isEmpty())
                 .map(property -> specification.formulas().unchecked(property.name(), property.parts().isEmpty(), property.unjudged()))
-                .toList());
+                .toList();
     }
 
     /** Returns which hidden actions need not be tried in traces of this kind; null if that is not known. */
@@ -267,6 +269,10 @@ final class SpecEngine implements SpecChecker {
 
     @Override
     public List<String> notes() {
+        return Finding.texts(notes);
+    }
+
+    List<Finding> findings() {
         return notes;
     }
 

@@ -72,7 +72,7 @@ public final class Tampering {
     }
 
     private TamperReport.Outcome validate(TraceFormats changed) {
-        ReplayResult result = replayer.replayRun(logs, merge, changed);
+        ReplayResult result = replayer.replayRun(logs, merge, changed).result();
         if (passes.test(result)) {
             return TamperReport.Outcome.ACCEPTED;
         }

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.spec.finding.Place;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.trace.reader.LogFiles;
 import dev.synod.trace.reader.TraceLimits;
@@ -65,7 +68,8 @@ final class TraceFiles {
             throw new UnusableInputException(folder.toString(), "a directory without traces" + (others.isEmpty() ? "" : ", only " + named),
                     "files that end in .ndjson, .jsonl or .itf.json, or with a mapping in .log", "name a trace or another directory");
         } else if (!others.isEmpty()) {
-            warnings.accept("warning: not read in " + folder + ": " + named + ". To validate such a file, name it");
+            warnings.accept(Finding.of(FindingKind.IGNORED_FILE, Place.NONE, "not read in " + folder + ": " + named,
+                    "To validate such a file, name it").labelled());
         }
         return traces;
     }

@@ -6,8 +6,9 @@ import dev.synod.replay.listed.ListedTrace;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
-import dev.synod.spec.finding.Attachments;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.replay.validated.ValidatedTrace;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.TraceHeader;
@@ -31,16 +32,15 @@ import org.jspecify.annotations.Nullable;
  * @param events     all events that could be read
  * @param path       null if no initial state fits the header
  * @param candidates how many states explain each prefix of the events, from the empty one on; 0 or missing where that is not known
+ * @param unread     why the rest of the file could not be read; null if it could
  */
 @NullMarked
 @API(status = API.Status.INTERNAL)
-public record TraceWalk(ReplayResult result, LoadedSpecification specification, TraceHeader header, List<TraceEvent> events,
-        @Nullable ExplainingPath path, List<Integer> candidates) {
-    private static final Attachments<TraceWalk, String> UNREAD = new Attachments<>();
-
-    /** Returns why the rest of the file could not be read; null if it could. */
-    public @Nullable String unread() {
-        return UNREAD.of(this).orElse(null);
+public record TraceWalk(ValidatedTrace validated, LoadedSpecification specification, TraceHeader header, List<TraceEvent> events,
+        @Nullable ExplainingPath path, List<Integer> candidates, @Nullable String unread) {
+    /** Returns the verdict and the counts. */
+    public ReplayResult result() {
+        return validated.result();
     }
 
     /**
@@ -61,20 +61,17 @@ public record TraceWalk(ReplayResult result, LoadedSpecification specification, 
         Path file = logs.get(0);
         TraceFormats formats = run == null ? all : run(logs, all, run::equals).orElseThrow(() -> new SpecException(
                 MergedReplay.name(logs) + ": there is no run \"" + run + "\". Use a name that synod replay prints in brackets"));
-        ReplayResult result = run == null ? worst(replayer, logs, merge, all) : replayer.replayRun(logs, merge, formats);
+        ValidatedTrace validated = run == null ? replayer.validate(logs, merge, all) : replayer.replayRun(logs, merge, formats);
+        ReplayResult result = validated.result();
         if (result.verdict() instanceof Verdict.Malformed malformed) {
             throw new SpecException(malformed.error());
         } else if (run == null) {
             formats = run(logs, all, name -> name.isEmpty() || result.trace().endsWith("[" + name + "]")).orElse(all);
         }
         if (merge || formats.isUnordered(file) || needsAnotherOrder(replayer, file, formats, result)) {
-            return merged(replayer, OrderedLogs.of(replayer, logs, formats, result), result);
+            return merged(replayer, OrderedLogs.of(replayer, logs, formats, validated), validated);
         }
-        return inOrder(replayer, file, formats, result);
-    }
-
-    private static ReplayResult worst(Replayer replayer, List<Path> logs, boolean merge, TraceFormats formats) {
-        return merge ? replayer.replayMerged(logs, formats) : replayer.replay(logs.get(0), formats);
+        return inOrder(replayer, file, formats, validated);
     }
 
     private static Optional<TraceFormats> run(List<Path> logs, TraceFormats formats, Predicate<String> name) {
@@ -101,20 +98,17 @@ public record TraceWalk(ReplayResult result, LoadedSpecification specification, 
         }
     }
 
-    private static TraceWalk merged(Replayer replayer, OrderedLogs logs, ReplayResult result) {
+    private static TraceWalk merged(Replayer replayer, OrderedLogs logs, ValidatedTrace validated) {
+        ReplayResult result = validated.result();
         Verdict verdict = result.verdict();
         // Every order violates the property, but not at the same event.
         TraceSource shown = new ListedTrace(result.trace(), logs.header(), logs.events());
         if (verdict instanceof Verdict.Violated && replayer.replay(shown).verdict() instanceof Verdict.Violated here) {
             verdict = here;
         }
-        return new TraceWalk(noted(result, verdict, result.events(), "The events are shown in one of the orders that their clocks allow"),
-                logs.specification(), logs.header(), logs.events(), logs.path(), List.of());
-    }
-
-    private static ReplayResult noted(ReplayResult result, Verdict verdict, long events, String note) {
-        return new ReplayResult(result.trace(), result.header(), verdict, result.complete(), events, result.actions(),
-                Remarks.copyOf(result.warnings()).plus(List.of(note)), result.duration());
+        Finding note = Finding.of(FindingKind.MERGED_ORDER, "The events are shown in one of the orders that their clocks allow");
+        return new TraceWalk(validated.with(verdict, result.events()).plus(note), logs.specification(), logs.header(), logs.events(),
+                logs.path(), List.of(), null);
     }
 
     private static @Nullable Value part(TraceEvent event, String by) {
@@ -122,7 +116,7 @@ public record TraceWalk(ReplayResult result, LoadedSpecification specification, 
     }
 
     /** Of a partitioned trace that diverges, it keeps only the part with the rejected event. */
-    private static TraceWalk inOrder(Replayer replayer, Path file, TraceFormats formats, ReplayResult whole) {
+    private static TraceWalk inOrder(Replayer replayer, Path file, TraceFormats formats, ValidatedTrace whole) {
         String by = replayer.specs().settings().by;
         TraceEvent rejected = whole.verdict() instanceof Verdict.Diverged diverged ? diverged.divergence().event() : null;
         Value part = by == null || rejected == null ? null : part(rejected, by);
@@ -149,14 +143,13 @@ public record TraceWalk(ReplayResult result, LoadedSpecification specification, 
                 unread = e.getMessage();
             }
             LoadedSpecification specification = trace.spec().engine().specification();
-            ReplayResult result = part == null ? whole : noted(whole, whole.verdict(),
-                    events.stream().filter(event -> event.n() <= whole.events()).count(),
-                    "Only the events with " + by + " = " + part + " are shown");
-            List<TraceEvent> valid = events.subList(0, (int) Math.min(events.size(), result.events()));
-            TraceWalk walk = new TraceWalk(result, specification, trace.header(), events, ExplainingPath.of(specification,
+            ValidatedTrace shown = part == null ? whole
+                    : whole.with(whole.verdict(), events.stream().filter(event -> event.n() <= whole.result().events()).count())
+                            .plus(Finding.of(FindingKind.LIMITED_CHECK, "Only the events with " + by + " = " + part + " are shown"));
+            List<TraceEvent> valid = events.subList(0, (int) Math.min(events.size(), shown.result().events()));
+            return new TraceWalk(shown, specification, trace.header(), events, ExplainingPath.of(specification,
                     replayer.specs().settings().limits.ofSearch(), source.name(), trace.header(), valid, lines.build().toArray())
-                    .orElse(null), candidates);
-            return unread == null ? walk : UNREAD.attach(walk, unread);
+                    .orElse(null), candidates, unread);
         }
     }
 }

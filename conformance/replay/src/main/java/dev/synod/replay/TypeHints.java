@@ -2,6 +2,8 @@ package dev.synod.replay;
 
 import dev.synod.replay.result.VariableDifference;
 import dev.synod.replay.result.Verdict;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.trace.reader.MappedName;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +18,10 @@ final class TypeHints {
     private TypeHints() {}
 
     /** Returns the hints on a verdict, or else what the session has to add to it. */
-    static List<String> of(Verdict verdict, List<MappedName> names, SpecChecker.Session session) {
+    static List<Finding> of(Verdict verdict, List<MappedName> names, SpecChecker.Session session) {
         List<String> hints = of(verdict, names);
-        return hints.isEmpty() ? session.notes(verdict) : hints;
+        return Finding.each(verdict.exitCode() == 0 ? FindingKind.IMPOSSIBLE_STEP : FindingKind.TYPE_MISMATCH,
+                hints.isEmpty() ? session.notes(verdict) : hints);
     }
 
     /**

@@ -1,10 +1,10 @@
 package dev.synod.replay;
 
 import dev.synod.replay.result.KnownDivergences;
-import dev.synod.replay.result.LoadErrors;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.tlc.Words;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Validation {
     /** A result, and whether it is a failure that may not occur with the choices of another release of TLC. */
-    record Outcome(ReplayResult result, boolean dependsOnRelease) {
-        private static Outcome of(ReplayResult result, SpecCache.@Nullable Spec spec) {
+    record Outcome(ValidatedTrace result, boolean dependsOnRelease) {
+        private static Outcome of(ValidatedTrace result, SpecCache.@Nullable Spec spec) {
             boolean failed = result.verdict() instanceof Verdict.Diverged || result.verdict() instanceof Verdict.Violated;
             return new Outcome(result, failed && spec != null && spec.engine().dependsOnRelease());
         }
@@ -64,9 +64,9 @@ final class Validation {
         try (TraceSource reader = open.get()) {
             return inOrder(reader, ReplayListener.NONE, searchable ? open : null);
         } catch (TraceFormatException e) {
-            return new Outcome(ReplayResult.unusable(file.toString(), null, e.getMessage()), false);
+            return new Outcome(ValidatedTrace.unusable(file.toString(), e.getMessage()), false);
         } catch (UncheckedIOException e) {
-            return new Outcome(ReplayResult.unusable(file.toString(), null, file + ": the file cannot be read ("
+            return new Outcome(ValidatedTrace.unusable(file.toString(), file + ": the file cannot be read ("
                     + Words.why(e.getCause()) + "). Check its name and permissions"), false);
         }
     }
@@ -80,10 +80,10 @@ final class Validation {
     Outcome ofLogs(List<Path> logs, TraceFormats formats) {
         return watchdog.run(() -> {
             AtomicReference<SpecCache.Spec> used = new AtomicReference<>();
-            Supplier<ReplayResult> merge = () -> new MergedReplay(
+            Supplier<ValidatedTrace> merge = () -> new MergedReplay(
                 (header, origin) -> specs.forMerging(header, origin, watchdog, used::set), settings.limits,
                     settings.limits.mergeSteps(), !settings.examination.properties().isEmpty()).replay(logs, formats);
-            ReplayResult result = merge.get();
+            ValidatedTrace result = merge.get();
             SpecCache.Spec spec = used.get();
             if (result.verdict() instanceof Verdict.Diverged && spec != null && spec.engine().hasRevokedOrders()) {
                 result = merge.get();
@@ -114,7 +114,7 @@ final class Validation {
             List<TraceEvent> coming = trace.coming();
             SpecEngine engine = trace.spec().engine();
             session = Partition.of(engine.open(name, trace.header()), engine, settings, name, trace.header(), coming);
-            Optional<ReplayResult> history = !verdictOnly ? Optional.empty() : HistoryReplay.of(trace, settings, () -> {
+            Optional<ValidatedTrace> history = !verdictOnly ? Optional.empty() : HistoryReplay.of(trace, settings, () -> {
                 listener.explained(0, session);
                 watchdog.start();
             });
@@ -124,9 +124,9 @@ final class Validation {
             }
         } catch (SpecException e) {
             String error = given.headerError(e.messageFor(given.headerOrigin()));
-            return new Outcome(LoadErrors.noted(ReplayResult.unusable(given.name(), given.header(), error), e), false);
+            return new Outcome(ValidatedTrace.refused(ReplayResult.unusable(given.name(), given.header(), error), e), false);
         } catch (TraceFormatException e) {
-            return new Outcome(ReplayResult.unusable(given.name(), given.header(), e.getMessage()), false);
+            return new Outcome(ValidatedTrace.of(ReplayResult.unusable(given.name(), given.header(), e.getMessage()), List.of()), false);
         }
         if (trace.spec().opinion() != null) {
             trace.spec().opinion().begin();
@@ -145,28 +145,28 @@ final class Validation {
      * Follows all behaviours, and pauses for a search for one: a brief one when the states have become many, and a full one when some
      * had to be dropped. The first verdict that is not unknown counts.
      */
-    private ReplayResult search(AllBehaviours all, OneBehaviour one, long start) {
+    private ValidatedTrace search(AllBehaviours all, OneBehaviour one, long start) {
         boolean mayPause = !settings.needsAllBehaviours();
         if (mayPause && !settings.examination.opinion() && all.followUntil(states -> states.isCrowded() || states.hasDroppedStates())
                 && !all.hasDroppedStates()) {
-            ReplayResult brief = one.result(true, start);
+            ValidatedTrace brief = one.result(true, start);
             if (isDecided(brief)) {
                 return brief;
             }
         }
-        ReplayResult full = mayPause && all.followUntil(SpecChecker.Session::hasDroppedStates) ? one.result(false, start) : null;
+        ValidatedTrace full = mayPause && all.followUntil(SpecChecker.Session::hasDroppedStates) ? one.result(false, start) : null;
         if (full != null && isDecided(full)) {
             return full;
         }
-        ReplayResult followed = all.result(start);
+        ValidatedTrace followed = all.result(start);
         if (!all.hadTooManyStates()) {
             return followed;
         }
         full = full != null ? full : one.result(false, start);
-        return isDecided(full) || full.events() > followed.events() ? full : followed;
+        return isDecided(full) || full.result().events() > followed.result().events() ? full : followed;
     }
 
-    private static boolean isDecided(ReplayResult result) {
+    private static boolean isDecided(ValidatedTrace result) {
         return !(result.verdict() instanceof Verdict.Unknown);
     }
 
@@ -175,6 +175,7 @@ final class Validation {
         specs.clear();
         Verdict unknown = new Verdict.Unknown(what + " takes too long " + ReplayLimits.limit("time-limit", settings.timeLimit.toSeconds()),
                 List.of());
-        return new Outcome(new ReplayResult(trace, header, unknown, false, events, Map.of(), List.of(), Duration.ZERO), false);
+        ReplayResult result = new ReplayResult(trace, header, unknown, false, events, Map.of(), List.of(), Duration.ZERO);
+        return new Outcome(ValidatedTrace.of(result, List.of()), false);
     }
 }

@@ -100,7 +100,7 @@ class MergedOrderTest {
                         text.toString().replace('\'', '"').getBytes(StandardCharsets.UTF_8)), node));
             }
             return new CausalMerge(readers);
-        });
+        }).released();
     }
 
     private static final String PLAIN = "'observed':[],'self':'p'";
@@ -354,7 +354,7 @@ class MergedOrderTest {
                 readers.add(TraceReader.ofPart(new ByteArrayInputStream(out.toByteArray()), log.get(0).node()));
             }
             return new CausalMerge(readers);
-        });
+        }).released();
     }
 
     /** The logs of a behaviour, or of one with a few things changed. */

@@ -86,7 +86,7 @@ class MergedReplayTest {
                         text.toString().replace('\'', '"').getBytes(StandardCharsets.UTF_8)), "log" + (i + 1)));
             }
             return new CausalMerge(readers);
-        });
+        }).released();
     }
 
     private static ReplayResult merge(String[]... logs) {

@@ -7,6 +7,7 @@ import dev.synod.replay.ReplayListener;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.StateChanges;
 import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceFormatException;
 import dev.synod.trace.Value;
@@ -86,7 +87,11 @@ final class TraceRecord extends ForwardingTrace {
      * @param events  what was logged, part by part
      * @param changes how the state changed, part by part
      */
-    record Recorded(ReplayResult result, ObjectNode summary, String index, List<String> events, List<String> changes) {}
+    record Recorded(ValidatedTrace validated, ObjectNode summary, String index, List<String> events, List<String> changes) {
+        ReplayResult result() {
+            return validated.result();
+        }
+    }
 
     /**
      * Replays a trace.
@@ -96,7 +101,7 @@ final class TraceRecord extends ForwardingTrace {
      */
     static Recorded of(TraceSource source, Replayer replayer, long first, long most) {
         TraceRecord record = new TraceRecord(source, first, most);
-        ReplayResult result = replayer.replay(record, record.listener());
+        ValidatedTrace result = replayer.validate(record, record.listener());
         record.flush();
         record.behind();
         return record.recorded(result);
@@ -104,7 +109,7 @@ final class TraceRecord extends ForwardingTrace {
 
     /** Returns a trace of which not even the header could be read. */
     static Recorded unusable(String name, String error) {
-        return new Recorded(ReplayResult.unusable(name, null, error), NODES.objectNode().put("rows", 0), null, List.of(),
+        return new Recorded(ValidatedTrace.unusable(name, error), NODES.objectNode().put("rows", 0), null, List.of(),
                 List.of());
     }
 
@@ -203,7 +208,8 @@ final class TraceRecord extends ForwardingTrace {
         return array;
     }
 
-    private Recorded recorded(ReplayResult result) {
+    private Recorded recorded(ValidatedTrace validated) {
+        ReplayResult result = validated.result();
         if (nodeOf.size() % PART != 0 || changes.isPending()) {
             endOfPart();
         }
@@ -224,7 +230,7 @@ final class TraceRecord extends ForwardingTrace {
         summary.put("parts", eventParts.size());
         ArrayNode networks = summary.putArray("networks");
         messages.networks().forEach(networks::add);
-        return new Recorded(result, summary, Compressed.of(index), eventParts, changeParts);
+        return new Recorded(validated, summary, Compressed.of(index), eventParts, changeParts);
     }
 
     private static void ints(ArrayNode array, List<Integer> values) {

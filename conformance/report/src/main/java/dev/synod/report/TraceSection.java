@@ -11,7 +11,6 @@ import dev.synod.replay.TraceFormats;
 import dev.synod.replay.result.Coverage;
 import dev.synod.replay.result.ReplayJson;
 import dev.synod.replay.result.ReplayResult;
-import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.result.Verdict;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
@@ -93,8 +92,8 @@ final class TraceSection implements AutoCloseable {
             recorded = TraceRecord.of(source, replayers.plain(), options.first(), options.most());
             if (recorded.result().exitCode() != 0 && LogFiles.hasIntervals(source.header())) {
                 // The rows follow the lines, but steps that overlap may have had another order.
-                recorded = new TraceRecord.Recorded(replayers.plain().replay(file, how), recorded.summary(), recorded.index(),
-                        recorded.events(), recorded.changes());
+                recorded = new TraceRecord.Recorded(replayers.plain().validate(List.of(file), false, how), recorded.summary(),
+                        recorded.index(), recorded.events(), recorded.changes());
             }
         } catch (TraceFormatException e) {
             recorded = TraceRecord.unusable(file.toString(), e.getMessage());
@@ -159,10 +158,10 @@ final class TraceSection implements AutoCloseable {
             RecordedCode.of(header).ifPresent(ensemble -> node.set("topology", RecordedCode.topology(ensemble, header)));
         }
         String again = again(file, algorithm == null, result);
-        node.set("result", page.modules().relative(ReplayJson.of(result)));
+        node.set("result", page.modules().relative(recorded.validated().json(false)));
         node.withObject("/result").remove("coverage");
         node.put("again", again);
-        ReplayStory.of(result, again).forEach(node.putArray("story")::add);
+        recorded.validated().lines(again, false).forEach(node.putArray("story")::add);
         if (expected != null) {
             String difference = RecordedTraces.difference(expected, result);
             ObjectNode expectation = node.putObject("expected");

@@ -104,7 +104,7 @@ public record ExpressionValue(List<Value> values, boolean certain, String place,
         }
         Stepping stepping = Limits.call(Limits.REQUEST, () -> Subjects.open(Objects.requireNonNull(target))).stepping();
         if (target instanceof StepTarget.Algorithm) {
-            stepping.specification().notes().findings().forEach(warnings);
+            stepping.specification().notes().forEach(warnings);
         }
         Expressions.Parsed parsed = Limits.call(Limits.REQUEST, () -> Expressions.of(stepping.specification()).parse(text));
         Choices initial = Limits.call(Limits.REQUEST, () -> stepping.initial(Map.of()));
@@ -141,7 +141,7 @@ public record ExpressionValue(List<Value> values, boolean certain, String place,
     private static ExpressionValue inTrace(String text, StepTarget.Trace trace, @Nullable Integer event, Duration limit,
             Consumer<Finding> warnings) {
         TraceWalk walk = trace.walk();
-        walk.specification().notes().findings().forEach(warnings);
+        walk.specification().notes().forEach(warnings);
         Expressions.Parsed parsed = Limits.call(Limits.REQUEST, () -> Expressions.of(walk.specification()).parse(text));
         RunTree.Node last = TraceRun.of(walk).last();
         if (event == null && walk.result().verdict() instanceof Verdict.Unknown unknown) {

@@ -8,7 +8,6 @@ import dev.synod.engine.model.Obstacle;
 import dev.synod.engine.value.ValueText;
 import dev.synod.replay.TraceWalk;
 import dev.synod.replay.engine.specification.LoadedSpecification;
-import dev.synod.replay.result.ReplayJson;
 import dev.synod.replay.result.SourceLocation;
 import dev.synod.replay.result.Verdict;
 import dev.synod.runtime.Ways;
@@ -185,7 +184,7 @@ record SessionView(Cursor cursor, Watches watches) {
             RunTree.Node lastGood = trace.run().lastGood(walk);
             json.put("lastGood", lastGood.id);
             if (node.equals(lastGood)) {
-                json.set("divergence", cursor.subject.sources().withKeys(ReplayJson.of(walk.result()).get("divergence")));
+                json.set("divergence", cursor.subject.sources().withKeys(walk.validated().json(false).get("divergence")));
             }
         }
     }

@@ -16,8 +16,8 @@ import dev.synod.report.SourceViews;
 import dev.synod.runtime.Ensemble;
 import dev.synod.runtime.simulation.ManualRun;
 import dev.synod.runtime.trace.TraceSink;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Level;
 import dev.synod.tlc.Configuration;
@@ -92,12 +92,10 @@ final class Subjects {
 
     private static Subject trace(StepTarget.Trace target) {
         TraceWalk walk = target.walk();
-        List<String> notes = new ArrayList<>(walk.result().warnings());
-        if (Failures.isCounterexample(walk.header())) {
-            // The model check has honoured the whole configuration.
-            Remarks.copyOf(walk.result().warnings()).findings().stream().filter(finding -> finding.kind() == FindingKind.NOT_HONOURED)
-                    .forEach(finding -> notes.remove(finding.toString()));
-        }
+        // The model check that has found a counterexample has honoured the whole configuration.
+        boolean checked = Failures.isCounterexample(walk.header());
+        List<String> notes = new ArrayList<>(walk.validated().warnings().stream()
+                .filter(warning -> !checked || warning.kind() != FindingKind.NOT_HONOURED).map(Finding::toString).toList());
         TraceHeader header = target.withMutant(walk.header());
         Optional<Ensemble<?, ?>> machines = target.code() != null ? RecordedCode.of(header, target.code()) : RecordedCode.of(header);
         if (machines.isEmpty() && target.options().mutant() != null) {
@@ -131,7 +129,7 @@ final class Subjects {
         LoadedSpecification specification = run.stepping().specification();
         List<String> invariants = invariants(target, specification, header);
         if (trace == null) {
-            notes.addAll(specification.notes());
+            notes.addAll(Finding.texts(specification.notes()));
         }
         StepTarget.Options options = target.options();
         Path config = target instanceof StepTarget.Specification model && model.config() != null ? model.config().source()

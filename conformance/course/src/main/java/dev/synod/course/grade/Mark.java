@@ -2,7 +2,6 @@ package dev.synod.course.grade;
 
 import dev.synod.course.judge.Finding;
 import dev.synod.course.lab.Criterion;
-import dev.synod.spec.finding.Remarks;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +20,7 @@ public record Mark(Criterion criterion, int points, boolean decided, List<String
 
     /** Copies the story. */
     public Mark {
-        story = Remarks.copyOf(story);
+        story = List.copyOf(story);
     }
 
     /** Returns whether it has its points although the solution leaves the specification, since no violation was found. */

@@ -2,7 +2,6 @@ package dev.synod.course.judge;
 
 import dev.synod.course.submission.SpecificationProcess;
 import dev.synod.course.submission.StateGraph;
-import dev.synod.spec.finding.Remarks;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,8 +49,9 @@ final class Accepts implements Judge {
             if (accepted < runs.size()) {
                 return Finding.part(accepted * Finding.ALL / runs.size(), story).shownBy(shown);
             }
-            return Finding.part(Finding.ALL,
-                    Remarks.copyOf(List.of("It allows all " + accepted + " correct runs.")).plus(SubmittedRuns.ungraded(one)));
+            story.add("It allows all " + accepted + " correct runs.");
+            story.addAll(SubmittedRuns.ungraded(one));
+            return Finding.part(Finding.ALL, story);
         } catch (SpecificationProcess.NoAnswerException e) {
             return SubmittedRuns.unusable(e);
         }

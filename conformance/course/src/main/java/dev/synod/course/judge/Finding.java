@@ -1,9 +1,9 @@
 package dev.synod.course.judge;
 
-import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.course.refinement.LimitedCheck;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a judge says.
@@ -25,20 +25,21 @@ public record Finding(int share, boolean decided, List<String> story, Optional<b
     /** Begins the story of a criterion that has all points, although the specification does not confirm it. */
     public static final String UNCONFIRMED = "The solution leaves the specification, and no violation was found. It is not known to be safe.";
 
+    private static final String UNEVALUATED = "It cannot be evaluated: ";
+
     /** Copies the story. */
     public Finding {
-        story = Remarks.copyOf(story);
+        story = List.copyOf(story);
     }
 
     /** Returns a story that begins with {@link #UNCONFIRMED}. */
     public static List<String> unconfirmed(List<String> story) {
-        return isUnconfirmed(story) ? story
-                : Remarks.NONE.plus(dev.synod.spec.finding.Finding.of(FindingKind.UNCONFIRMED_SAFETY, UNCONFIRMED)).plus(story);
+        return isUnconfirmed(story) ? story : Stream.concat(Stream.of(UNCONFIRMED), story.stream()).toList();
     }
 
     /** Returns whether a story was made by {@link #unconfirmed}. */
     public static boolean isUnconfirmed(List<String> story) {
-        return Remarks.copyOf(story).first(FindingKind.UNCONFIRMED_SAFETY).isPresent();
+        return story.indexOf(UNCONFIRMED) == 0;
     }
 
     /** Returns a finding that gives all points. */
@@ -78,18 +79,16 @@ public record Finding(int share, boolean decided, List<String> story, Optional<b
 
     /** Returns the finding for a file that cannot be evaluated, which gets no points. */
     static Finding unevaluated(String why) {
-        return wrong(Remarks.NONE.plus(
-                dev.synod.spec.finding.Finding.of(FindingKind.UNEVALUATED_SUBMISSION, "It cannot be evaluated: " + why)));
+        return wrong(List.of(UNEVALUATED + why));
     }
 
     /** Returns the lines of some feedback that say what was not checked. They are shown even with all points. */
     public static List<String> limits(List<String> story) {
-        return Remarks.copyOf(story).findings().stream().filter(finding -> finding.kind() == FindingKind.LIMITED_CHECK)
-                .map(Object::toString).toList();
+        return story.stream().filter(LimitedCheck::is).toList();
     }
 
     /** Returns whether some feedback is that of a file which could not be evaluated. */
     public static boolean isUnevaluated(List<String> story) {
-        return Remarks.copyOf(story).first(FindingKind.UNEVALUATED_SUBMISSION).isPresent();
+        return story.size() == 1 && story.get(0).startsWith(UNEVALUATED);
     }
 }

@@ -7,7 +7,6 @@ import dev.synod.course.refinement.Comparison.Check;
 import dev.synod.course.refinement.Comparison.Outcome;
 import dev.synod.course.refinement.OwnRun;
 import dev.synod.course.submission.SpecificationProcess;
-import dev.synod.spec.finding.Remarks;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,8 +113,7 @@ final class Refines implements Judge {
     private static Finding finding(Case one, List<Outcome> outcomes) {
         Optional<Outcome> wrong = outcomes.stream().filter(outcome -> !outcome.right()).max(Comparator.comparing(Outcome::decided));
         if (wrong.isEmpty()) {
-            return Finding.part(Finding.ALL, outcomes.stream().flatMap(outcome -> Remarks.copyOf(outcome.story()).each()).distinct()
-                    .reduce(Remarks.NONE, Remarks::plus));
+            return Finding.part(Finding.ALL, outcomes.stream().flatMap(outcome -> outcome.story().stream()).distinct().toList());
         }
         List<String> story = wrong.get().story().stream().map(TextFolder::withRelativePaths).toList();
         return wrong.get().decided() ? Finding.wrong(story).shownBy(wrong.get().run().map(run -> withModel(one, run)))
@@ -127,6 +125,6 @@ final class Refines implements Judge {
         String model = Path.of(one.settings().text("file", "")).resolveSibling(OwnRun.MODEL).toString();
         files.put(model + ".tla", run.module());
         files.put(model + ".cfg", run.configuration());
-        return new RunModel(files, model + ".tla", model + ".cfg").attachTo(run.trace().getBytes(StandardCharsets.UTF_8));
+        return new RunModel(files, model + ".tla", model + ".cfg").addedTo(run.trace().getBytes(StandardCharsets.UTF_8));
     }
 }

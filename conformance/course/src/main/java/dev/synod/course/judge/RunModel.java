@@ -1,18 +1,24 @@
 package dev.synod.course.judge;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.course.refinement.Example;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.replay.source.PrintedValues;
-import dev.synod.spec.finding.Attachments;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.State;
 import dev.synod.trace.Value;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,16 +29,39 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record RunModel(Map<String, String> files, String module, String configuration) {
-    private static final Attachments<byte[], RunModel> OF_RUN = new Attachments<>();
+    private static final ObjectMapper JSON = new ObjectMapper();
+    /** The key in the source of a run's header whose value is the model, as the text of a JSON object. */
+    private static final String KEY = "gradedModel";
 
     /** Returns the model of a run; empty if the run is one of code. */
     static Optional<RunModel> of(byte[] run) {
-        return OF_RUN.of(run);
+        try {
+            JsonNode model = JSON.readTree(run).path("source").path(KEY);
+            return model.isTextual() ? Optional.of(JSON.readValue(model.textValue(), RunModel.class)) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    /** Makes this the model of a run, and returns the run. */
-    byte[] attachTo(byte[] run) {
-        return OF_RUN.attach(run, this);
+    /** Returns a run with this model in its header. */
+    byte[] addedTo(byte[] run) {
+        return withSource(run, source -> source.put(KEY, JSON.valueToTree(this).toString()));
+    }
+
+    /** Returns a run without its model, for a file that has the modules beside it. */
+    static byte[] removedFrom(byte[] run) {
+        return withSource(run, source -> source.remove(KEY));
+    }
+
+    private static byte[] withSource(byte[] run, Consumer<ObjectNode> change) {
+        String text = new String(run, StandardCharsets.UTF_8);
+        try {
+            JsonNode header = JSON.readTree(run);
+            change.accept(header.withObject("/source"));
+            return (header + text.substring(text.indexOf('\n'))).getBytes(StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns TLC's counterexample as a run of this model; empty if there is none, or a trace cannot hold one of its values. */
@@ -60,6 +89,6 @@ record RunModel(Map<String, String> files, String module, String configuration) 
                 states.add(states.get(loop));
             }
         }
-        return Optional.of(attachTo(new Example(module, Map.of(), states).written(ModuleSource.name(Path.of(module)), source)));
+        return Optional.of(addedTo(new Example(module, Map.of(), states).written(ModuleSource.name(Path.of(module)), source)));
     }
 }

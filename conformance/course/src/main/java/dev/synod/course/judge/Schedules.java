@@ -38,8 +38,8 @@ public final class Schedules {
             Files.deleteIfExists(folder.resolve(trace));
             return Optional.empty();
         }
-        OutputFile.write(folder.resolve(trace), run.get());
         RunModel model = RunModel.of(run.get()).orElse(null);
+        OutputFile.write(folder.resolve(trace), model == null ? run.get() : RunModel.removedFrom(run.get()));
         if (model == null) {
             return Optional.of("synod step " + project + " --trace " + argument(shown, trace));
         }

@@ -134,7 +134,7 @@ final class SubmittedRuns {
             }
             Path module = new SpecFolders(List.of(folder.resolve("specs"))).module(spec);
             return new RunModel(files, folder.resolve("").relativize(module).toString(), one.settings().text("model", ""))
-                    .attachTo(bytes.toByteArray());
+                    .addedTo(bytes.toByteArray());
         }
     }
 

@@ -8,8 +8,6 @@ import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -18,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Compares a submitted specification with a lab's, in one instance. */
@@ -62,7 +61,7 @@ public final class Comparison {
         }
 
         Outcome plus(List<String> notes) {
-            return new Outcome(right, decided, Remarks.copyOf(story).plus(notes), run);
+            return new Outcome(right, decided, Stream.concat(story.stream(), notes.stream()).toList(), run);
         }
 
         static Outcome wrong(String why) {
@@ -82,7 +81,7 @@ public final class Comparison {
 
     /** Checks the example, which needs no reference. */
     public Outcome example() {
-        return followExample().plus(Remarks.of(submitted.warnings)).plus(Conjuncts.ungraded(submitted.declared, "Spec"));
+        return followExample().plus(Finding.texts(submitted.warnings)).plus(Conjuncts.ungraded(submitted.declared, "Spec"));
     }
 
     private Outcome followExample() {
@@ -124,7 +123,7 @@ public final class Comparison {
     /** Runs the checks that need the reference. */
     public Map<Check, Outcome> with(ModuleSource module, List<String> invariants, List<String> liveness, int mostStates, long seed) {
         Map<Check, Outcome> outcomes = compared(new MappedSpec(module, instance, atoms), invariants, liveness, mostStates, seed);
-        Remarks ungraded = Conjuncts.ungraded(submitted.declared, "Spec");
+        List<String> ungraded = Conjuncts.ungraded(submitted.declared, "Spec");
         outcomes.replaceAll((check, outcome) -> outcome.right() ? outcome.plus(ungraded) : outcome);
         return outcomes;
     }
@@ -242,7 +241,7 @@ public final class Comparison {
             return new Included(wrong(otherwise, included, difference.get()), difference.get().path());
         }
         List<String> story = inclusion.wasExhaustive() ? List.of(instance.name() + ": no difference in any behaviour.")
-                : Remarks.NONE.plus(Finding.of(FindingKind.LIMITED_CHECK, instance.name() + ": no difference in the first " + mostStates
+                : List.of(LimitedCheck.line(instance.name() + ": no difference in the first " + mostStates
                         + " states, on short random walks, and on one of " + walk.extent() + "; not exhaustive."));
         return new Included(new Outcome(true, true, story), List.of());
     }

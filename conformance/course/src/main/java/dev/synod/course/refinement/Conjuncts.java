@@ -1,9 +1,6 @@
 package dev.synod.course.refinement;
 
 import dev.synod.spec.Builtin;
-import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -38,11 +35,11 @@ public final class Conjuncts {
     }
 
     /** Returns a note that quotes the fairness and liveness conjuncts of a definition, if it has any. */
-    public static Remarks ungraded(ResolvedSpec spec, String name) {
+    public static List<String> ungraded(ResolvedSpec spec, String name) {
         String conjuncts = spec.definition(MappedSpec.OVERRIDE + name).or(() -> spec.definition(name)).stream()
                 .flatMap(definition -> of(definition.body())).filter(Conjuncts::isLiveness)
                 .map(conjunct -> spec.text(conjunct.position()).replaceAll("\\s+", " ")).distinct().collect(Collectors.joining("; "));
-        return conjuncts.isEmpty() ? Remarks.NONE : Remarks.NONE.plus(Finding.of(FindingKind.LIMITED_CHECK,
+        return conjuncts.isEmpty() ? List.of() : List.of(LimitedCheck.line(
                 "Fairness and liveness in " + name + " are neither assumed nor graded: " + Printable.line(conjuncts, LONGEST)));
     }
 

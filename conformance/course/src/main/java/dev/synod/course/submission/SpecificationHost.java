@@ -161,7 +161,7 @@ public final class SpecificationHost {
                 Wire.text(out, one.getKey().name());
                 out.writeBoolean(one.getValue().right());
                 out.writeBoolean(one.getValue().decided());
-                Feedback.write(out, one.getValue().story());
+                write(out, one.getValue().story());
                 Optional<OwnRun> run = one.getValue().run();
                 out.writeBoolean(run.isPresent());
                 if (run.isPresent()) {
@@ -178,7 +178,7 @@ public final class SpecificationHost {
         String name = SpecConfiguration.read(Path.of(Wire.text(in))).specification();
         return Wire.frame(out -> {
             out.writeBoolean(true);
-            Feedback.write(out, Conjuncts.ungraded(spec, name == null ? "Spec" : name));
+            write(out, Conjuncts.ungraded(spec, name == null ? "Spec" : name));
         });
     }
 

@@ -206,7 +206,7 @@ public final class SpecificationProcess implements Closeable {
             Map<Comparison.Check, Comparison.Outcome> outcomes = new EnumMap<>(Comparison.Check.class);
             while (in.available() > 0) {
                 outcomes.put(Comparison.Check.valueOf(Wire.text(in)), new Comparison.Outcome(in.readBoolean(), in.readBoolean(),
-                        Feedback.read(in),
+                        story(in),
                         in.readBoolean() ? Optional.of(new OwnRun(Wire.text(in), Wire.text(in), Wire.text(in))) : Optional.empty()));
             }
             return outcomes;
@@ -219,7 +219,7 @@ public final class SpecificationProcess implements Closeable {
             out.writeByte(SpecificationHost.UNGRADED);
             Wire.text(out, module.toAbsolutePath().toString());
             Wire.text(out, configuration.toAbsolutePath().toString());
-        }), Feedback::read);
+        }), SpecificationProcess::story);
     }
 
     /**

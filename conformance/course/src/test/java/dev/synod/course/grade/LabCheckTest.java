@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.course.lab.Lab;
 import dev.synod.course.lab.LabSkeleton;
-import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,9 +59,9 @@ class LabCheckTest {
     void aLowGradeThatRestsOnAnErrorGetsAWarning(@TempDir Path folder) throws Exception {
         LabSkeleton.write(folder);
         Lab lab = Lab.read(folder);
-        Remarks error = Remarks.NONE.plus(Finding.of(FindingKind.UNEVALUATED_SUBMISSION, "It cannot be evaluated: Nat."));
+        List<String> error = List.of("It cannot be evaluated: Nat.");
         assertThat(withoutPoints(lab, error)).last().asString().startsWith("Warning: this grade does not test").endsWith("Nat.");
-        assertThat(withoutPoints(lab, List.of(error.get(0)))).as("the text alone").hasSize(1);
+        assertThat(withoutPoints(lab, List.of("It is wrong: Nat."))).as("another failure").hasSize(1);
     }
 
     private static List<String> withoutPoints(Lab lab, List<String> story) throws IOException {

@@ -148,7 +148,7 @@ class ComparisonTest {
         Path file = folder.resolve("Own.tla");
         Files.writeString(file, Files.readString(file).replace("]_<<x, h>>", "]_<<x, h>> /\\ " + conjunct));
         assertThat(Finding.limits(comparedWithLamps(own).get(Comparison.Check.LIVE).story()))
-                .containsExactly("Fairness and liveness in Spec are neither assumed nor graded: " + conjunct);
+                .containsExactly("Fairness and liveness in Spec are neither assumed nor graded: " + conjunct + " [limited-check]");
     }
 
     private ModuleSource deciding(String name, String outcomes) throws IOException {

@@ -8,6 +8,7 @@ import dev.synod.replay.Replayer;
 import dev.synod.replay.SpecChecker;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.source.SpecException;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.TraceSource;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * Writes the behaviour that explains a trace in the Informal Trace Format (ITF, Apalache's ADR 15): every variable of the
@@ -61,15 +64,22 @@ public final class ItfWriter {
      * @throws UncheckedIOException if the stream cannot be written
      */
     public static Outcome write(TraceSource trace, Replayer replayer, OutputStream out) {
+        return write(trace, replayer, out, whole -> { });
+    }
+
+    /** Does the same, and passes on the whole result. */
+    @API(status = API.Status.INTERNAL)
+    public static Outcome write(TraceSource trace, Replayer replayer, OutputStream out, Consumer<ValidatedTrace> whole) {
         if (!trace.header().hidden().isEmpty()) {
             throw new SpecException(trace.name() + ": a trace with hidden actions (" + String.join(", ",
                     trace.header().hidden()) + "), whose states no event records. Log these actions");
         }
         try {
             ItfWriter writer = new ItfWriter(trace.header(), out);
-            ReplayResult result = replayer.replay(trace, writer.listener());
+            ValidatedTrace result = replayer.validate(trace, writer.listener());
             writer.end();
-            return new Outcome(result, writer.ambiguous, writer.states);
+            whole.accept(result);
+            return new Outcome(result.released(), writer.ambiguous, writer.states);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -24,6 +24,8 @@ import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecException;
 import dev.synod.replay.source.SpecFolders;
 import dev.synod.replay.source.SpecSource;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
@@ -63,11 +65,12 @@ public final class HistoryCheck {
     /**
      * The verdict on a history.
      *
-     * @param lines    the diagnostic
+     * @param lines    the diagnostic, which ends with the findings
      * @param order    the line numbers of the calls in the order of a linearization; empty if none was found
      * @param timeline the calls around the failure; null if there is none
      */
-    public record Result(Verdict verdict, int calls, List<String> lines, List<Long> order, @Nullable Timeline timeline) {}
+    public record Result(Verdict verdict, int calls, List<String> lines, List<Long> order, @Nullable Timeline timeline,
+            List<Finding> findings) {}
 
     private record Searched(HistorySearch.Outcome outcome, @Nullable String missed) {}
 
@@ -79,7 +82,7 @@ public final class HistoryCheck {
     /** The same, if the nil with which a pending call was invoked is its argument, and not the place of its result. */
     private final List<ActionCall> passingNull;
     private final History history;
-    private final List<String> notes;
+    private final List<Finding> notes;
 
     private HistoryCheck(RecordedHistory recorded, Request request) {
         this.recorded = recorded;
@@ -156,8 +159,10 @@ public final class HistoryCheck {
         Parts.Part<State> failure = outcome.failure();
         if (failure == null) {
             long pending = IntStream.range(0, history.size()).filter(history::isPending).count();
-            return result(Verdict.LINEARIZABLE, "linearizable, " + Words.of(calls.size(), "call"),
-                    pending == 0 ? List.of() : List.of("note      calls without a response, which may have had any result: " + pending),
+            if (pending > 0) {
+                notes.add(0, Finding.of(FindingKind.PENDING_CALLS, "calls without a response, which may have had any result: " + pending));
+            }
+            return result(Verdict.LINEARIZABLE, "linearizable, " + Words.of(calls.size(), "call"), List.of(),
                     outcome.order().stream().map(this::line).toList(), null);
         } else if (failure.verdict() instanceof Linearizability.Unknown) {
             return result(Verdict.UNKNOWN, "unknown: no linearization was found, and too many remain possible at line "
@@ -257,7 +262,7 @@ public final class HistoryCheck {
     private Result result(Verdict verdict, String headline, List<String> details, List<Long> order, @Nullable Timeline timeline) {
         List<String> lines = new ArrayList<>(List.of(recorded.name() + ": " + headline));
         details.forEach(line -> lines.add("  " + line));
-        notes.forEach(note -> lines.add("  note      " + note));
-        return new Result(verdict, calls.size(), lines, order, timeline);
+        notes.forEach(note -> lines.add(note.row()));
+        return new Result(verdict, calls.size(), lines, order, timeline, List.copyOf(notes));
     }
 }

@@ -1,6 +1,8 @@
 package dev.synod.replay.linearize;
 
 import dev.synod.replay.history.History;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Words;
 import dev.synod.trace.EventDetails;
 import dev.synod.trace.TraceEvent;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param complete whether the file is known to be whole
  */
 @NullMarked
-record RecordedHistory(String name, @Nullable TraceHeader header, List<Entry> calls, List<String> notes, boolean complete) {
+record RecordedHistory(String name, @Nullable TraceHeader header, List<Entry> calls, List<Finding> notes, boolean complete) {
     /**
      * One call.
      *
@@ -85,7 +87,7 @@ record RecordedHistory(String name, @Nullable TraceHeader header, List<Entry> ca
                     Objects.requireNonNullElse(event.args(), Map.of()), null, details.optional()));
         }
         calls.sort(Comparator.<Entry>comparingLong(call -> call.interval().start()).thenComparingLong(call -> call.interval().end()));
-        return new RecordedHistory(name, header, calls, trace.notes(), trace.complete());
+        return new RecordedHistory(name, header, calls, Finding.each(FindingKind.INPUT_WARNING, trace.notes()), trace.complete());
     }
 
     private static RecordedHistory of(Operations operations) {
@@ -93,10 +95,12 @@ record RecordedHistory(String name, @Nullable TraceHeader header, List<Entry> ca
                 .map(call -> new Entry((call.succeeded() ? call.last() : call.invocation()).line(),
                         new History.Interval(call.invocation().process(), call.start(), call.end()), call.invocation().function(), Map.of(),
                         call, false)).toList();
-        List<String> notes = new ArrayList<>(operations.notes());
-        operations.skipped().forEach((what, count) -> notes.add("skipped " + Words.of(count, "line") + " (" + what + ")"));
+        List<Finding> notes = new ArrayList<>(Finding.each(FindingKind.INPUT_WARNING, operations.notes()));
+        operations.skipped().forEach((what, count) -> notes.add(Finding.of(FindingKind.SKIPPED_CALLS,
+                "skipped " + Words.of(count, "line") + " (" + what + ")")));
         if (calls.size() < operations.calls().size()) {
-            notes.add("skipped calls that failed without effect: " + (operations.calls().size() - calls.size()));
+            notes.add(Finding.of(FindingKind.SKIPPED_CALLS,
+                    "skipped calls that failed without effect: " + (operations.calls().size() - calls.size())));
         }
         return new RecordedHistory(operations.name(), null, calls, notes, !operations.cutShort());
     }

@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.reader.SkippedLines;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 
 /** A replay's result for machines: the facts of {@link ReplayStory} and all that it leaves out for length. */
 public final class ReplayJson {
@@ -57,10 +57,6 @@ public final class ReplayJson {
         node.put("eventsPerSecond", Math.round(result.eventsPerSecond()));
         node.set("actions", JSON.valueToTree(result.actions()));
         node.set("warnings", JSON.valueToTree(result.warnings()));
-        List<Finding> findings = Remarks.of(LoadErrors.of(result)).plus(result.warnings()).findings();
-        if (!findings.isEmpty()) {
-            node.set("findings", JSON.valueToTree(findings.stream().map(Finding::fields).toList()));
-        }
         node.set("weaknesses", JSON.valueToTree(result.weaknesses()));
         node.set("skipped", skipped(result.skipped()));
         node.putArray("judges").add("tlc");
@@ -78,6 +74,12 @@ public final class ReplayJson {
             node.set("coverage", of(result.coverage()));
         }
         return node;
+    }
+
+    /** Returns findings as an array. Those without a place are about the given file. */
+    @API(status = API.Status.INTERNAL)
+    public static JsonNode findings(List<Finding> findings, String file) {
+        return JSON.valueToTree(findings.stream().map(finding -> finding.orIn(file).fields()).toList());
     }
 
     /** Adds why the verdict is what it is. */
@@ -184,7 +186,6 @@ public final class ReplayJson {
         d.attempts().forEach(a -> attempts.add(of(a)));
         node.put("candidates", d.candidates());
         node.put("orbits", d.orbits());
-        HistoryFailures.of(d).ifPresent(timeline -> node.set("timeline", timeline.json()));
         node.set("before", texts(d.before()));
         ArrayNode possible = node.putArray("possible");
         d.possible().forEach(p -> possible.addObject().put("expression", p.expression()).put("more", p.more())

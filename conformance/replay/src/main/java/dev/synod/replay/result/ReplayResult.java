@@ -1,6 +1,7 @@
 package dev.synod.replay.result;
 
-import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.trace.TraceHeader;
 import dev.synod.trace.Value;
 import dev.synod.trace.reader.SkippedLines;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * The outcome of replaying one trace.
@@ -119,27 +121,35 @@ public record ReplayResult(
      * than newer ones.
      */
     public List<String> weaknesses() {
-        List<String> weaknesses = new ArrayList<>();
+        return Finding.texts(gaps());
+    }
+
+    /** Returns the weaknesses as findings. */
+    @API(status = API.Status.INTERNAL)
+    public List<Finding> gaps() {
+        List<Finding> gaps = new ArrayList<>();
         if (header != null && header.options().midRun()) {
-            weaknesses.add("it starts mid-run in the given state, so it is not checked that this state is reachable");
+            gaps.add(Finding.of(FindingKind.MID_RUN_START,
+                    "it starts mid-run in the given state, so it is not checked that this state is reachable"));
         }
         List<String> unknown = header == null ? List.of() : header.unknownInitially();
         if (!unknown.isEmpty()) {
-            weaknesses.add("it does not record the initial value of " + String.join(", ", unknown)
-                    + ", so the initial state is not checked");
+            gaps.add(Finding.of(FindingKind.UNLOGGED_INITIAL_VALUE, "it does not record the initial value of " + String.join(", ", unknown)
+                    + ", so the initial state is not checked"));
         }
         // A machine of the kit logs all of its state. What is left is the network, which is no node's to log.
         if (!open.variables().isEmpty() && header != null && !header.source().containsKey(MACHINE)) {
-            weaknesses.add("it does not log " + String.join(", ", open.variables())
-                    + ", so the program's values are not checked");
+            gaps.add(Finding.of(FindingKind.UNLOGGED_VARIABLE, "it does not log " + String.join(", ", open.variables())
+                    + ", so the program's values are not checked"));
         }
-        open.arguments().forEach((action, arguments) -> weaknesses.add("it does not record " + String.join(", ", arguments) + " of " + action
-                + ", so any value that allows the step is accepted"
-                + (header != null && header.self() == null ? "; if that is the acting node, declare it (\"self\")" : "")));
+        open.arguments().forEach((action, arguments) -> gaps.add(Finding.of(FindingKind.UNLOGGED_ARGUMENT,
+                "it does not record " + String.join(", ", arguments) + " of " + action + ", so any value that allows the step is accepted"
+                + (header != null && header.self() == null ? "; if that is the acting node, declare it (\"self\")" : ""))));
         if (open.gap() != null) {
-            weaknesses.add(open.gap() + ", so steps are missing from the log, unless the clock also counts other events");
+            gaps.add(Finding.of(FindingKind.MISSING_STEPS,
+                    open.gap() + ", so steps are missing from the log, unless the clock also counts other events"));
         }
-        return weaknesses;
+        return gaps;
     }
 
     /**
@@ -149,12 +159,12 @@ public record ReplayResult(
     public ReplayResult leaving(Unlogged left, SkippedLines lines) {
         boolean toItsEnd = verdict.exitCode() == 0;
         String step = toItsEnd ? hiddenStep(lines) : null;
-        Remarks all = Remarks.copyOf(warnings);
+        List<String> all = new ArrayList<>(warnings);
         if (!toItsEnd && lines.step() != null) {
-            all = all.plus(List.of("the fault may be the mapping's: " + lines.step()));
+            all.add("the fault may be the mapping's: " + lines.step());
         }
         return new ReplayResult(trace, header, step == null ? verdict : new Verdict.Unknown(step, List.of()), complete, events,
-                actions, all, duration, coverage, second, steps, left, toItsEnd ? lines : lines.withoutUnmet());
+                actions, List.copyOf(all), duration, coverage, second, steps, left, toItsEnd ? lines : lines.withoutUnmet());
     }
 
     private String hiddenStep(SkippedLines lines) {

@@ -1,6 +1,5 @@
 package dev.synod.replay.result;
 
-import dev.synod.replay.history.Timeline;
 import dev.synod.trace.Printable;
 import dev.synod.trace.TraceEvent;
 import dev.synod.trace.Value;
@@ -52,7 +51,7 @@ public final class ReplayStory {
         } else if (verdict instanceof Verdict.Ok) {
             lines.add(result.trace() + ": ok, " + count(result.events(), "event")
                     + (result.complete() ? "" : ", incomplete"));
-            result.weaknesses().forEach(weakness -> lines.add("  warning   " + weakness));
+            result.gaps().forEach(gap -> lines.add(gap.row()));
         } else if (verdict instanceof Verdict.Diverged diverged) {
             diverged(lines, result, diverged.divergence());
             lines.add("  rerun     " + again);
@@ -112,12 +111,6 @@ public final class ReplayStory {
     private static void diverged(List<String> lines, ReplayResult result, Divergence d) {
         TraceEvent event = d.event();
         Attempt a = d.closest();
-        Timeline timeline = HistoryFailures.of(d).orElse(null);
-        if (timeline != null) {
-            lines.add(timeline.title());
-            timeline.lines().forEach(line -> lines.add("  " + line));
-            return;
-        }
         lines.add(result.trace() + ":" + d.line() + ": the trace leaves the specification");
         lines.add("  event     " + who(event) + event.describe());
         if (!event.state().isEmpty()) {

@@ -4,6 +4,7 @@ import dev.synod.replay.ReplayExamination;
 import dev.synod.replay.Replayer;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.tlc.UnusableInputException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,7 +42,7 @@ public final class ReplayRunner implements Closeable {
     /** Receives the results, in the order of the traces and in the caller's thread. */
     public interface Listener {
         /** Receives the result of a trace. For merged logs the file is the first of them. */
-        void replayed(Path trace, ReplayResult result) throws IOException;
+        void replayed(Path trace, ValidatedTrace result) throws IOException;
     }
 
     /** Something to do with a replayer. */
@@ -74,18 +75,17 @@ public final class ReplayRunner implements Closeable {
     }
 
     /** Validates one trace. */
-    public ReplayResult replay(Path trace) {
-        return using(trace, replayer -> replayer.replay(trace, request.formats()));
-    }
-
-    /** Validates the logs of one run. */
-    public ReplayResult merge(List<Path> logs) {
-        return using(logs.get(0), replayer -> replayer.replayMerged(logs, request.formats()));
+    public ValidatedTrace replay(Path trace) {
+        return using(trace, replayer -> replayer.validate(List.of(trace), false, request.formats()));
     }
 
     /** Validates each run in one trace, or in logs that are merged. */
-    public List<ReplayResult> runs(List<Path> logs, boolean merge) {
-        return using(logs.get(0), replayer -> replayer.replayRuns(logs, merge, request.formats()));
+    public List<ValidatedTrace> runs(List<Path> logs, boolean merge) {
+        return using(logs.get(0), replayer -> {
+            List<ValidatedTrace> runs = new ArrayList<>();
+            replayer.validateRuns(logs, merge, request.formats(), runs::add);
+            return runs;
+        });
     }
 
     /** Passes on the results of runs as they come. */
@@ -94,18 +94,19 @@ public final class ReplayRunner implements Closeable {
         Set<List<Object>> kinds = new HashSet<>();
         List<IOException> errors = new ArrayList<>();
         for (List<Path> logs : request.merge() ? List.of(traces) : traces.stream().map(List::of).toList()) {
-            Consumer<ReplayResult> each = result -> {
+            Consumer<ValidatedTrace> each = run -> {
+                ReplayResult result = run.result();
                 if (kinds.add(List.of(result.verdict().getClass(), result.exitCode(), passes(result))) || examination.more()) {
                     kept.add(result);
                 }
                 try {
-                    listener.replayed(logs.get(0), result);
+                    listener.replayed(logs.get(0), run);
                 } catch (IOException e) {
                     errors.add(e);
                 }
             };
             using(logs.get(0), replayer -> {
-                replayer.replayRuns(logs, request.merge(), request.formats(), each);
+                replayer.validateRuns(logs, request.merge(), request.formats(), each);
                 return logs;
             });
             if (!errors.isEmpty()) {
@@ -128,12 +129,12 @@ public final class ReplayRunner implements Closeable {
         long threads = Math.min(runtime.availableProcessors(), Math.max(1, runtime.maxMemory() / BYTES_PER_THREAD));
         ExecutorService pool = Executors.newFixedThreadPool((int) threads);
         try {
-            List<Future<List<ReplayResult>>> running = request.merge() ? List.of(pool.submit(() -> runs(traces, true)))
+            List<Future<List<ValidatedTrace>>> running = request.merge() ? List.of(pool.submit(() -> runs(traces, true)))
                     : traces.stream().map(trace -> pool.submit(() -> runs(List.of(trace), false))).toList();
             for (int i = 0; i < running.size(); i++) {
-                for (ReplayResult result : running.get(i).get()) {
-                    results.add(result);
-                    listener.replayed(traces.get(i), result);
+                for (ValidatedTrace run : running.get(i).get()) {
+                    results.add(run.result());
+                    listener.replayed(traces.get(i), run);
                 }
             }
             return results;

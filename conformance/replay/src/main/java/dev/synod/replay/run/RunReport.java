@@ -4,9 +4,9 @@ import dev.synod.replay.ReplayExamination;
 import dev.synod.replay.TraceFormats;
 import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.Verdict;
+import dev.synod.replay.validated.ValidatedTrace;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Words;
 import dev.synod.trace.Printable;
 import dev.synod.trace.reader.SkippedLines;
@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -34,8 +33,8 @@ public final class RunReport {
     private final TraceFormats formats;
     private final Map<String, Long> verdicts = new LinkedHashMap<>(Map.of("ok", 0L));
     private final List<String> accepted = new ArrayList<>();
-    private final Map<String, Seen> warnings = new LinkedHashMap<>();
-    private final Map<String, Integer> ofKind = new HashMap<>();
+    private final Map<Finding, Seen> warnings = new LinkedHashMap<>();
+    private final Map<FindingKind, Integer> ofKind = new HashMap<>();
     private final Map<String, Long> actions = new LinkedHashMap<>();
     private @Nullable SkippedLines skipped;
     private long runs;
@@ -59,7 +58,8 @@ public final class RunReport {
     }
 
     /** Counts a run, and returns what to print now. The command that shows it again is asked for only if it is printed. */
-    public List<String> add(ReplayResult result, Supplier<String> again) {
+    public List<String> add(ValidatedTrace run, Supplier<String> again) {
+        ReplayResult result = run.result();
         runs++;
         events += result.events();
         result.actions().forEach((action, count) -> actions.merge(action, count, Long::sum));
@@ -67,9 +67,9 @@ public final class RunReport {
             skipped = skipped == null ? result.skipped() : skipped.and(result.skipped());
         }
         if (result.exitCode() == 0) {
-            result.weaknesses().forEach(weakness -> note("weakness", weakness, result));
+            result.gaps().forEach(gap -> note(gap, result));
         }
-        result.warnings().forEach(warning -> note("warning", warning, result));
+        run.warnings().forEach(warning -> note(warning, result));
         boolean unfinished = examination.isUnfinished(result);
         String word = result.verdict() instanceof Verdict.Malformed ? "invalid" : result.verdict().word();
         String verdict = result.saysNothing() ? "without events" : word;
@@ -78,8 +78,9 @@ public final class RunReport {
         if (count > (ok ? EXPLAINED : NAMED)) {
             return List.of();
         }
-        List<String> story = examination.story(new ReplayResult(result.trace(), result.header(), result.verdict(), result.complete(),
-                result.events(), result.actions(), List.of(), result.duration()), again.get(), formats);
+        ReplayResult brief = new ReplayResult(result.trace(), result.header(), result.verdict(), result.complete(), result.events(),
+                result.actions(), List.of(), result.duration());
+        List<String> story = examination.lines(ValidatedTrace.of(brief, List.of()).with(run.detail()), again.get(), formats);
         if (ok) {
             accepted.add(story.get(0) + (result.second() == null ? "" : "; judged by " + result.second()));
             return List.of();
@@ -87,19 +88,17 @@ public final class RunReport {
         return count > (unfinished ? 1 : EXPLAINED) ? story.subList(0, 1) : story;
     }
 
-    private void note(String group, String text, ReplayResult result) {
-        Seen seen = warnings.get(text);
+    private void note(Finding warning, ReplayResult result) {
+        Seen seen = warnings.get(warning);
         if (seen == null) {
             // A warning that differs from run to run must not crowd out the others.
-            Optional<FindingKind> kind = Remarks.copyOf(result.warnings()).findings().stream()
-                    .filter(finding -> finding.toString().equals(text)).map(Finding::kind).findFirst();
-            int most = kind.equals(Optional.of(FindingKind.UNCHECKED_FIELD)) ? 10 * WARNINGS : WARNINGS;
-            if (ofKind.merge(kind.map(FindingKind::id).orElse(group), 1, Integer::sum) > most) {
+            int most = warning.kind() == FindingKind.UNCHECKED_FIELD ? 10 * WARNINGS : WARNINGS;
+            if (ofKind.merge(warning.kind(), 1, Integer::sum) > most) {
                 unlisted++;
                 return;
             }
             seen = new Seen(result.trace());
-            warnings.put(text, seen);
+            warnings.put(warning, seen);
         }
         seen.runs++;
     }
@@ -121,7 +120,7 @@ public final class RunReport {
         if (skipped != null && skipped.lines() > 0) {
             lines.add("  skipped   " + skipped);
         }
-        warnings.forEach((text, seen) -> lines.add("  warning   " + text + where(seen)));
+        warnings.forEach((warning, seen) -> lines.add(warning.row() + where(seen)));
         long unnamed = verdicts.values().stream().skip(1).mapToLong(count -> Math.max(0, count - NAMED)).sum();
         if (unnamed + unlisted > 0) {
             lines.add("  not shown " + Words.of(unnamed, "run") + " that are not ok, and " + Words.of(unlisted, "warning")

@@ -2,7 +2,7 @@ package dev.synod.replay.source;
 
 import dev.synod.engine.checks.LoadRequest;
 import dev.synod.engine.checks.Tool;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.tlc.result.TlaValue;
@@ -49,7 +49,7 @@ public record SpecConfiguration(String file, Map<String, Value> constants, Map<S
         within = List.copyOf(within);
         constraints = List.copyOf(constraints);
         actionConstraints = List.copyOf(actionConstraints);
-        notes = Remarks.copyOf(notes);
+        notes = List.copyOf(notes);
     }
 
     /**
@@ -80,7 +80,7 @@ public record SpecConfiguration(String file, Map<String, Value> constants, Map<S
                 read.name(Keyword.SPECIFICATION), read.name(Keyword.INIT), read.name(Keyword.NEXT),
                 read.names(Keyword.CONSTRAINT), read.names(Keyword.ACTION_CONSTRAINT),
                 new PropertyChoice(null, read.names(Keyword.INVARIANT), read.names(Keyword.PROPERTY)),
-                Remarks.of(LoadRequest.of(Tool.TRACE_VALIDATION, read).notHonoured()));
+                Finding.texts(LoadRequest.of(Tool.TRACE_VALIDATION, read).notHonoured()));
     }
 
     private static Value value(TlaValue value) {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.replay.Replayer;
+import dev.synod.replay.TraceFormats;
 import dev.synod.replay.linearize.HistoryCheck.Verdict;
-import dev.synod.replay.result.ReplayJson;
-import dev.synod.replay.result.ReplayResult;
 import dev.synod.replay.result.ReplayStory;
 import dev.synod.replay.source.SpecFolders;
+import dev.synod.replay.validated.ValidatedTrace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,10 +149,11 @@ class HistoryInputTest {
         try (Replayer replayer = Replayer.of(new SpecFolders(List.of()))) {
             assertThat(replayer.replay(Files.writeString(file, overlapping.formatted(4))).exitCode()).isZero();
             assertThat(replayer.replay(Files.writeString(file, overlapping.formatted(0))).exitCode()).isEqualTo(2);
-            ReplayResult stale = replayer.replay(Files.writeString(file, overlapping.formatted(2)));
-            assertThat(String.join("\n", ReplayStory.of(stale, ""))).contains("h.edn:4: not linearizable", "write(7)", "read(nil)  <==",
+            ValidatedTrace stale = replayer.validate(List.of(Files.writeString(file, overlapping.formatted(2))), false, TraceFormats.OWN);
+            assertThat(String.join("\n", stale.lines("", false))).contains("h.edn:4: not linearizable", "write(7)", "read(nil)  <==",
                     "the register = 7", "ordered by their times");
-            assertThat(ReplayJson.of(stale).at("/divergence/timeline/calls")).hasSize(2);
+            assertThat(stale.json(false).at("/divergence/timeline/calls")).hasSize(2);
+            assertThat(String.join("\n", ReplayStory.of(stale.released(), ""))).contains("not linearizable: read(nil)");
         }
     }
 }

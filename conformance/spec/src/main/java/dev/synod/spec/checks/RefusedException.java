@@ -2,7 +2,6 @@ package dev.synod.spec.checks;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.UnusableInputException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,7 +16,7 @@ public final class RefusedException extends IllegalArgumentException {
     private final transient List<Finding> errors;
 
     private RefusedException(List<Finding> errors) {
-        super(String.join("\n", Remarks.of(errors)));
+        super(String.join("\n", Finding.texts(errors)));
         this.errors = errors;
     }
 

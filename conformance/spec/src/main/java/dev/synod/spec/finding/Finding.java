@@ -23,6 +23,21 @@ public record Finding(FindingKind kind, Severity severity, Place place, String m
         return of(kind, Place.NONE, message, "");
     }
 
+    /** Returns a finding of one kind for each message. */
+    public static List<Finding> each(FindingKind kind, List<String> messages) {
+        return messages.stream().map(message -> of(kind, message)).toList();
+    }
+
+    /** Returns the texts of some findings, for a released result. */
+    public static List<String> texts(List<Finding> findings) {
+        return findings.stream().map(Finding::toString).toList();
+    }
+
+    /** Returns this finding in a file, unless it has a place. */
+    public Finding orIn(String file) {
+        return place.equals(Place.NONE) ? new Finding(kind, severity, Place.of(file), message, remedy) : this;
+    }
+
     /** Returns this finding with another severity. */
     public Finding as(Severity other) {
         return new Finding(kind, other, place, message, remedy);
@@ -35,7 +50,16 @@ public record Finding(FindingKind kind, Severity severity, Place place, String m
 
     /** Returns a line of a report, which always has the severity and the id. */
     public String labelled() {
-        return severity.label() + ": " + this + (place.equals(Place.NONE) ? " [" + kind.id() + "]" : "");
+        return severity.label() + ": " + withId();
+    }
+
+    /** Returns the same as a row under a verdict. */
+    public String row() {
+        return String.format("  %-9s %s", severity.label(), withId());
+    }
+
+    private String withId() {
+        return this + (place.equals(Place.NONE) ? " [" + kind.id() + "]" : "");
     }
 
     /** Returns the keys and values in a JSON report. Those without a value are left out. */

@@ -4,10 +4,15 @@ import dev.synod.engine.checks.LoadRequest;
 import dev.synod.engine.checks.Tool;
 import dev.synod.replay.source.SpecConfiguration;
 import dev.synod.replay.source.SpecSource;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.result.TlaValue;
 import dev.synod.trace.TraceHeader;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +39,21 @@ public final class LoadRequests {
         return LoadRequest.of(tool, configuration).supplying(constants(source.header()), origin)
                 .naming(Keyword.CONSTRAINT, given.constraints()).naming(Keyword.ACTION_CONSTRAINT, given.actionConstraints())
                 .naming(Keyword.INVARIANT, given.properties().invariants()).naming(Keyword.PROPERTY, given.properties().properties());
+    }
+
+    /** Returns what has no effect on trace validation. A {@link SpecConfiguration} has no positions, so they come from its file. */
+    public static List<Finding> notHonoured(SpecConfiguration given) {
+        List<Finding> unplaced = Finding.each(FindingKind.NOT_HONOURED, given.notes());
+        if (unplaced.isEmpty() || given.file() == null) {
+            return unplaced;
+        }
+        try {
+            List<Finding> placed = LoadRequest.of(Tool.TRACE_VALIDATION, Configuration.read(Path.of(given.file()))).notHonoured();
+            return Finding.texts(placed).equals(given.notes()) ? placed : unplaced;
+        } catch (UnusableInputException | InvalidPathException e) {
+            // The configuration was generated.
+            return unplaced;
+        }
     }
 
     /** Returns the names of the constants to which a header gives values. */

@@ -30,7 +30,8 @@ import dev.synod.replay.source.SpecSource;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.checks.RefusedException;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
@@ -192,8 +193,9 @@ public final class LoadedSpecification {
     }
 
     /** Returns the warnings of loading, and other notes that belong to no verdict. */
-    public Remarks notes() {
-        return Remarks.of(loader.findings()).plus(ambiguousConstants);
+    public List<Finding> notes() {
+        return Stream.concat(loader.findings().stream(), Finding.each(FindingKind.AMBIGUOUS_CONSTANT, ambiguousConstants).stream())
+                .toList();
     }
 
     /** Returns a header that also has the constants to which loading has given their default values. */

@@ -1,0 +1,149 @@
+package dev.synod.replay.validated;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.synod.replay.history.Timeline;
+import dev.synod.replay.result.ReplayJson;
+import dev.synod.replay.result.ReplayResult;
+import dev.synod.replay.result.ReplayStory;
+import dev.synod.replay.result.Unlogged;
+import dev.synod.replay.result.Verdict;
+import dev.synod.spec.checks.RefusedException;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.trace.Printable;
+import dev.synod.trace.reader.SkippedLines;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that validation has found out about a trace. The public API gets a part of it from {@link #released}.
+ *
+ * @param result the verdict and the counts, without warnings
+ * @param file   the file that a finding without a place is about; empty for several logs
+ * @param detail what is known of the verdict beyond its released form; null if nothing is
+ */
+@NullMarked
+public record ValidatedTrace(ReplayResult result, String file, List<Finding> warnings, @Nullable Detail detail) {
+    /** More about a verdict. */
+    public sealed interface Detail {}
+
+    /** The errors for which the specification was refused. */
+    public record LoadErrors(List<Finding> errors) implements Detail {}
+
+    /** The calls around the failure of a history. */
+    public record FailedHistory(Timeline timeline) implements Detail {}
+
+    /** Where merged logs diverge: after so many events of each log, the next event of one of them was rejected. */
+    public record Rejection(List<Long> cut, int log) implements Detail {}
+
+    /** Returns a result with its warnings. */
+    public static ValidatedTrace of(ReplayResult result, List<Finding> warnings) {
+        return new ValidatedTrace(result, result.trace(), warnings, null);
+    }
+
+    /** Returns the result for a trace that cannot be read. */
+    public static ValidatedTrace unusable(String trace, String error) {
+        return of(ReplayResult.unusable(trace, null, error), List.of());
+    }
+
+    /** Returns the result for a trace whose specification could not be loaded. */
+    public static ValidatedTrace refused(ReplayResult unusable, RuntimeException cause) {
+        return of(unusable, List.of()).with(new LoadErrors(RefusedException.behind(cause)));
+    }
+
+    /** Returns the verdict. */
+    public Verdict verdict() {
+        return result.verdict();
+    }
+
+    /** Returns this with more about its verdict. */
+    public ValidatedTrace with(@Nullable Detail more) {
+        return new ValidatedTrace(result, file, warnings, more);
+    }
+
+    /** Returns this with another result. The detail stays only if the verdict does. */
+    public ValidatedTrace with(ReplayResult other) {
+        return new ValidatedTrace(other, file, warnings, other.verdict().equals(verdict()) ? detail : null);
+    }
+
+    /** Returns this with another verdict after so many events. */
+    public ValidatedTrace with(Verdict verdict, long events) {
+        return with(copy(result.trace(), verdict, events, List.of()));
+    }
+
+    /** Returns this as the result of one of several runs in a log. */
+    public ValidatedTrace ofRun(String run) {
+        return run.isEmpty() ? this : with(copy(result.trace() + "[" + run + "]", verdict(), result.events(), List.of()));
+    }
+
+    /** Returns this with one more warning. */
+    public ValidatedTrace plus(Finding warning) {
+        return new ValidatedTrace(result, file, Stream.concat(warnings.stream(), Stream.of(warning)).toList(), detail);
+    }
+
+    /** Returns this for events that leave something open, from a log of which some lines were skipped. */
+    public ValidatedTrace leaving(Unlogged open, SkippedLines lines) {
+        ValidatedTrace left = with(result.leaving(open, lines));
+        List<String> suspicion = left.result.warnings();
+        return suspicion.isEmpty() ? left
+                : left.with(left.verdict(), result.events()).plus(Finding.of(FindingKind.SKIPPED_STEP, suspicion.get(0)));
+    }
+
+    /** Returns the result for the public API, in which the warnings are text. */
+    public ReplayResult released() {
+        return copy(result.trace(), verdict(), result.events(), Finding.texts(warnings));
+    }
+
+    private ReplayResult copy(String trace, Verdict verdict, long events, List<String> texts) {
+        return new ReplayResult(trace, result.header(), verdict, result.complete(), events, result.actions(), texts, result.duration(),
+                result.coverage(), result.second(), result.steps(), result.open(), result.skipped());
+    }
+
+    /** Returns all findings: the errors of loading, the gaps of an accepted trace, and the warnings. */
+    public List<Finding> findings() {
+        List<Finding> all = new ArrayList<>(detail instanceof LoadErrors refused ? refused.errors() : List.of());
+        if (result.exitCode() == 0) {
+            all.addAll(result.gaps());
+        }
+        all.addAll(warnings);
+        return all;
+    }
+
+    /**
+     * Returns the report as text.
+     *
+     * @param again      the command that shows the result again
+     * @param unfinished whether the trace is correct as far as it goes, and a whole one is asked for
+     */
+    public List<String> lines(String again, boolean unfinished) {
+        List<String> lines = new ArrayList<>();
+        if (detail instanceof FailedHistory history) {
+            lines.add(history.timeline().title());
+            history.timeline().lines().forEach(line -> lines.add("  " + line));
+            lines.add("  rerun     " + again);
+            if (result.skipped().lines() > 0) {
+                lines.add("  skipped   " + result.skipped());
+            }
+        } else {
+            lines.addAll(ReplayStory.of(result, again, unfinished));
+        }
+        warnings.forEach(warning -> lines.add(warning.row()));
+        return lines.stream().map(Printable::line).toList();
+    }
+
+    /** Returns the report as JSON. The parameter is that of {@link #lines}. */
+    public ObjectNode json(boolean unfinished) {
+        ObjectNode node = (ObjectNode) ReplayJson.of(released(), unfinished);
+        List<Finding> findings = findings();
+        if (!findings.isEmpty()) {
+            node.set("findings", ReplayJson.findings(findings, file));
+        }
+        if (detail instanceof FailedHistory history) {
+            node.withObject("/divergence").set("timeline", history.timeline().json());
+        }
+        return node;
+    }
+}
