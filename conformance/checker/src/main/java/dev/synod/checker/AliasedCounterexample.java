@@ -8,7 +8,7 @@ import dev.synod.engine.model.ModelLoader;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
-import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.ResultKind;
 import dev.synod.tlc.result.CheckResult;
@@ -29,7 +29,7 @@ public final class AliasedCounterexample {
     private final CheckResult result;
     private final Outcome outcome;
 
-    private AliasedCounterexample(Model model, ModelReport report) {
+    private AliasedCounterexample(Model model, CheckedModel report) {
         this.model = model;
         steps = new ModelEvaluator(model);
         result = report.result().orElseThrow();
@@ -37,7 +37,7 @@ public final class AliasedCounterexample {
     }
 
     /** Returns a behaviour that is printed like the counterexample and fails like it; no states if none is found in a few seconds. */
-    public static List<Map<String, TlaValue>> states(ModelReport report, List<Path> library) {
+    public static List<Map<String, TlaValue>> states(CheckedModel report, List<Path> library) {
         try {
             Configuration configuration = Configuration.parse(report.model().config().place(), report.model().config().text());
             Model model = ModelLoader.load(report.model().module(), configuration, library);

@@ -26,6 +26,7 @@ import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.cache.CheckpointFolder;
 import dev.synod.tlc.engine.EngineRunner;
 import dev.synod.tlc.engine.EngineRunner.Declined;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Progress;
 import dev.synod.tlc.result.ProgressListener;
@@ -79,7 +80,7 @@ public final class EngineChecker implements EngineRunner {
     }
 
     @Override
-    public CheckResult run(ModelRun run, Path log, ProgressListener progress) throws Declined, IOException, InterruptedException {
+    public RunResult run(ModelRun run, Path log, ProgressListener progress) throws Declined, IOException, InterruptedException {
         // Loading and confirming recurse as deeply as the search does.
         ExecutorService thread = ModelSearch.threads(1);
         try {
@@ -103,7 +104,7 @@ public final class EngineChecker implements EngineRunner {
         }
     }
 
-    private static CheckResult check(ModelRun run, Path log, ProgressListener progress) throws Declined, IOException, InterruptedException {
+    private static RunResult check(ModelRun run, Path log, ProgressListener progress) throws Declined, IOException, InterruptedException {
         long start = System.nanoTime();
         String text = SourceText.read(run.config());
         Support.require(run, text);
@@ -129,7 +130,7 @@ public final class EngineChecker implements EngineRunner {
         Optional<String> doubt = mayBeMissed ? Optional.of(found.reason()) : objection(run, configuration, model, found);
         Results results = new Results(model, configuration, found);
         doubt.ifPresent(results::doubt);
-        CheckResult result = results.of(run, Duration.ofNanos(System.nanoTime() - start), log);
+        RunResult result = results.of(run, Duration.ofNanos(System.nanoTime() - start), log);
         if (doubt.isPresent()) {
             throw new Declined(doubt.get(), result);
         }

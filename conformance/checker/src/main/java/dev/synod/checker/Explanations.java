@@ -7,14 +7,13 @@ import dev.synod.engine.search.ModelSearch;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.ModelChecker;
-import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.TlcOptions;
@@ -54,7 +53,7 @@ public final class Explanations {
     }
 
     /** Returns a report with notes, if there is something to add. Its verdict stays. */
-    public ModelReport of(ModelReport report) throws IOException, InterruptedException {
+    public CheckedModel of(CheckedModel report) throws IOException, InterruptedException {
         CheckResult result = report.result().orElse(null);
         if (result == null) {
             return report;
@@ -83,8 +82,7 @@ public final class Explanations {
         } else if (checker == ModelChecker.TLC && outcome.millis() >= LONG_RUN.toMillis() && isPlainSearch(outcome)) {
             remedy(report, SHORT_TRIAL, ", and is usually many times as fast as TLC").ifPresent(notes::add);
         }
-        return notes.isEmpty() ? report : new ModelReport(report.model(), report.verdict(), report.reasons(),
-                Remarks.of(notes).plus(report.notes()), report.outcome(), report.upToDate(), report.result(), report.log());
+        return report.with(notes);
     }
 
     /** Returns whether a search was exhaustive, and had no option for which the engine might leave it to TLC. */
@@ -93,7 +91,7 @@ public final class Explanations {
                 && settings.options().distribution().isEmpty() && settings.options().graphs().isEmpty();
     }
 
-    private Optional<Finding> examine(ModelReport report, BiFunction<Model, Configuration, Optional<Finding>> examination)
+    private Optional<Finding> examine(CheckedModel report, BiFunction<Model, Configuration, Optional<Finding>> examination)
             throws InterruptedException {
         ExecutorService thread = ModelSearch.threads(1);
         try {
@@ -114,12 +112,13 @@ public final class Explanations {
     }
 
     /** Tries the engine briefly, so that it is recommended only where it works. */
-    private Optional<Finding> remedy(ModelReport report, Duration trial, String more) throws IOException, InterruptedException {
+    private Optional<Finding> remedy(CheckedModel report, Duration trial, String more) throws IOException, InterruptedException {
         ModelRun run = ModelRun.of(report.model().module(), report.model().config().file(settings.work())).library(settings.library())
                 .timeLimit(trial).build();
         Path log = report.log().orElseThrow();
         try {
-            CheckResult result = new EngineChecker().run(run, log.resolveSibling("engine-" + log.getFileName()), ProgressListener.NONE);
+            CheckResult result = new EngineChecker().run(run, log.resolveSibling("engine-" + log.getFileName()), ProgressListener.NONE)
+                    .result();
             boolean unfinished = result instanceof CheckResult.LimitReached;
             return unfinished && Objects.requireNonNullElse(Outcome.of(result, 1).distinct(), 0L) == 0 ? Optional.empty()
                     : Optional.of(Finding.of(FindingKind.CHECKER_NOTE, Place.NONE,

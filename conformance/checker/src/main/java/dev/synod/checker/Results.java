@@ -17,7 +17,6 @@ import dev.synod.engine.value.Value;
 import dev.synod.engine.value.ValueText;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
@@ -26,6 +25,7 @@ import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.engine.EngineRunner;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.result.ActionCoverage;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.CheckResult.Limit;
@@ -73,12 +73,13 @@ final class Results {
         warnings.add(Finding.of(FindingKind.UNCONFIRMED_RESULT, "the result is not confirmed: TLC did not find this failure, and " + why));
     }
 
-    CheckResult of(ModelRun run, Duration duration, Path log) {
+    RunResult of(ModelRun run, Duration duration, Path log) {
         List<State> behaviour = behaviour();
         boolean exhaustive = run.search() instanceof Search.Exhaustive;
-        RunDetails details = new RunDetails(EngineRunner.TOOL, 0, statistics(exhaustive, duration), coverage(), Remarks.of(warnings),
+        RunDetails details = new RunDetails(EngineRunner.TOOL, 0, statistics(exhaustive, duration), coverage(),
+                warnings.stream().map(Finding::toString).toList(),
                 model.engine().spec().sources().keySet().stream().map(name -> Path.of(name + ".tla")).collect(Collectors.toSet()), log);
-        return switch (found.verdict()) {
+        CheckResult result = switch (found.verdict()) {
             case SAFE -> exhaustive ? new CheckResult.Success(details) : new CheckResult.NoViolationFound(details);
             case INVARIANT -> new CheckResult.SafetyViolation(PropertyKind.INVARIANT, found.reason(), behaviour, details);
             case INITIAL -> new CheckResult.SafetyViolation(PropertyKind.INITIAL_PREDICATE, found.reason(), behaviour, details);
@@ -94,6 +95,7 @@ final class Results {
                     List.of(), details);
             case ASSUMPTION, ASSERTION, UNKNOWN -> failed(Objects.requireNonNull(found.failure()), behaviour, details);
         };
+        return new RunResult(result, List.copyOf(warnings));
     }
 
     private CheckResult failed(EvalException failure, List<State> behaviour, RunDetails details) {

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelChecker;
-import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.ResultKind;
@@ -121,10 +120,10 @@ class BothCheckersTest {
                 mode, Expectation.success(), Optional.of(Duration.ofSeconds(1)), Optional.empty(), false, Optional.empty());
     }
 
-    private List<ModelReport> check(ModelChecker checker, List<Model> models) throws IOException, InterruptedException {
+    private List<CheckedModel> check(ModelChecker checker, List<Model> models) throws IOException, InterruptedException {
         CheckSettings settings = CheckSettings.defaults(folder.resolve("work"));
-        List<ModelReport> reports = new ArrayList<>();
-        for (ModelReport report : new Checker(settings, CheckListener.NONE).with(checker).check(models).models()) {
+        List<CheckedModel> reports = new ArrayList<>();
+        for (CheckedModel report : new Checker(settings, CheckListener.NONE).with(checker).run(models).models()) {
             reports.add(new Explanations(settings, checker, TlcOptions.NONE).of(report));
         }
         return reports;
@@ -132,11 +131,11 @@ class BothCheckersTest {
 
     private CheckResult byEngine(Model model, Search search) throws IOException, InterruptedException, EngineRunner.Declined {
         return new EngineChecker().run(ModelRun.of(model.module(), model.config().source()).search(search).build(),
-                folder.resolve("M.log"), ProgressListener.NONE);
+                folder.resolve("M.log"), ProgressListener.NONE).result();
     }
 
-    private static String cause(ModelReport report) {
-        return Remarks.copyOf(report.notes()).first(FindingKind.CAUSE).map(Finding::message).orElse("");
+    private static String cause(CheckedModel report) {
+        return report.notes().stream().filter(note -> note.kind() == FindingKind.CAUSE).findFirst().map(Finding::message).orElse("");
     }
 
     @Tag("sweep")
@@ -157,15 +156,16 @@ class BothCheckersTest {
         for (String[] row : rows) {
             models.add(model("m" + models.size(), row[0], row[1]));
         }
-        List<ModelReport> reports = check(checker, models);
+        List<CheckedModel> reports = check(checker, models);
 
         assertThat(IntStream.range(0, rows.size())).allSatisfy(i -> {
             String[] row = rows.get(i);
-            ModelReport report = reports.get(i);
+            CheckedModel report = reports.get(i);
             assertThat(report.outcome().map(Outcome::kind)).as(row[1] + report.reasons()).contains(ResultKind.valueOf(row[2]));
             RunDetails details = report.result().orElseThrow().details();
             assertThat(details.toolVersion().equals(EngineRunner.TOOL)).as(row[1] + report.notes()).isEqualTo(checker != ModelChecker.TLC);
-            assertThat(Remarks.copyOf(details.warnings()).findings().stream().map(found -> found.kind().id()).sorted().distinct()
+            assertThat(report.warnings().stream().filter(found -> details.warnings().contains(found.toString()))
+                    .map(found -> found.kind().id()).sorted().distinct()
                     .collect(Collectors.joining(" "))).as(row[1]).isEqualTo(row[3]);
             assertThat(cause(report)).as(row[1]).contains(row[4].split(" & ", -1));
         });
@@ -197,7 +197,7 @@ class BothCheckersTest {
         Model model = model("m", "NEXT N INVARIANT G", "x' = x + 1 /\\ f' = 0\nSet(k) == x' = 0 /\\ f' = k\n"
                 + "N == F \\/ \\E k \\in 1..99 : Set(k)\nG == TLCGet(\"level\") > 1 => x < 5",
                 new SearchMode.Simulate(10));
-        ModelReport report = check(ModelChecker.SYNOD, List.of(model)).get(0);
+        CheckedModel report = check(ModelChecker.SYNOD, List.of(model)).get(0);
 
         assertThat(report.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
         assertThat(report.reasons().get(0)).contains("TLC did not find this failure");
@@ -213,10 +213,10 @@ class BothCheckersTest {
     @Tag("sweep")
     @Test
     void theEngineIsRecommendedOnlyWhereItWorks() throws Exception {
-        List<ModelReport> reports = check(ModelChecker.TLC, List.of(model("action", "PROPERTY F", "<><<x' > x>>_x"),
+        List<CheckedModel> reports = check(ModelChecker.TLC, List.of(model("action", "PROPERTY F", "<><<x' > x>>_x"),
                 model("infinite", "INVARIANT F", "\\A n \\in Nat : n + x >= 0")));
 
-        assertThat(reports).extracting(ModelReport::verdict).containsOnly(ModelVerdict.UNSUPPORTED);
+        assertThat(reports).extracting(CheckedModel::verdict).containsOnly(ModelVerdict.UNSUPPORTED);
         assertThat(reports).extracting(report -> report.notes().toString().contains("--engine synod")).containsExactly(true, false);
     }
 }

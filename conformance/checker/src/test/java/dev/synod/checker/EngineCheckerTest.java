@@ -92,7 +92,7 @@ class EngineCheckerTest {
     }
 
     private CheckResult result(ModelRun.Builder run) throws IOException, InterruptedException, EngineRunner.Declined {
-        return EngineRunner.load().run(run.build(), folder.resolve("M.log"), ProgressListener.NONE);
+        return EngineRunner.load().run(run.build(), folder.resolve("M.log"), ProgressListener.NONE).result();
     }
 
     private ModelReport check(String configuration, Expectation expected, ModelChecker engine) throws IOException, InterruptedException {

@@ -3,11 +3,11 @@ package dev.synod.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.tlc.check.CheckListener;
-import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelChecker;
-import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.manifest.Expectation;
@@ -85,10 +85,10 @@ class FailureReportTest {
 
     @Test
     void aPassingCheckHasRoutineNotesOnlyIfAsked() throws IOException, InterruptedException {
-        CheckReport report = new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE).with(ModelChecker.SYNOD)
-                .check(List.of(model("ok", "SPEC INVARIANT Short", "")));
+        CheckedModels report = new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE).with(ModelChecker.SYNOD)
+                .run(List.of(model("ok", "SPEC INVARIANT Short", "")));
 
-        assertThat(TextReport.lines(report)).noneMatch(line -> line.contains("stored exactly"));
+        assertThat(TextReport.lines(report, 200, false)).noneMatch(line -> line.contains("stored exactly"));
         assertThat(TextReport.lines(report, 200, true)).anyMatch(line -> line.contains("stored exactly"));
     }
 
@@ -99,10 +99,10 @@ class FailureReportTest {
             models.add(model("m" + models.size(), row[0], row[1]));
         }
         CheckSettings settings = CheckSettings.defaults(folder.resolve("work"));
-        List<ModelReport> reports = new Checker(settings, CheckListener.NONE).with(checker).check(models).models();
+        List<CheckedModel> reports = new Checker(settings, CheckListener.NONE).with(checker).run(models).models();
 
         for (int at = 0; at < rows.size(); at++) {
-            ModelReport report = new Explanations(settings, checker, TlcOptions.NONE).of(reports.get(at));
+            CheckedModel report = new Explanations(settings, checker, TlcOptions.NONE).of(reports.get(at));
             String text = String.join("\n", ModelStory.lines(report, "again"));
             assertThat(report.verdict()).as(lines.get(at) + "\n" + text).isEqualTo(ModelVerdict.valueOf(rows.get(at)[2]));
             assertThat(text).as(lines.get(at)).containsSubsequence(rows.get(at)[3].split(" & ", -1));

@@ -7,6 +7,7 @@ import dev.synod.tlc.Configuration;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
@@ -83,8 +84,9 @@ class LongRunsTest {
         assertThat(shared.outcome().orElseThrow().generated()).isEqualTo(alone.outcome().orElseThrow().generated());
 
         Explanations explanations = new Explanations(settings(1), ModelChecker.TLC, TlcOptions.NONE);
-        assertThat(explanations.of(alone).notes()).noneMatch(note -> note.contains("--engine synod"));
-        assertThat(explanations.of(afterAnHour(alone)).notes()).anyMatch(note -> note.contains("--engine synod"));
+        assertThat(explanations.of(CheckedModel.ofText(alone)).report().notes()).noneMatch(note -> note.contains("--engine synod"));
+        assertThat(explanations.of(CheckedModel.ofText(afterAnHour(alone))).report().notes())
+                .anyMatch(note -> note.contains("--engine synod"));
     }
 
     private static ModelReport afterAnHour(ModelReport report) {

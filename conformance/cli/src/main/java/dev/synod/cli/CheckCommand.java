@@ -19,8 +19,9 @@ import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckListener;
-import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.JsonReport;
 import dev.synod.tlc.check.ModelChecker;
@@ -257,7 +258,7 @@ final class CheckCommand implements Callable<Integer> {
         CheckSettings settings = settings(from.get(0));
         CheckRunner runner = new CheckRunner(settings, checker, options().random(depth, seed), secondOpinion, counterexamples);
         Checker configured = new Checker(settings, listener).usingIdleCores(!pin).analyzing(Vacuity.of(!noVacuity, strict));
-        return runner.run(configured, found, deferred ? explorers : List::of, report -> {
+        return runner.check(configured, found, deferred ? explorers : List::of, report -> {
             if (listener instanceof ProgressBarListener bar) {
                 bar.close();
             }
@@ -274,7 +275,7 @@ final class CheckCommand implements Callable<Integer> {
     private List<Model> statedByMachines(List<Model> listed, Path work) throws InterruptedException {
         boolean wanted = models.isEmpty()
                 || models.stream().anyMatch(name -> name.contains("*") || name.contains(ExplorerModel.NAME));
-        Set<Path> manifests = listed.stream().flatMap(model -> model.manifest().stream())
+        Set<Path> manifests = listed.stream().filter(model -> model.refusal().isEmpty()).flatMap(model -> model.manifest().stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         try {
             return wanted ? ExplorerModel.of(manifests, library, work) : List.of();
@@ -286,15 +287,15 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** Pins the results that were found, and reports that instead of the differences from the old figures. */
-    private int pin(CheckReport report) throws IOException {
+    private int pin(CheckedModels report) throws IOException {
         warnOfIgnored("--pin", "--junit-dir", "--sarif");
-        Pinning.Result pinned = Pinning.pin(report);
+        Pinning.Result pinned = Pinning.pin(report.report());
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
             out.println(JsonOption.withVerdict(ExitCode.of(pinned.verdict()).status()).putPOJO("messages", pinned.lines())
                     .putRawValue("check", new RawValue(JsonReport.text(report))).toPrettyString());
         } else {
-            TextReport.lines(report, Terminal.width(spec)).forEach(out::println);
+            TextReport.lines(report, Terminal.width(spec), false).forEach(out::println);
             pinned.lines().forEach(out::println);
         }
         out.flush();
@@ -330,7 +331,7 @@ final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    private ExitCode report(CheckReport report) throws IOException {
+    private ExitCode report(CheckedModels report) throws IOException {
         if (junit != null) {
             new JUnitReport(this::again).write(report, junit);
         }
@@ -341,12 +342,12 @@ final class CheckCommand implements Callable<Integer> {
         if (json) {
             out.println(JsonReport.text(report));
         } else {
-            TextReport.repairs(tools(), report).filter(line -> verbose || !report.failures().isEmpty()).ifPresent(out::println);
+            TextReport.repairs(tools(), report.report()).filter(line -> verbose || !report.failures().isEmpty()).ifPresent(out::println);
             TextReport.lines(report, Terminal.width(spec), verbose).forEach(out::println);
-            CoverageReport.lines(report).forEach(out::println);
-            for (ModelReport failure : report.failures()) {
+            CoverageReport.lines(report.report()).forEach(out::println);
+            for (CheckedModel failure : report.failures()) {
                 out.println();
-                ModelStory.lines(failure, again(failure)).forEach(out::println);
+                ModelStory.lines(failure, again(failure.report())).forEach(out::println);
             }
         }
         out.flush();

@@ -8,8 +8,8 @@ import dev.synod.explore.opinion.DifferingState;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.check.CheckListener;
-import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
@@ -51,10 +51,10 @@ class CheckOpinionTest {
     @TempDir
     Path folder;
 
-    private CheckReport checked(String properties) throws IOException, InterruptedException {
+    private CheckedModels checked(String properties) throws IOException, InterruptedException {
         Path module = Files.writeString(folder.resolve("Ring.tla"), SPEC);
         Path config = Files.writeString(folder.resolve("Ring.cfg"), "INIT Init NEXT Next CONSTANT Node = {a, b, c} " + properties);
-        return new Checker(settings(), CheckListener.NONE).check(List.of(Model.of(module, config, Expectation.success())));
+        return new Checker(settings(), CheckListener.NONE).run(List.of(Model.of(module, config, Expectation.success())));
     }
 
     private CheckSettings settings() {
@@ -62,14 +62,14 @@ class CheckOpinionTest {
                 folder.resolve("work"));
     }
 
-    private ModelReport opinion(CheckReport report, String text, String replacement) throws IOException, InterruptedException {
+    private ModelReport opinion(CheckedModels report, String text, String replacement) throws IOException, InterruptedException {
         Files.writeString(folder.resolve("Ring.tla"), SPEC.replace(text, replacement));
-        return new CheckOpinion(settings()).of(report).models().get(0);
+        return new CheckOpinion(settings()).of(report).models().get(0).report();
     }
 
     @Test
     void aSuccessIsConfirmedOrBecomesUndecided() throws IOException, InterruptedException {
-        CheckReport report = checked("INVARIANT Small SYMMETRY Symmetry");
+        CheckedModels report = checked("INVARIANT Small SYMMETRY Symmetry");
         ModelReport same = opinion(report, "", "");
         assertThat(same.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
         assertThat(same.notes()).contains("second opinion: no safety violation in " + same.outcome().orElseThrow().distinct()
@@ -90,7 +90,7 @@ class CheckOpinionTest {
 
     @Test
     void levelsAreThoseOfTlc() throws IOException, InterruptedException {
-        CheckReport report = checked("CONSTRAINT Shallow INVARIANT Deep");
+        CheckedModels report = checked("CONSTRAINT Shallow INVARIANT Deep");
         assertThat(opinion(report, "", "").notes()).anyMatch(note -> note.startsWith("second opinion: no safety violation"));
         assertThat(opinion(report, "Depth < 4", "Depth < 5").verdict()).isEqualTo(ModelVerdict.UNDECIDED);
     }
@@ -98,7 +98,7 @@ class CheckOpinionTest {
     @Test
     void aStateThatOnlyOneSideHasIsFound() throws IOException, InterruptedException {
         Model model = checked("SYMMETRY Symmetry").models().get(0).model();
-        new Checker(settings().with(RunOptions.DEFAULTS.withGraphs(folder)), CheckListener.NONE).check(List.of(model));
+        new Checker(settings().with(RunOptions.DEFAULTS.withGraphs(folder)), CheckListener.NONE).run(List.of(model));
         StateGraph graph;
         try (Stream<Path> files = Files.walk(folder)) {
             graph = StateGraph.read(files.filter(file -> file.toString().endsWith(".dot")).findFirst().orElseThrow(), 1_000).orElseThrow();
@@ -120,7 +120,7 @@ class CheckOpinionTest {
 
     @Test
     void aViolationIsConfirmedOrBecomesUndecided() throws IOException, InterruptedException {
-        CheckReport report = checked("INVARIANT Few");
+        CheckedModels report = checked("INVARIANT Few");
         ModelReport same = opinion(report, "", "");
         assertThat(same.verdict()).isEqualTo(ModelVerdict.UNEXPECTED);
         assertThat(same.notes()).contains("second opinion: also a violation of Few");

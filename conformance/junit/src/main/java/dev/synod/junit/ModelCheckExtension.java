@@ -9,6 +9,7 @@ import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelChecker;
 import dev.synod.tlc.check.ModelReport;
@@ -50,7 +51,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         List<String> skipped = new ArrayList<>();
         int run = 0;
         for (OneModel one : models(check.get(), context)) {
-            ModelReport report = check(one);
+            CheckedModel report = check(one);
             if (report.verdict() == ModelVerdict.SKIPPED) {
                 skipped.add(skipped(report));
             } else if (report.verdict() != ModelVerdict.AS_EXPECTED) {
@@ -98,9 +99,9 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         return OptionNames.MODEL_CHECK.in(String.join(System.lineSeparator(), lines));
     }
 
-    private static ModelReport check(OneModel one) throws IOException, InterruptedException {
+    private static CheckedModel check(OneModel one) throws IOException, InterruptedException {
         try {
-            ModelReport report = one.group().report(one.model());
+            CheckedModel report = one.group().report(one.model());
             report.findings().stream().filter(finding -> report.outcome().isPresent()
                             && (finding.severity() != Severity.NOTE || finding.kind() == FindingKind.VACUITY_UNDECIDED))
                     .forEach(finding -> System.out.println(text(List.of(report.model().name() + ": " + finding.labelled()))));
@@ -110,7 +111,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         }
     }
 
-    private static ModelReport run(Model model, boolean deep, ModelCheck check, Vacuity vacuity) throws IOException, InterruptedException {
+    private static CheckedModel run(Model model, boolean deep, ModelCheck check, Vacuity vacuity) throws IOException, InterruptedException {
         CheckSettings defaults = CheckSettings.defaults(WorkFiles.defaultFolder(model.module()));
         String allowed = System.getProperty("synod.allow", "");
         TlaTools tools = ToolsSetting.usual(WorkFiles.cache()).tools(System.getProperty(ToolsSetting.PROPERTY), Path.of(""))
@@ -125,11 +126,11 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
         ModelChecker engine = ModelChecker.named("@ModelCheck, engine", System.getProperty("synod.engine", check.engine()));
         return new CheckRunner(settings, engine, options, check.secondOpinion(),
                 check.counterexamples().isEmpty() ? null : Path.of(check.counterexamples()))
-                .run(new Checker(settings, CheckListener.NONE).usingIdleCores(true).analyzing(vacuity), List.of(model), List::of,
+                .check(new Checker(settings, CheckListener.NONE).usingIdleCores(true).analyzing(vacuity), List.of(model), List::of,
                         report -> report.models().get(0));
     }
 
-    private static String skipped(ModelReport report) {
+    private static String skipped(CheckedModel report) {
         return report.model().name() + " is skipped: " + String.join(", ", report.reasons())
                 + (report.model().deep() ? ". To check it too: -Dsynod.deep=true" : "");
     }
@@ -151,7 +152,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
     private static final class Check implements BeforeTestExecutionCallback, ParameterResolver {
 
         private final OneModel model;
-        private ModelReport report;
+        private CheckedModel report;
 
         Check(OneModel model) {
             this.model = model;
@@ -175,7 +176,7 @@ final class ModelCheckExtension implements TestTemplateInvocationContextProvider
 
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return report;
+            return report.report();
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.synod.junit;
 
-import dev.synod.tlc.check.CheckReport;
-import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Vacuity;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
@@ -20,13 +20,13 @@ final class ModelGroup {
 
     /** Checks one model. */
     interface Run {
-        ModelReport of(Model model, Vacuity vacuity) throws IOException, InterruptedException;
+        CheckedModel of(Model model, Vacuity vacuity) throws IOException, InterruptedException;
     }
 
     private final List<Model> models;
     private final Vacuity vacuity;
     private final Run run;
-    private final Map<Model, ModelReport> reports = new HashMap<>();
+    private final Map<Model, CheckedModel> reports = new HashMap<>();
 
     ModelGroup(List<Model> models, Vacuity vacuity, Run run) {
         this.models = models;
@@ -34,9 +34,9 @@ final class ModelGroup {
         this.run = run;
     }
 
-    synchronized ModelReport report(Model model) throws IOException, InterruptedException {
-        ModelReport known = reports.get(model);
-        ModelReport report = known == null ? check(model) : judgedAgain(known);
+    synchronized CheckedModel report(Model model) throws IOException, InterruptedException {
+        CheckedModel known = reports.get(model);
+        CheckedModel report = known == null ? check(model) : judgedAgain(known);
         for (Model other : models) {
             if (!reports.containsKey(other) && vacuity.mayChange(report, other)) {
                 check(other);
@@ -46,13 +46,13 @@ final class ModelGroup {
         return report;
     }
 
-    private ModelReport check(Model model) throws IOException, InterruptedException {
-        ModelReport report = run.of(model, vacuity);
+    private CheckedModel check(Model model) throws IOException, InterruptedException {
+        CheckedModel report = run.of(model, vacuity);
         reports.put(model, report);
         return report;
     }
 
-    private ModelReport judgedAgain(ModelReport report) throws IOException, InterruptedException {
-        return vacuity.judge(new CheckReport(List.of(report), Duration.ZERO)).models().get(0);
+    private CheckedModel judgedAgain(CheckedModel report) throws IOException, InterruptedException {
+        return vacuity.judge(CheckedModels.of(List.of(report), Duration.ZERO)).models().get(0);
     }
 }

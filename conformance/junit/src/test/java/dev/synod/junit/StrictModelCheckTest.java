@@ -2,7 +2,6 @@ package dev.synod.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.check.ModelReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +47,7 @@ class StrictModelCheckTest {
 
         @ModelCheck(value = {SPECS + "/Tank.tla", SPECS + "/Wide.tla"}, engine = "synod", strict = true)
         void holds(ModelReport report) {
-            assertThat(report.findings()).noneMatch(finding -> finding.kind() == FindingKind.DEAD_ACTION);
+            assertThat(report.outcome().orElseThrow().warnings()).noneMatch(warning -> warning.contains("[dead-action]"));
         }
     }
 

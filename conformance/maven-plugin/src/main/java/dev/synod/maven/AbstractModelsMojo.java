@@ -6,6 +6,8 @@ import dev.synod.tlc.Distribution;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.JsonReport;
 import dev.synod.tlc.check.ModelChecker;
@@ -143,22 +145,23 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
                 options, secondOpinion(), counterexamples == null ? null : counterexamples.toPath());
         Checker checker = new Checker(settings, new ProgressLines(brief ? getLog()::debug : getLog()::info)).usingIdleCores(true)
                 .analyzing(Vacuity.of(vacuity, strict));
-        CheckReport report = runner.run(checker, selected, List::of, found -> {
+        CheckedModels report = runner.check(checker, selected, List::of, found -> {
             write(found, settings);
             return found;
         });
-        tell(report);
+        tell(report.report());
         judge(report);
     }
 
-    private void write(CheckReport report, CheckSettings settings) throws IOException {
+    private void write(CheckedModels report, CheckSettings settings) throws IOException {
         Files.createDirectories(work());
         OutputFile.writeString(work().resolve(reportName()), JsonReport.text(report));
         new JUnitReport(this::again).write(report, output(junit, "surefire-reports"));
         if (sarif != null) {
             SarifReport.write(report, this::again, sarif.toPath());
         }
-        TextReport.repairs(settings.tools(), report).ifPresent(brief || report.failures().isEmpty() ? getLog()::debug : getLog()::info);
+        TextReport.repairs(settings.tools(), report.report())
+                .ifPresent(brief || report.failures().isEmpty() ? getLog()::debug : getLog()::info);
         List<String> lines = TextReport.lines(report, Integer.MAX_VALUE, getLog().isDebugEnabled());
         lines.subList(brief ? lines.size() - 1 : 0, lines.size()).forEach(getLog()::info);
     }
@@ -207,12 +210,12 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
         }
     }
 
-    private void judge(CheckReport report) throws MojoExecutionException, MojoFailureException {
-        List<ModelReport> failures = report.failures().stream()
+    private void judge(CheckedModels report) throws MojoExecutionException, MojoFailureException {
+        List<CheckedModel> failures = report.failures().stream()
                 .filter(failure -> failOnUnsupported || failure.verdict() != ModelVerdict.UNSUPPORTED).toList();
-        for (ModelReport failure : failures) {
+        for (CheckedModel failure : failures) {
             getLog().error("");
-            ModelStory.lines(failure, again(failure)).forEach(getLog()::error);
+            ModelStory.lines(failure, again(failure.report())).forEach(getLog()::error);
         }
         ModelVerdict verdict = report.verdict();
         if (verdict == ModelVerdict.SKIPPED) {
@@ -229,7 +232,7 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
         }
     }
 
-    private static String names(List<ModelReport> failures) {
+    private static String names(List<CheckedModel> failures) {
         return String.join(", ", failures.stream().map(failure -> failure.model().name()).toList());
     }
 

@@ -8,6 +8,8 @@ import dev.synod.replay.source.SpecException;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
@@ -124,6 +126,16 @@ public final class StepNames implements Closeable {
             return new CheckReport(report.models().stream().map(m -> report.failures().contains(m) ? names.named(m) : m).toList(),
                     report.duration());
         }
+    }
+
+    /** Does the same, and keeps the findings. */
+    public static CheckedModels named(CheckedModels checked, List<Path> library) {
+        CheckReport named = named(checked.report(), library);
+        List<CheckedModel> models = new ArrayList<>();
+        for (CheckedModel model : checked.models()) {
+            models.add(named.models().get(models.size()).result().map(model::with).orElse(model));
+        }
+        return CheckedModels.of(models, checked.duration());
     }
 
     /** Returns a report with the actions and their arguments added to its counterexample, where they are found. */

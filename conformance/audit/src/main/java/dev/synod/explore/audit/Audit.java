@@ -14,8 +14,8 @@ import dev.synod.runtime.Algorithms;
 import dev.synod.runtime.Mutant;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckListener;
-import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.manifest.ManifestReader;
 import dev.synod.tlc.manifest.Model;
@@ -298,13 +298,13 @@ public class Audit {
         return new SpecFolders(List.of(specs)).withLibrary(settings.library());
     }
 
-    private CheckReport check(List<Model> models, CheckListener listener) throws InterruptedException {
+    private CheckedModels check(List<Model> models, CheckListener listener) throws InterruptedException {
         Lock lock = oneModel && models.size() == 1 && ModelSample.needsOneCore(models.get(0)) ? machine.readLock()
                 : machine.writeLock();
         lock.lock();
         try {
             Checker checker = new Checker(settings, listener);
-            return (shared == null ? checker : checker.in(shared.machines)).check(models);
+            return (shared == null ? checker : checker.in(shared.machines)).run(models);
         } finally {
             lock.unlock();
         }

@@ -6,8 +6,8 @@ import dev.synod.spec.finding.Place;
 import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.check.CheckReport;
-import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.manifest.Model;
@@ -44,14 +44,14 @@ final class ModelChecks {
     }
 
     /** Adds the results of models, and returns the processor time that they took, now or when they were last run. */
-    static Duration checked(CheckReport checked, List<Path> library, Findings findings) {
-        CheckReport report = StepNames.named(checked, library);
-        long leftOut = report.models().stream().filter(ModelReport::leftOut).count();
+    static Duration checked(CheckedModels checked, List<Path> library, Findings findings) {
+        CheckedModels report = StepNames.named(checked, library);
+        long leftOut = report.models().stream().filter(model -> model.report().leftOut()).count();
         if (leftOut > 0) {
             findings.add(new Finding(leftOut + " models that are expected to fail", "not run: " + report.models().stream()
-                    .filter(ModelReport::leftOut).findFirst().orElseThrow().reasons().get(0), Grade.NOT_RUN));
+                    .filter(model -> model.report().leftOut()).findFirst().orElseThrow().reasons().get(0), Grade.NOT_RUN));
         }
-        for (ModelReport model : report.models().stream().filter(m -> !m.leftOut()).toList()) {
+        for (CheckedModel model : report.models().stream().filter(m -> !m.report().leftOut()).toList()) {
             Grade grade = grade(model.verdict());
             String result = model.outcome()
                     .map(o -> o.properties().isEmpty() ? o.kind().label() : "violates " + String.join(", ", o.properties()))
@@ -65,7 +65,7 @@ final class ModelChecks {
         report.models().stream().filter(model -> model.outcome().isPresent()).flatMap(model -> model.findings().stream())
                 .filter(each -> each.severity() != Severity.NOTE && !each.place().equals(Place.NONE)).distinct()
                 .forEach(each -> findings.explain(each.labelled()));
-        for (ModelReport failure : report.failures()) {
+        for (CheckedModel failure : report.failures()) {
             findings.explain(ModelStory.lines(failure,
                     "synod check " + failure.model().manifest().map(Words::shell).orElse("") + " --rerun"
                             + String.join("", library.stream().map(entry -> " --library " + Words.shell(entry)).toList())));

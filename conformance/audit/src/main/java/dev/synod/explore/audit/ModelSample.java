@@ -1,5 +1,6 @@
 package dev.synod.explore.audit;
 
+import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.manifest.ExpectedResult;
 import dev.synod.tlc.manifest.Model;
 import java.util.Comparator;
@@ -12,9 +13,6 @@ final class ModelSample {
 
     /** TLC generates about so many states in the time that it takes to start. */
     private static final long SMALL = 1_000;
-
-    /** Up to this size, the checker gives a model one worker and a shared JVM. */
-    private static final long BRIEF = 50_000;
 
     private ModelSample() {
     }
@@ -30,7 +28,7 @@ final class ModelSample {
 
     /** Returns whether a model is small enough to be checked beside those of other specifications. */
     static boolean needsOneCore(Model model) {
-        return size(model) <= BRIEF;
+        return size(model) <= Checker.FEW_STATES;
     }
 
     private static long size(Model model) {

@@ -7,6 +7,7 @@ import dev.synod.tlc.KitFingerprint;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
@@ -110,7 +111,7 @@ public final class ModelDetector implements Detector {
             return known.get();
         }
         Search search = new Search(settings);
-        ModelReport report = search.of(model);
+        CheckedModel report = search.of(model);
         Finding finding = judged(model, search, report);
         // An unusable model may be another process's fault, whose parser took away the standard modules.
         if (report.verdict() != ModelVerdict.UNUSABLE) {
@@ -135,10 +136,10 @@ public final class ModelDetector implements Detector {
                 .add("tools", settings.tools().fingerprint() + KitFingerprint.value()).hex();
     }
 
-    private Finding judged(Model model, Search search, ModelReport report) {
+    private Finding judged(Model model, Search search, CheckedModel report) {
         String name = model.shortName();
         if (report.verdict() == ModelVerdict.UNEXPECTED) {
-            return Finding.noticed(name + ": " + detail(report));
+            return Finding.noticed(name + ": " + detail(report.report()));
         } else if (report.verdict() == ModelVerdict.UNUSABLE) {
             return Finding.noticed(name + " cannot be checked: " + String.join("; ", report.reasons()));
         } else if (search.endedEarly || tooMany(report)) {
@@ -161,8 +162,8 @@ public final class ModelDetector implements Detector {
             checker = new Checker(settings, this).ofMutants();
         }
 
-        ModelReport of(Model model) throws InterruptedException {
-            return checker.check(List.of(model)).models().get(0);
+        CheckedModel of(Model model) throws InterruptedException {
+            return checker.run(List.of(model)).models().get(0);
         }
 
         @Override
@@ -176,7 +177,7 @@ public final class ModelDetector implements Detector {
     }
 
     /** Returns whether a search that reached its limit had by then found more states than there should be. */
-    private static boolean tooMany(ModelReport report) {
+    private static boolean tooMany(CheckedModel report) {
         Long found = report.outcome().map(o -> o.distinct()).orElse(null);
         OptionalLong expected = report.model().expectation().distinctStates();
         return report.verdict() == ModelVerdict.UNDECIDED && found != null && expected.isPresent()

@@ -6,9 +6,10 @@ import dev.synod.replay.StepNames;
 import dev.synod.tlc.check.CheckListener;
 import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.check.ModelChecker;
-import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.StopOnShutdown;
 import dev.synod.tlc.check.TlcOptions;
 import dev.synod.tlc.check.Vacuity;
@@ -41,6 +42,12 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
         T present(CheckReport report) throws IOException;
     }
 
+    /** Presents the results of a check with their findings. */
+    public interface Output<T> {
+        /** Prints or writes the results, and returns what the front end makes of them. */
+        T present(CheckedModels checked) throws IOException;
+    }
+
     /** Checks models and presents the report. If the user ends the program meanwhile, the results so far are still presented. */
     public <T> T run(List<Model> models, CheckListener listener, Presenter<T> presenter) throws IOException, InterruptedException {
         return run(models, List::of, listener, presenter);
@@ -56,24 +63,31 @@ public record CheckRunner(CheckSettings settings, ModelChecker engine, TlcOption
     @API(status = API.Status.INTERNAL)
     public <T> T run(Checker checker, List<Model> first, Checker.Later later, Presenter<T> presenter)
             throws IOException, InterruptedException {
+        return check(checker, first, later, checked -> presenter.present(checked.report()));
+    }
+
+    /** Does the same, and presents the results with the ids and positions of their findings. */
+    @API(status = API.Status.INTERNAL)
+    public <T> T check(Checker checker, List<Model> first, Checker.Later later, Output<T> presenter)
+            throws IOException, InterruptedException {
         List<Model> models = new ArrayList<>(first);
         checker.with(engine).with(options);
         StopOnShutdown watch = StopOnShutdown.of(checker);
         try {
-            CheckReport checked = checker.check(first, () -> {
+            CheckedModels checked = checker.run(first, () -> {
                 models.addAll(later.models());
                 return models.subList(first.size(), models.size());
             });
-            CheckReport confirmed = secondOpinion ? new CheckOpinion(settings).of(checked) : checked;
-            CheckReport report = StepNames.named(checker.vacuity().judge(confirmed), settings.library());
-            List<ModelReport> reports = new ArrayList<>();
+            CheckedModels confirmed = secondOpinion ? new CheckOpinion(settings).of(checked) : checked;
+            CheckedModels report = StepNames.named(checker.vacuity().judge(confirmed), settings.library());
+            List<CheckedModel> reports = new ArrayList<>();
             for (int at = 0; at < models.size(); at++) {
-                ModelReport explained = new Explanations(settings, engine, options).of(report.models().get(at));
+                CheckedModel explained = new Explanations(settings, engine, options).of(report.models().get(at));
                 checker.amendLastRun(explained);
-                ModelReport found = explained.of(models.get(at));
+                CheckedModel found = explained.of(models.get(at));
                 reports.add(counterexamples == null ? found : CounterexampleFile.write(found, counterexamples, settings.library()));
             }
-            return presenter.present(new CheckReport(reports, report.duration()));
+            return presenter.present(CheckedModels.of(reports, report.duration()));
         } finally {
             watch.close();
         }

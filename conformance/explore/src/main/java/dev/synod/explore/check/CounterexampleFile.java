@@ -7,7 +7,7 @@ import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
@@ -36,7 +36,7 @@ final class CounterexampleFile {
     }
 
     /** Writes the files, and returns the report with a note on them. An earlier counterexample of a model that now holds is removed. */
-    static ModelReport write(ModelReport report, Path folder, List<Path> library) throws IOException {
+    static CheckedModel write(CheckedModel report, Path folder, List<Path> library) throws IOException {
         Model model = report.model();
         String name = model.name().replaceAll("[^\\w.-]", "-");
         Path file = folder.resolve(name + ".ndjson");
@@ -63,12 +63,12 @@ final class CounterexampleFile {
                 : OutputFile.writeString(folder.resolve(name + ".cfg"), model.config().text());
         String arguments = shell(file) + " --spec " + shell(model.module()) + " --cfg " + shell(config)
                 + library.stream().map(entry -> " --library " + shell(entry)).collect(Collectors.joining());
-        return report.withFinding(Finding.of(FindingKind.COUNTEREXAMPLE, "counterexample: synod replay " + arguments))
-                .withFinding(Finding.of(FindingKind.COUNTEREXAMPLE, "open it: synod step " + arguments));
+        return report.with(List.of(Finding.of(FindingKind.COUNTEREXAMPLE, "counterexample: synod replay " + arguments),
+                Finding.of(FindingKind.COUNTEREXAMPLE, "open it: synod step " + arguments)));
     }
 
     /** The header says what the behaviour violates. A lasso ends with the step that closes its loop, unless that step stutters. */
-    private static Optional<byte[]> trace(ModelReport report, List<Map<String, TlaValue>> states, List<Path> library) {
+    private static Optional<byte[]> trace(CheckedModel report, List<Map<String, TlaValue>> states, List<Path> library) {
         Outcome outcome = report.outcome().orElseThrow();
         Map<String, Value> origin = new LinkedHashMap<>();
         origin.put("result", Value.of(outcome.kind().label()));

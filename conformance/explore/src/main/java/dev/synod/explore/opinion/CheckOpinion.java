@@ -9,7 +9,6 @@ import dev.synod.engine.search.SearchResult;
 import dev.synod.engine.search.SearchResult.Verdict;
 import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.ResolutionException;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
@@ -17,10 +16,10 @@ import dev.synod.tlc.Folders;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckListener;
-import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
-import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.ResultKind;
@@ -61,21 +60,21 @@ public final class CheckOpinion {
     }
 
     /** Returns a report in which each model that TLC has decided has a note on the second opinion, or has become undecided. */
-    public CheckReport of(CheckReport report) throws InterruptedException {
+    public CheckedModels of(CheckedModels report) throws InterruptedException {
         long start = System.nanoTime();
-        List<ModelReport> models = new ArrayList<>();
-        for (ModelReport model : report.models()) {
+        List<CheckedModel> models = new ArrayList<>();
+        for (CheckedModel model : report.models()) {
             boolean decided = model.verdict() == ModelVerdict.AS_EXPECTED || model.verdict() == ModelVerdict.UNEXPECTED;
             models.add(decided && model.outcome().isPresent() ? of(model, model.outcome().get()) : model);
         }
-        return new CheckReport(models, report.duration().plusNanos(System.nanoTime() - start));
+        return CheckedModels.of(models, report.duration().plusNanos(System.nanoTime() - start));
     }
 
-    private ModelReport of(ModelReport report, Outcome tlc) throws InterruptedException {
+    private CheckedModel of(CheckedModel report, Outcome tlc) throws InterruptedException {
         if (EngineRunner.TOOL.equals(tlc.toolVersion())) {
-            return noted(report, "no second opinion: the result is the engine's own; check with TLC to get both");
+            return report.with("no second opinion: the result is the engine's own; check with TLC to get both");
         } else if (!COMPARABLE.contains(tlc.kind())) {
-            return noted(report, "no second opinion on the result \"" + tlc.kind().label() + "\"");
+            return report.with("no second opinion on the result \"" + tlc.kind().label() + "\"");
         }
         try {
             Configuration configuration = Configuration.parse(report.model().config().place(), report.model().config().text());
@@ -83,7 +82,7 @@ public final class CheckOpinion {
                     || tlc.kind() == ResultKind.ASSUMPTION_FAILURE
                     && report.model().config().text()
                     .matches("(?s).*\\b_P(OSSIBLE|ERIODIC)\\b.*"))) {
-                return noted(report, "no second opinion: postconditions are not evaluated");
+                return report.with("no second opinion: postconditions are not evaluated");
             }
             Model model = ModelLoader.load(report.model().module(), configuration, library);
             boolean liveness = !model.liveness().isEmpty() && (tlc.kind() == ResultKind.SUCCESS
@@ -93,45 +92,45 @@ public final class CheckOpinion {
             if (liveness && tlc.kind() == ResultKind.SUCCESS && own.verdict() == Verdict.UNKNOWN) {
                 SearchResult safety = ModelSearch.run(model, Math.max(1, tlc.workers()), limit, SearchOptions.NO_LISTENER);
                 if (!safety.verdict().isUndecided()) {
-                    return noted(compared(report, tlc, model, safety, false), "no second opinion on liveness: " + own.reason());
+                    return compared(report, tlc, model, safety, false).with("no second opinion on liveness: " + own.reason());
                 }
             }
-            ModelReport compared = compared(report, tlc, model, own, liveness);
+            CheckedModel compared = compared(report, tlc, model, own, liveness);
             // Several workers of TLC may reach a state first on a path that is not the shortest. An error that they miss so still counts.
             return compared.verdict() == ModelVerdict.UNDECIDED && own.verdict() == SearchResult.Verdict.SAFE && tlc.workers() > 1
                     && model.asksForLevel()
-                    ? noted(report, "no second opinion: the results differ, but TLCGet(\"level\") is exact only if TLC has one worker")
+                    ? report.with("no second opinion: the results differ, but TLCGet(\"level\") is exact only if TLC has one worker")
                     : compared;
         } catch (EvalException | LimitException | ResolutionException | UnusableInputException e) {
-            return noted(report, "no second opinion: " + String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "));
+            return report.with("no second opinion: " + String.valueOf(e.getMessage()).strip().replaceAll("\\s+", " "));
         }
     }
 
-    private ModelReport compared(ModelReport report, Outcome tlc, Model model, SearchResult ours, boolean liveness)
+    private CheckedModel compared(CheckedModel report, Outcome tlc, Model model, SearchResult ours, boolean liveness)
             throws InterruptedException {
         String agreed = "second opinion: no " + (liveness ? "" : "safety ") + "violation in ";
         String states = Words.count(ours.distinct()) + " distinct states";
         if (ours.verdict().isUndecided()) {
-            return noted(report, "no second opinion: " + ours.reason());
+            return report.with("no second opinion: " + ours.reason());
         } else if (tlc.kind() != ResultKind.SUCCESS) {
-            return ours.verdict() != Verdict.SAFE ? noted(report, "second opinion: also " + failure(ours))
+            return ours.verdict() != Verdict.SAFE ? report.with("second opinion: also " + failure(ours))
                     : undecided(report, "TLC's result is \"" + tlc.kind().label() + "\", but the engine finds no violation in " + states);
         } else if (ours.verdict() != Verdict.SAFE) {
             State state = ours.state();
             return undecided(report, "TLC finds no violation, but the engine finds " + failure(ours) + (state == null ? ""
                     : " in the state " + model.shown(state)));
         } else if (tlc.distinct() == null || tlc.distinct() == ours.distinct()) {
-            return noted(report, agreed + states);
+            return report.with(agreed + states);
         }
         // Which of the states with one view is kept depends on the order of the search.
-        return model.view() != null ? noted(report, agreed + states + "; counts under a VIEW may differ")
+        return model.view() != null ? report.with(agreed + states + "; counts under a VIEW may differ")
                 : undecided(report, "TLC finds " + Words.count(tlc.distinct()) + " distinct states, but the engine finds "
                         + Words.count(ours.distinct()) + differing(report, tlc, model).map(state -> "; " + state).orElse("")
                         + (model.symmetry().isEmpty() ? "" : "; is the specification symmetric?"));
     }
 
     /** Runs TLC again to get its states. */
-    private Optional<String> differing(ModelReport report, Outcome tlc, Model model) throws InterruptedException {
+    private Optional<String> differing(CheckedModel report, Outcome tlc, Model model) throws InterruptedException {
         if (tlc.distinct() == null || tlc.distinct() > MOST_COMPARED) {
             return Optional.empty();
         }
@@ -157,14 +156,7 @@ public final class CheckOpinion {
         return result.verdict() == Verdict.DEADLOCK ? "a deadlock" : "a violation of " + result.reason();
     }
 
-    private static ModelReport noted(ModelReport report, String note) {
-        return new ModelReport(report.model(), report.verdict(), report.reasons(),
-                Remarks.copyOf(report.notes()).plus(List.of(note)), report.outcome(), report.upToDate(), report.result(),
-                report.log());
-    }
-
-    private static ModelReport undecided(ModelReport report, String disagreement) {
-        return new ModelReport(report.model(), ModelVerdict.UNDECIDED, List.of("the second opinion disagrees: " + disagreement),
-                report.notes(), report.outcome(), report.upToDate(), report.result(), report.log());
+    private static CheckedModel undecided(CheckedModel report, String disagreement) {
+        return report.judged(ModelVerdict.UNDECIDED, List.of("the second opinion disagrees: " + disagreement));
     }
 }

@@ -6,10 +6,10 @@ import dev.synod.tlc.Words;
 import dev.synod.tlc.adopt.AdoptionReport.Row;
 import dev.synod.tlc.adopt.AdoptionReport.Status;
 import dev.synod.tlc.check.CheckListener;
-import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
-import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.ResultKind;
@@ -85,10 +85,10 @@ public final class Adoption {
         for (Path config : Stream.concat(request.selected().stream(), request.exclusions().keySet().stream()).distinct().toList()) {
             pair(config).ifPresent(pair -> byLibrary.computeIfAbsent(pair.folders(), folders -> new ArrayList<>()).add(pair));
         }
-        Map<Pair, ModelReport> results = new LinkedHashMap<>();
+        Map<Pair, CheckedModel> results = new LinkedHashMap<>();
         Duration first = settings.timeLimit().filter(limit -> limit.compareTo(BRIEF) < 0).orElse(BRIEF);
         for (List<Pair> pairs : byLibrary.values()) {
-            Map<Pair, ModelReport> brief = check(pairs, Optional.of(first), true);
+            Map<Pair, CheckedModel> brief = check(pairs, Optional.of(first), true);
             results.putAll(brief);
             brief.values().removeIf(report -> report.outcome().filter(outcome -> outcome.kind() == ResultKind.LIMIT_REACHED).isEmpty());
             if (!brief.isEmpty() && !settings.timeLimit().equals(Optional.of(first))) {
@@ -96,7 +96,7 @@ public final class Adoption {
             }
         }
         // The manifests are read only now, so that an edit during a long run is not lost.
-        for (Map.Entry<Pair, ModelReport> result : results.entrySet()) {
+        for (Map.Entry<Pair, CheckedModel> result : results.entrySet()) {
             rows.put(result.getKey().config(), record(result.getKey(), result.getValue()));
         }
         for (Row row : rows.values()) {
@@ -170,12 +170,12 @@ public final class Adoption {
     }
 
     /** Checks pairs that have the same library, as they will be checked once a manifest lists them. */
-    private Map<Pair, ModelReport> check(List<Pair> pairs, Optional<Duration> limit, boolean brief) throws InterruptedException {
+    private Map<Pair, CheckedModel> check(List<Pair> pairs, Optional<Duration> limit, boolean brief) throws InterruptedException {
         List<Model> models = pairs.stream().map(pair -> model(pair, brief)).toList();
-        CheckReport report = new Checker(new CheckSettings(settings.tools(), library(pairs.get(0).folders()), true, true, limit,
+        CheckedModels report = new Checker(new CheckSettings(settings.tools(), library(pairs.get(0).folders()), true, true, limit,
                 settings.workers(), settings.heapMegabytes(), settings.cores(), settings.work(), settings.options()), listener)
-                .check(models);
-        Map<Pair, ModelReport> results = new LinkedHashMap<>();
+                .with(request.options()).run(models);
+        Map<Pair, CheckedModel> results = new LinkedHashMap<>();
         for (int i = 0; i < pairs.size(); i++) {
             results.put(pairs.get(i), report.models().get(i).of(models.get(i)));
         }
@@ -184,15 +184,18 @@ public final class Adoption {
 
     private Model model(Pair pair, boolean brief) {
         Model plain = Model.of(pair.module(), pair.config(), ANYTHING);
-        boolean deadlock = !Files.isReadable(pair.config()) || ConfigFile.read(pair.config()).deadlock();
-        String options = request.options().words().stream().filter(word -> deadlock || !word.equals("-deadlock"))
-                .collect(Collectors.joining(" "));
-        return ModelExtras.withOptions(options).attachTo(new Model(plain.name(), plain.module(), plain.config(), plain.mode(), ANYTHING,
+        return new Model(plain.name(), plain.module(), plain.config(), plain.mode(), ANYTHING,
                 brief ? Optional.of(Duration.ZERO) : Optional.empty(), Optional.empty(), false, Optional.empty(), false, pair.root(),
-                Optional.empty()));
+                Optional.empty());
     }
 
-    private Row record(Pair pair, ModelReport report) throws IOException {
+    /** Returns the options to record. A configuration that does not check for deadlock needs none for that. */
+    private String options(Pair pair) {
+        boolean deadlock = ConfigFile.read(pair.config()).deadlock();
+        return request.options().words().stream().filter(word -> deadlock || !word.equals("-deadlock")).collect(Collectors.joining(" "));
+    }
+
+    private Row record(Pair pair, CheckedModel report) throws IOException {
         Optional<ExpectedResult> result = ModelEntry.result(report);
         if (result.isEmpty()) {
             boolean error = report.verdict() == ModelVerdict.UNUSABLE || report.verdict() == ModelVerdict.AS_EXPECTED;
@@ -202,7 +205,8 @@ public final class Adoption {
         Status status = status(pair.config(), report, result.get());
         if (status == Status.RECORDED || status == Status.EXPECTED_FAILURE) {
             ManifestAdditions manifest = additions(pair.manifest());
-            manifest.addModel(report.model(), ModelEntry.fields(report.model(), outcome, result.get(), library(pair.folders())));
+            manifest.addModel(report.model(), ModelEntry.fields(report.model(), options(pair), outcome, result.get(),
+                    library(pair.folders())));
             pair.folders().forEach(manifest::addLibrary);
         }
         String detail = result.get().label() + (outcome.properties().isEmpty() ? "" : " of " + String.join(" or ", outcome.properties()))
@@ -215,7 +219,7 @@ public final class Adoption {
         return new Row(pair.config(), status, detail, Optional.of(report));
     }
 
-    private Status status(Path config, ModelReport report, ExpectedResult result) {
+    private Status status(Path config, CheckedModel report, ExpectedResult result) {
         boolean named = request.accepted().contains(config);
         if (!named && ModelEntry.isDoubtful(report, result)) {
             return Status.DOUBTFUL;
@@ -225,7 +229,7 @@ public final class Adoption {
         return named || request.acceptFailures() ? Status.EXPECTED_FAILURE : Status.FAILING;
     }
 
-    private static String problem(ModelReport report) {
+    private static String problem(CheckedModel report) {
         return report.outcome().filter(outcome -> outcome.message() != null)
                 .map(outcome -> outcome.kind().label() + (outcome.place() == null ? "" : " at " + outcome.place())
                         + ": " + outcome.message())

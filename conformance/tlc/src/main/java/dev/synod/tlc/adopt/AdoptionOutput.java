@@ -7,7 +7,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.adopt.AdoptionReport.Row;
 import dev.synod.tlc.adopt.AdoptionReport.Status;
-import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.ResultKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +72,7 @@ public final class AdoptionOutput {
         List<String> text = new ArrayList<>((Words.path(row.config()) + module + ": " + row.detail()).lines().toList());
         row.findings().stream().filter(finding -> !row.detail().contains(finding.message()))
                 .forEach(finding -> text.add(finding.labelled().replaceAll("\\s+", " ")));
-        if (row.check().flatMap(ModelReport::outcome).filter(outcome -> outcome.kind() == ResultKind.DEADLOCK_FAILURE).isPresent()) {
+        if (row.check().flatMap(CheckedModel::outcome).filter(outcome -> outcome.kind() == ResultKind.DEADLOCK_FAILURE).isPresent()) {
             text.add("if the suite is run with TLC's -deadlock, adopt it with --no-deadlock");
         }
         lines.add("  " + text.get(0));
@@ -92,8 +92,8 @@ public final class AdoptionOutput {
             ObjectNode node = rows.addObject().put("config", Words.path(row.config())).put("status", row.status().label())
                     .put("detail", row.detail()).putPOJO("findings", row.findings().stream().map(Finding::fields).toList());
             row.check().ifPresent(check -> node.put("module", Words.path(check.model().module())));
-            row.check().flatMap(ModelReport::log).ifPresent(log -> node.put("log", Words.path(log)));
-            row.check().flatMap(ModelReport::outcome).ifPresent(outcome -> node.put("result", outcome.kind().label())
+            row.check().flatMap(CheckedModel::log).ifPresent(log -> node.put("log", Words.path(log)));
+            row.check().flatMap(CheckedModel::outcome).ifPresent(outcome -> node.put("result", outcome.kind().label())
                     .putPOJO("violates", outcome.properties()).put("distinctStates", outcome.distinct()));
         }
         return root.toPrettyString();

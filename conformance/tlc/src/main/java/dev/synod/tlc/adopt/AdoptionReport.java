@@ -2,7 +2,7 @@ package dev.synod.tlc.adopt;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.Severity;
-import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.ModelVerdict;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +47,7 @@ public record AdoptionReport(List<Row> rows, List<Path> manifests, boolean dryRu
      * @param detail the result or the reason
      * @param check  its check; empty if it was not run
      */
-    public record Row(Path config, Status status, String detail, Optional<ModelReport> check) {
+    public record Row(Path config, Status status, String detail, Optional<CheckedModel> check) {
         List<Finding> findings() {
             return check.stream().flatMap(report -> report.findings().stream()).filter(each -> each.severity() != Severity.NOTE).toList();
         }

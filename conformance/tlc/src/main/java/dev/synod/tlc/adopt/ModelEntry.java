@@ -6,7 +6,7 @@ import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaSource;
-import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.check.Pinning;
@@ -36,7 +36,7 @@ final class ModelEntry {
     private ModelEntry() { }
 
     /** Returns the result to expect; empty for an error or an unfinished search, which no manifest can expect. */
-    static Optional<ExpectedResult> result(ModelReport report) {
+    static Optional<ExpectedResult> result(CheckedModel report) {
         return report.outcome().filter(outcome -> report.verdict() == ModelVerdict.AS_EXPECTED).flatMap(outcome -> switch (outcome.kind()) {
             case SUCCESS -> Optional.of(ExpectedResult.SUCCESS);
             case SAFETY_FAILURE -> Optional.of(ExpectedResult.SAFETY_FAILURE);
@@ -47,13 +47,13 @@ final class ModelEntry {
         });
     }
 
-    static boolean isDoubtful(ModelReport report, ExpectedResult result) {
+    static boolean isDoubtful(CheckedModel report, ExpectedResult result) {
         return report.findings().stream().map(Finding::kind)
                 .anyMatch(kind -> DOUBTS.contains(kind) || result != ExpectedResult.SUCCESS && DOUBTS_OF_FAILURE.contains(kind));
     }
 
     /** Returns the fields of the entry, apart from its path. */
-    static ObjectNode fields(Model model, Outcome outcome, ExpectedResult result, List<Path> library) throws IOException {
+    static ObjectNode fields(Model model, String options, Outcome outcome, ExpectedResult result, List<Path> library) throws IOException {
         ObjectNode entry = JsonNodeFactory.instance.objectNode().put("runtime", Pinning.runtime(outcome))
                 .put("mode", model.mode().label()).put("result", result.label());
         // How far a search got before a violation depends on the order of the disjuncts.
@@ -65,8 +65,8 @@ final class ModelEntry {
         if (outcome.properties().size() == 1) {
             own.put("violates", outcome.properties().get(0));
         }
-        if (!ModelExtras.of(model).options().isEmpty()) {
-            own.put("options", ModelExtras.of(model).options());
+        if (!options.isEmpty()) {
+            own.put("options", options);
         }
         ModelExtras.checkedBy(model).forEach((key, names) -> names.forEach(own.putArray(key)::add));
         if (outcome.millis() > Model.QUICK.toMillis()) {

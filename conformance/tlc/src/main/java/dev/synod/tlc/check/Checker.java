@@ -3,7 +3,6 @@ package dev.synod.tlc.check;
 import dev.synod.spec.analysis.ModelAnalysis;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.UnsupportedByToolException;
@@ -68,7 +67,8 @@ public final class Checker {
     /** The limit for a search of many states whose time was not measured with one worker, and so may be that of many cores. */
     private static final Duration BRIEF_ON_ANY_CORES = Duration.ofSeconds(2);
     /** A search of so few states is brief, however busy the machine was that wrote its time into the manifest. */
-    private static final long FEW_STATES = 50_000;
+    @API(status = API.Status.INTERNAL)
+    public static final long FEW_STATES = 50_000;
 
     private final CheckSettings settings;
     private final CheckListener listener;
@@ -196,6 +196,16 @@ public final class Checker {
      * @throws InterruptedException if the thread is interrupted; every process of the tool is gone then
      */
     public CheckReport check(List<Model> first, Later later) throws InterruptedException {
+        return run(first, later).report();
+    }
+
+    /** Checks models as {@link #check(List)} does, and keeps the ids and positions of the findings, for the report writers. */
+    public CheckedModels run(List<Model> models) throws InterruptedException {
+        return run(models, List::of);
+    }
+
+    /** Does the same, and also checks models that are made while the first are running. */
+    public CheckedModels run(List<Model> first, Later later) throws InterruptedException {
         List<Model> models = new ArrayList<>(first);
         long start = System.nanoTime();
         tell(() -> listener.started(models.size()));
@@ -208,7 +218,7 @@ public final class Checker {
             threads.shutdownNow();
         }
         try {
-            List<Future<ModelReport>> futures = new ArrayList<>();
+            List<Future<CheckedModel>> futures = new ArrayList<>();
             for (Model model : models) {
                 futures.add(submit(model));
             }
@@ -219,11 +229,11 @@ public final class Checker {
                 tell(listener::added);
                 futures.add(submit(model));
             }
-            List<ModelReport> reports = new ArrayList<>();
+            List<CheckedModel> reports = new ArrayList<>();
             for (int at = 0; at < models.size(); at++) {
                 reports.add(get(futures.get(at), models.get(at)));
             }
-            return new CheckReport(reports, Duration.ofNanos(System.nanoTime() - start));
+            return CheckedModels.of(reports, Duration.ofNanos(System.nanoTime() - start));
         } finally {
             threads.shutdownNow();
             awaitEnd(threads);
@@ -231,7 +241,7 @@ public final class Checker {
         }
     }
 
-    private Future<ModelReport> submit(Model model) {
+    private Future<CheckedModel> submit(Model model) {
         try {
             return threads.submit(() -> checkAndTell(model));
         } catch (RejectedExecutionException e) {
@@ -255,7 +265,7 @@ public final class Checker {
         }
     }
 
-    private ModelReport get(Future<ModelReport> future, Model model) throws InterruptedException {
+    private CheckedModel get(Future<CheckedModel> future, Model model) throws InterruptedException {
         try {
             while (!(stopped && threads.isTerminated()) || future.isDone()) {
                 try {
@@ -289,20 +299,21 @@ public final class Checker {
         }
     }
 
-    private ModelReport checkAndTell(Model model) throws IOException, InterruptedException {
-        ModelReport report;
+    private CheckedModel checkAndTell(Model model) throws IOException, InterruptedException {
+        CheckedModel report;
         try {
             report = check(model);
         } catch (UnusableInputException e) {
-            report = ModelReport.unusable(model, e.getMessage());
+            report = CheckedModel.of(model, ModelVerdict.UNUSABLE, e.getMessage());
         } catch (NoSuchFileException | AccessDeniedException e) {
             boolean config = model.config().source().toString().equals(e.getFile());
             if (!config && !String.valueOf(e.getFile()).endsWith(".tla")) {
                 throw e;
             }
-            report = ModelReport.unusable(model, "cannot read " + (config ? model.config().place() : e.getFile()) + ": " + Words.why(e));
+            report = CheckedModel.of(model, ModelVerdict.UNUSABLE,
+                    "cannot read " + (config ? model.config().place() : e.getFile()) + ": " + Words.why(e));
         } catch (UnsupportedByToolException e) {
-            report = ModelReport.unsupported(model, e.getMessage());
+            report = CheckedModel.of(model, ModelVerdict.UNSUPPORTED, e.getMessage());
         } catch (InterruptedException e) {
             if (!stopped) {
                 throw e;
@@ -313,34 +324,34 @@ public final class Checker {
         for (String note : Objects.requireNonNullElse(searchNotes.remove(model), List.<String>of())) {
             report = report.with(note);
         }
-        ModelReport finished = report;
+        ModelReport finished = report.report();
         tell(() -> listener.finished(finished));
         return report;
     }
 
-    private ModelReport stoppedReport(Model model) {
+    private CheckedModel stoppedReport(Model model) {
         Progress last = lastProgress.get(model);
         Path log = log(model);
-        return ModelReport.stopped(model, last == null ? "stopped before its search began"
+        return CheckedModel.of(model, ModelVerdict.UNDECIDED, last == null ? "stopped before its search began"
                 : "stopped after " + Words.of(last.generated(), "state") + ", of which "
-                        + Words.count(last.distinct()) + " distinct",
-                last != null && Files.isRegularFile(log) ? Optional.of(log) : Optional.empty());
+                        + Words.count(last.distinct()) + " distinct")
+                .withLog(last != null && Files.isRegularFile(log) ? Optional.of(log) : Optional.empty());
     }
 
-    private ModelReport check(Model model) throws IOException, InterruptedException {
+    private CheckedModel check(Model model) throws IOException, InterruptedException {
         if (model.refusal().isPresent()) {
-            return ModelExtras.of(model).exclusion().isPresent() ? ModelReport.skipped(model, model.refusal().get())
-                    : ModelReport.unusable(model, model.refusal().get());
+            boolean excluded = ModelExtras.of(model).exclusion().isPresent();
+            return CheckedModel.of(model, excluded ? ModelVerdict.SKIPPED : ModelVerdict.UNUSABLE, model.refusal().get());
         }
         List<Finding> missing = PinnedProperties.missing(model);
         if (!missing.isEmpty()) {
-            return ModelReport.refused(model, ModelVerdict.UNEXPECTED, missing);
+            return CheckedModel.refused(model, ModelVerdict.UNEXPECTED, missing);
         }
         if (model.mode() instanceof SearchMode.Symbolic) {
-            return ModelReport.skipped(model, "symbolic: for Apalache, which is not run here");
+            return CheckedModel.of(model, ModelVerdict.SKIPPED, "symbolic: for Apalache, which is not run here");
         }
         if (model.deep() && !settings.deep()) {
-            return ModelReport.skipped(model, "deep");
+            return CheckedModel.of(model, ModelVerdict.SKIPPED, "deep");
         }
         Optional<String> outdated = mutants ? Optional.empty() : ToolboxCopies.outdated(model);
         if (outdated.isEmpty()) {
@@ -350,16 +361,16 @@ public final class Checker {
         if (model.manifest().isPresent()) {
             return recallOrRun(model).with(outdated.get());
         }
-        return ToolboxCopies.isSnapshot(model) ? ModelReport.skipped(model, "a Toolbox snapshot of an earlier version")
-                : ModelReport.stopped(model, outdated.get(), Optional.empty());
+        return ToolboxCopies.isSnapshot(model) ? CheckedModel.of(model, ModelVerdict.SKIPPED, "a Toolbox snapshot of an earlier version")
+                : CheckedModel.of(model, ModelVerdict.UNDECIDED, outdated.get());
     }
 
-    private ModelReport recallOrRun(Model given) throws IOException, InterruptedException {
+    private CheckedModel recallOrRun(Model given) throws IOException, InterruptedException {
         OptionedModel optioned = OptionedModel.of(given, tlcOptions, settings);
         return optioned.qualified(recallOrRun(optioned), settings);
     }
 
-    private ModelReport recallOrRun(OptionedModel optioned) throws IOException, InterruptedException {
+    private CheckedModel recallOrRun(OptionedModel optioned) throws IOException, InterruptedException {
         Model model = optioned.model();
         ModelRun run = modelRun(model, optioned.options());
         InputDigest inputs = InputDigest.of(model, run, settings.tools());
@@ -373,24 +384,26 @@ public final class Checker {
         VacuityRun analyzed = new VacuityRun(optioned.given(), run, settings, inputs,
                 () -> new Review(model, analysis, settings.library()));
         if (!settings.rerun() && recordable) {
-            Optional<Outcome> recorded = cache.find(model, inputs);
+            Optional<ResultCache.Entry> recorded = cache.find(model, inputs);
             if (recorded.isPresent()) {
                 vacuity.begin(optioned, analyzed, Optional.empty());
-                return ModelReport.upToDate(model, recorded.get(),
-                        Files.isRegularFile(log) ? Optional.of(log) : Optional.empty());
+                CheckedModel recalled = CheckedModel.of(model, recorded.get().outcome(), recorded.get().findings(), Optional.empty());
+                return Comparison.judge(recalled, Comparison.Figures.of(model), Optional.empty())
+                        .withLog(Optional.of(log).filter(Files::isRegularFile));
             }
         }
         if (isLeftOut(model)) {
-            return ModelReport.leftOut(model, settings.options().failingLeftOut().orElseThrow());
+            return CheckedModel.refused(model, ModelVerdict.SKIPPED, List.of(
+                    Finding.of(FindingKind.LEFT_OUT, ModelReport.MEANT_TO_FAIL + settings.options().failingLeftOut().orElseThrow())));
         }
         List<Finding> warnings = new ArrayList<>(
                 mutants ? List.of() : Review.translations(optioned.given(), settings.library(), settings.tools()));
         if (warnings.stream().anyMatch(Finding::refuses)) {
-            return ModelReport.refused(model, ModelVerdict.UNDECIDED, warnings.stream().filter(Finding::refuses).toList());
+            return CheckedModel.refused(model, ModelVerdict.UNDECIDED, warnings.stream().filter(Finding::refuses).toList());
         }
         Review review = new Review(model, analysis, settings.library());
         if (!mutants && !review.refusal().isEmpty()) {
-            return ModelReport.refused(model, ModelVerdict.UNUSABLE, review.refusal());
+            return CheckedModel.refused(model, ModelVerdict.UNUSABLE, review.refusal());
         }
         if (run.graph().isPresent()) {
             Files.createDirectories(run.graph().get().getParent());
@@ -411,8 +424,10 @@ public final class Checker {
         CheckResult result = attempts.result() instanceof CheckResult.LivenessViolation lasso ? violated.of(lasso) : attempts.result();
         Outcome found = Outcome.of(result, attempts.run().workers());
         Outcome outcome = found.with(found.standsUnderProperty() ? violated.among(review.properties(found)) : found.properties(),
-                Remarks.of(warnings).plus(mutants ? found.warnings() : review.warnings(found)));
-        ModelReport report = ModelReport.run(model, outcome, result, Comparison.Figures.of(attempts.run()), review.doubt(outcome));
+                found.warnings());
+        warnings.addAll(mutants ? attempts.found().warnings() : review.warnings(found, attempts.found().warnings()));
+        CheckedModel report = Comparison.judge(CheckedModel.of(model, outcome, warnings, Optional.of(result)),
+                Comparison.Figures.of(attempts.run()), review.doubt(outcome, warnings)).withLog(Optional.of(result.details().log()));
         if (attempts.note().isPresent()) {
             report = report.with(attempts.note().get());
         }
@@ -445,7 +460,7 @@ public final class Checker {
     private Attempts withValidReductions(OptionedModel optioned, ModelRun reduced, Attempts first, Reductions reductions,
             List<Finding> warnings) throws IOException, InterruptedException {
         Model model = optioned.model();
-        Reductions.Plan plan = reductions.plan(first.result(), settings.timeLimit());
+        Reductions.Plan plan = reductions.plan(first.found(), settings.timeLimit());
         plan.warning().ifPresent(warnings::add);
         if (plan.dropped().isEmpty()) {
             return first.with(first.note().or(plan::note));
@@ -500,11 +515,17 @@ public final class Checker {
 
     /** Replaces the last run that this checker has recorded for a model, if any, by a report with later findings. */
     @API(status = API.Status.INTERNAL)
-    public void amendLastRun(ModelReport report) throws IOException {
+    public void amendLastRun(CheckedModel report) throws IOException {
         InputDigest inputs = lastInputs.get(report.model());
         if (inputs != null) {
             LastRun.record(lastRunFile(report.model()), report, inputs);
         }
+    }
+
+    /** Does the same with a report that has only texts. */
+    @API(status = API.Status.INTERNAL)
+    public void amendLastRun(ModelReport report) throws IOException {
+        amendLastRun(CheckedModel.ofText(report));
     }
 
     /** Returns the file for a model's last run; runs with other tools have files of their own. */
@@ -544,7 +565,7 @@ public final class Checker {
     }
 
     /** Records a verdict as expected, unless an input may be missing from the hash or has changed meanwhile. */
-    private void remember(ModelReport report, ModelRun run, InputDigest before) throws IOException {
+    private void remember(CheckedModel report, ModelRun run, InputDigest before) throws IOException {
         Model model = report.model();
         boolean sure = report.verdict() == ModelVerdict.AS_EXPECTED
                 && model.expectation().result() != ExpectedResult.UNKNOWN
@@ -552,7 +573,7 @@ public final class Checker {
                 && before.covers(report.result().orElseThrow().details().modules())
                 && InputDigest.of(model, run, settings.tools()).hash().equals(before.hash());
         if (sure) {
-            cache.record(model, before, report.outcome().orElseThrow());
+            cache.record(report, before);
         } else {
             cache.forget(model);
         }

@@ -1,8 +1,9 @@
 package dev.synod.tlc.check;
 
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Checkpoints;
+import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.Words;
@@ -15,6 +16,7 @@ import dev.synod.tlc.manifest.Workers;
 import dev.synod.tlc.result.CheckResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -40,16 +42,21 @@ import java.util.OptionalLong;
  */
 final class Comparison {
 
+    /** One chance in ten thousand of a wrong verdict is worth a word. */
+    private static final double COLLISION_THAT_MATTERS = 1e-4;
+
     private final Model model;
     private final Expectation expected;
     private final boolean exhaustive;
     private final boolean depthIsPinned;
     private final Figures figures;
     private final Outcome outcome;
+    private final List<Finding> warnings;
     private final List<String> differences = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
-    private Comparison(Model model, Outcome outcome, Figures figures) {
+    private Comparison(Model model, Outcome outcome, List<Finding> warnings, Figures figures) {
+        this.warnings = warnings;
         this.model = model;
         this.figures = figures;
         this.expected = model.expectation();
@@ -67,6 +74,11 @@ final class Comparison {
         /** Only some behaviours were looked at. */
         NONE;
 
+        /** Returns those of the search that the manifest asks for. */
+        static Figures of(Model model) {
+            return model.mode() instanceof SearchMode.Exhaustive ? ALL : NONE;
+        }
+
         static Figures of(ModelRun run) {
             if (!(run.search() instanceof Search.Exhaustive)) {
                 return NONE;
@@ -76,12 +88,12 @@ final class Comparison {
     }
 
     /** What the comparison came to: the differences explain a verdict, the notes say what was not compared. */
-    record Finding(ModelVerdict verdict, List<String> reasons, List<String> notes) {
+    record Result(ModelVerdict verdict, List<String> reasons, List<String> notes) {
     }
 
     /** Compares the outcome of the search that the manifest asks for. */
-    static Finding of(Model model, Outcome outcome) {
-        return of(model, outcome, model.mode() instanceof SearchMode.Exhaustive ? Figures.ALL : Figures.NONE);
+    static Result of(Model model, Outcome outcome) {
+        return of(model, outcome, List.of(), Figures.of(model));
     }
 
     /**
@@ -89,60 +101,88 @@ final class Comparison {
      *
      * @param figures which of its figures mean what the manifest's do
      */
-    static Finding of(Model model, Outcome outcome, Figures figures) {
-        return new Comparison(model, outcome, figures).compare();
+    static Result of(Model model, Outcome outcome, List<Finding> warnings, Figures figures) {
+        return new Comparison(model, outcome, warnings, figures).compare();
+    }
+
+    /** Gives an outcome its verdict and notes. A doubt makes it undecided, unless the user has recorded this result. */
+    static CheckedModel judge(CheckedModel found, Figures figures, Optional<String> doubt) {
+        Model model = found.model();
+        Outcome outcome = found.outcome().orElseThrow();
+        Result compared = of(model, outcome, found.warnings(), figures);
+        List<String> notes = new ArrayList<>(compared.notes());
+        doubt.filter(text -> outcome.kind() != ResultKind.SUCCESS).ifPresent(notes::add);
+        withoutProperties(model, outcome).ifPresent(notes::add);
+        if (outcome.collision() != null && outcome.collision() >= COLLISION_THAT_MATTERS) {
+            notes.add(String.format(Locale.ROOT, "the probability that two states had the same fingerprint, and one was "
+                    + "missed, is %.1e; to confirm, %s", outcome.collision(),
+                    EngineRunner.TOOL.equals(outcome.toolVersion()) ? "check with TLC" : "run with another -fp"));
+        }
+        CheckedModel noted = found.with(notes.stream().map(note -> Finding.of(FindingKind.CHECKER_NOTE, note)).toList());
+        return doubt.isPresent() && !Doubts.isPinned(model, compared.verdict()) ? noted.judged(ModelVerdict.UNDECIDED, List.of(doubt.get()))
+                : noted.judged(compared.verdict(), compared.reasons());
+    }
+
+    /** Returns a note if nothing was to be shown of a model: then it is as easily right as one whose properties were forgotten. */
+    private static Optional<String> withoutProperties(Model model, Outcome outcome) {
+        if (outcome.kind() != ResultKind.SUCCESS) {
+            return Optional.empty();
+        }
+        ConfigFile config = ConfigFile.parse(model.config().text());
+        return !config.behaviour() || !config.invariants().isEmpty() || !config.properties().isEmpty() ? Optional.empty()
+                : Optional.of("the configuration names no invariant and no property, so that only " + (config.deadlock()
+                        ? "deadlocks and errors were" : "errors were") + " looked for");
     }
 
     private boolean byEngine() {
         return EngineRunner.TOOL.equals(outcome.toolVersion());
     }
 
-    private Finding compare() {
+    private Result compare() {
         if (byEngine()) {
             notes.add("checked by " + EngineRunner.TOOL);
             if (outcome.kind() == ResultKind.SUCCESS && Double.valueOf(0).equals(outcome.collision())) {
                 notes.add(EngineRunner.STORED_EXACTLY);
             }
         }
-        Remarks warnings = Remarks.copyOf(outcome.warnings());
-        warnings.findings().stream().filter(each -> each.kind() == FindingKind.PARSER_WARNING || each.kind() == FindingKind.CHECKER_NOTE)
+        warnings.stream().filter(each -> each.kind() == FindingKind.PARSER_WARNING || each.kind() == FindingKind.CHECKER_NOTE)
                 .forEach(each -> notes.add(each.toString()));
         switch (outcome.kind()) {
             case PARSE_ERROR, CONFIG_ERROR -> {
-                return new Finding(ModelVerdict.UNUSABLE, List.of(
-                        Doubts.warning(outcome, FindingKind.UNTRANSLATED_ALGORITHM).orElse(outcome.kind().label())), notes);
+                return new Result(ModelVerdict.UNUSABLE, List.of(
+                        Doubts.warning(warnings, FindingKind.UNTRANSLATED_ALGORITHM).orElse(outcome.kind().label())), notes);
             }
             case UNSUPPORTED -> {
-                return new Finding(ModelVerdict.UNSUPPORTED, List.of(outcome.message()), notes);
+                return new Result(ModelVerdict.UNSUPPORTED, List.of(outcome.message()), notes);
             }
             case NO_VIOLATION_FOUND -> {
                 return withoutViolation();
             }
             case LIMIT_REACHED, TOOL_CRASH -> {
-                return new Finding(ModelVerdict.UNDECIDED, List.of(outcome.kind().label() + ": " + outcome.message()),
+                return new Result(ModelVerdict.UNDECIDED, List.of(outcome.kind().label() + ": " + outcome.message()),
                         notes);
             }
             default -> compareResult();
         }
         if (differences.isEmpty() && outcome.properties().size() > 1 && expected.violates().isPresent()) {
-            return new Finding(ModelVerdict.UNDECIDED, List.of("expected a violation of " + expected.violates().get()
+            return new Result(ModelVerdict.UNDECIDED, List.of("expected a violation of " + expected.violates().get()
                     + ", and cannot tell which of " + String.join(", ", outcome.properties())
                     + " is violated; list it alone under PROPERTY"), notes);
         }
-        return new Finding(differences.isEmpty() ? ModelVerdict.AS_EXPECTED : ModelVerdict.UNEXPECTED, differences, notes);
+        return new Result(differences.isEmpty() ? ModelVerdict.AS_EXPECTED : ModelVerdict.UNEXPECTED, differences, notes);
     }
 
-    private Finding withoutViolation() {
+    private Result withoutViolation() {
         boolean holds = expected.result() == ExpectedResult.SUCCESS || expected.result() == ExpectedResult.UNKNOWN;
         if (exhaustive) {
             notes.add("only random behaviours were checked; " + (holds ? "other behaviours may differ"
                     : "a " + expected.result().label() + " is expected"));
         }
         if (holds) {
-            return new Finding(ModelVerdict.AS_EXPECTED, List.of(), notes);
+            return new Result(ModelVerdict.AS_EXPECTED, List.of(), notes);
         }
         String difference = "expected " + expected.result().label() + ", found no violation";
-        return new Finding(exhaustive ? ModelVerdict.UNDECIDED : ModelVerdict.UNEXPECTED, List.of(difference), notes);
+        return new Result(exhaustive ? ModelVerdict.UNDECIDED : ModelVerdict.UNEXPECTED, List.of(difference), notes);
     }
 
     private void compareResult() {
@@ -162,7 +202,7 @@ final class Comparison {
 
     /** TLC's exit status, and therefore a manifest, counts a false postcondition as a failed assumption. */
     private String found() {
-        return Remarks.copyOf(outcome.warnings()).first(FindingKind.FAILED_POSTCONDITION).map(note -> note.message())
+        return warnings.stream().filter(each -> each.kind() == FindingKind.FAILED_POSTCONDITION).findFirst().map(Finding::message)
                 .orElse(outcome.kind().label());
     }
 

@@ -4,9 +4,9 @@ import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.Statements;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,26 +26,26 @@ final class Doubts {
     }
 
     /** Returns why a success says nothing about liveness; empty if it does, or if it was recorded. */
-    static Optional<String> vacuity(Model model, Outcome outcome) {
+    static Optional<String> vacuity(Model model, List<Finding> warnings) {
         if (hasRecordedResult(model)) {
             return Optional.empty();
         }
-        if (warning(outcome, FindingKind.VACUOUS_LIVENESS).isPresent()) {
+        if (warning(warnings, FindingKind.VACUOUS_LIVENESS).isPresent()) {
             return Optional.of("the liveness properties hold only vacuously: no behaviour of the model is fair. Check that each action"
                     + " under WF or SF is part of the next-state relation, and that no constraint cuts off every fair behaviour");
         }
-        return warning(outcome, FindingKind.PERHAPS_VACUOUS_LIVENESS);
+        return warning(warnings, FindingKind.PERHAPS_VACUOUS_LIVENESS);
     }
 
     /** Returns why a liveness violation may be none of the PlusCal algorithm. */
-    static Optional<String> lostFairness(Outcome outcome) {
-        return warning(outcome, FindingKind.LOST_FAIRNESS)
+    static Optional<String> lostFairness(List<Finding> warnings) {
+        return warning(warnings, FindingKind.LOST_FAIRNESS)
                 .map(warning -> "the counterexample may be unfair, because the PlusCal translation lacks a fairness condition");
     }
 
     /** Returns why a result under a reduction is in doubt. */
-    static Optional<String> reduction(Outcome outcome) {
-        return warning(outcome, FindingKind.UNCONFIRMED_RESULT);
+    static Optional<String> reduction(List<Finding> warnings) {
+        return warning(warnings, FindingKind.UNCONFIRMED_RESULT);
     }
 
     /** Returns why a violation may be spurious, as far as the text shows, for a model that has no analysis. */
@@ -70,8 +70,8 @@ final class Doubts {
                         + constant.valueText() + " despite TLCEval, so the violation may be spurious (tlaplus/tlaplus#648)");
     }
 
-    /** Returns the text of an outcome's first warning of a kind. */
-    static Optional<String> warning(Outcome outcome, FindingKind kind) {
-        return Remarks.copyOf(outcome.warnings()).first(kind).map(Finding::toString);
+    /** Returns the text of the first warning of a kind. */
+    static Optional<String> warning(List<Finding> warnings, FindingKind kind) {
+        return warnings.stream().filter(warning -> warning.kind() == kind).findFirst().map(Finding::toString);
     }
 }

@@ -28,7 +28,7 @@ public final class JsonReport {
      * @param report the report
      * @return JSON; never null
      */
-    public static String text(CheckReport report) {
+    public static String text(CheckedModels report) {
         ObjectNode root = JSON.createObjectNode();
         root.put("verdict", report.verdict().name());
         root.put("millis", report.duration().toMillis());
@@ -41,8 +41,13 @@ public final class JsonReport {
         }
     }
 
+    /** Does the same for a report that has only the texts of its findings. */
+    public static String text(CheckReport report) {
+        return text(CheckedModels.ofText(report));
+    }
+
     /** Returns one model's report as an object. */
-    public static ObjectNode of(ModelReport report) {
+    public static ObjectNode of(CheckedModel report) {
         ObjectNode node = JSON.createObjectNode();
         node.put("name", report.model().name());
         node.put("module", report.model().module().toString());
@@ -58,12 +63,17 @@ public final class JsonReport {
         node.put("verdict", report.verdict().name());
         node.put("upToDate", report.upToDate());
         strings(node.putArray("reasons"), report.reasons());
-        strings(node.putArray("notes"), report.notes());
+        strings(node.putArray("notes"), report.report().notes());
         node.set("findings", JSON.valueToTree(report.findings().stream().map(Finding::fields).toList()));
         report.outcome().ifPresent(outcome -> node.set("outcome", JSON.valueToTree(outcome)));
         report.result().ifPresent(result -> details(node, result));
         report.log().ifPresent(log -> node.put("log", log.toString()));
         return node;
+    }
+
+    /** Does the same for a report that has only the texts of its findings. */
+    public static ObjectNode of(ModelReport report) {
+        return of(CheckedModel.ofText(report));
     }
 
     /** Returns what was expected of a model, as an object. */

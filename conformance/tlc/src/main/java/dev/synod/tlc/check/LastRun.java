@@ -23,7 +23,7 @@ public record LastRun(JsonNode report, Instant when, boolean current) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Records a run. The file appears whole or not at all. */
-    static void record(Path file, ModelReport report, InputDigest inputs) throws IOException {
+    static void record(Path file, CheckedModel report, InputDigest inputs) throws IOException {
         ObjectNode node = JSON.createObjectNode();
         node.put("inputs", inputs.hash());
         node.put("when", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());

@@ -5,6 +5,7 @@ import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.cache.CheckpointFolder;
 import dev.synod.tlc.engine.EngineRunner;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.process.SharedMachines;
 import dev.synod.tlc.process.Tlc;
@@ -33,9 +34,13 @@ final class ModelSearcher {
      * @param note what a reader should know of the first, where there was a second
      * @param run  the search as it was made
      */
-    record Attempts(CheckResult result, Optional<String> note, ModelRun run) {
+    record Attempts(RunResult found, Optional<String> note, ModelRun run) {
+        CheckResult result() {
+            return found.result();
+        }
+
         Attempts with(Optional<String> other) {
-            return new Attempts(result, other, run);
+            return new Attempts(found, other, run);
         }
     }
 
@@ -99,20 +104,20 @@ final class ModelSearcher {
         Path firstLog = log.resolveSibling(log.getFileName().toString().replaceFirst("\\.log$", ".first.log"));
         Files.deleteIfExists(firstLog);
         Optional<SharedMachines> shared = machines.filter(these -> these.accept(run));
-        CheckResult first = shared.isPresent() ? shared.get().run(run, log, progress) : tlc.run(run, log, progress);
-        if (first instanceof CheckResult.LimitReached limit && limit.limit() == CheckResult.Limit.MEMORY
+        RunResult first = shared.isPresent() ? shared.get().search(run, log, progress) : tlc.search(run, log, progress);
+        if (first.result() instanceof CheckResult.LimitReached limit && limit.limit() == CheckResult.Limit.MEMORY
                 && shared.isPresent() && !stopped.getAsBoolean()) {
-            return new Attempts(tlc.run(run, log, progress), Optional.empty(), run);
+            return new Attempts(tlc.search(run, log, progress), Optional.empty(), run);
         }
-        if (!(first instanceof CheckResult.ToolCrash crash) || stopped.getAsBoolean()) {
+        if (!(first.result() instanceof CheckResult.ToolCrash crash) || stopped.getAsBoolean()) {
             return new Attempts(first, Optional.empty(), run);
         }
         if (Files.isRegularFile(log)) {
             OutputFile.move(log, firstLog);
         }
-        CheckResult second = tlc.run(run, log, progress);
+        RunResult second = tlc.search(run, log, progress);
         String story = "TLC crashed (" + crash.reason() + "; log " + Words.path(firstLog) + ")";
-        if (second instanceof CheckResult.ToolCrash again) {
+        if (second.result() instanceof CheckResult.ToolCrash again) {
             return new Attempts(second, Optional.of(story + ", and once more when it was run again ("
                     + (again.reason().equals(crash.reason()) ? "for the same reason" : again.reason()) + ")"), run);
         }

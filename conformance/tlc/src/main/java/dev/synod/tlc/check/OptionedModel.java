@@ -7,7 +7,6 @@ import dev.synod.spec.config.SourceText;
 import dev.synod.spec.config.Statements;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.ModuleScan;
@@ -125,7 +124,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
     }
 
     /** Returns a report that says what the options left unchecked. It is undecided if that is something that its verdict would claim. */
-    ModelReport qualified(ModelReport report, CheckSettings settings) {
+    CheckedModel qualified(CheckedModel report, CheckSettings settings) {
         List<Finding> notes = notesOfExtras();
         List<String> omitted = omitted();
         omitted.forEach(what -> notes.add(limited(what)));
@@ -146,9 +145,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
         }
         Optional<String> doubt = report.outcome().flatMap(outcome -> doubt(report.verdict(), outcome.kind(), omitted))
                 .or(() -> passed.flatMap(this::doubtOfExtraInvariants));
-        return new ModelReport(report.model(), doubt.isPresent() ? ModelVerdict.UNDECIDED : report.verdict(),
-                doubt.map(List::of).orElse(report.reasons()), Remarks.copyOf(report.notes()).plus(Remarks.of(notes)), report.outcome(),
-                report.upToDate(), report.result(), report.log());
+        return doubt.map(why -> report.judged(ModelVerdict.UNDECIDED, List.of(why))).orElse(report).with(notes);
     }
 
     private List<Finding> notesOfExtras() {
@@ -164,7 +161,7 @@ record OptionedModel(Model given, Model model, TlcOptions options) {
     }
 
     private static Finding limited(String what) {
-        return Finding.of(FindingKind.LIMITED_CHECK, "limited check: " + what);
+        return Finding.of(FindingKind.LIMITED_CHECK, ModelReport.LIMITED + what);
     }
 
     private List<String> omitted() {

@@ -1,7 +1,6 @@
 package dev.synod.tlc.check;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Location;
 import dev.synod.tlc.result.RunDetails;
@@ -40,7 +39,7 @@ public record Outcome(ResultKind kind, CheckResult.PropertyKind propertyKind, Li
     public Outcome {
         Objects.requireNonNull(kind);
         properties = List.copyOf(properties);
-        warnings = Remarks.copyOf(warnings);
+        warnings = List.copyOf(warnings);
     }
 
     /** What only some results have. */

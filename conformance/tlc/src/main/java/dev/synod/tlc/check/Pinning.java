@@ -96,7 +96,7 @@ public final class Pinning {
             return;
         }
         Outcome outcome = report.outcome().get();
-        Comparison.Finding finding = Comparison.of(unpinned(model), outcome);
+        Comparison.Result finding = Comparison.of(unpinned(model), outcome);
         if (finding.verdict() != ModelVerdict.AS_EXPECTED) {
             refuse(model, finding.verdict(), String.join("; ", finding.reasons()));
             return;

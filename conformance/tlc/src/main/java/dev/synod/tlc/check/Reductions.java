@@ -6,8 +6,8 @@ import dev.synod.spec.config.ConfigParser;
 import dev.synod.spec.config.Statements;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Configuration.Keyword;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.manifest.Model;
 import dev.synod.tlc.result.CheckResult;
 import java.time.Duration;
@@ -62,19 +62,20 @@ final class Reductions {
     }
 
     /** Judges a result. A safety counterexample stands, because TLC has followed it step by step; if it cannot, it crashes. */
-    Plan plan(CheckResult result, Optional<Duration> timeLimit) throws InterruptedException {
+    Plan plan(RunResult found, Optional<Duration> timeLimit) throws InterruptedException {
+        CheckResult result = found.result();
         if (used.isEmpty() || !(result instanceof CheckResult.Success || result instanceof CheckResult.LivenessViolation
                 || result instanceof CheckResult.ToolCrash)) {
             return Plan.NONE;
         }
         if (review.lacksEngine()) {
-            return withoutEngine(result);
+            return withoutEngine(found);
         }
         ModelFacts.View view = review.facts().map(ModelFacts::view).orElse(ModelFacts.View.REDUCING);
         if (view == ModelFacts.View.COMPLETE) {
             used.remove(Keyword.VIEW);
         }
-        Plan plan = used.isEmpty() ? Plan.NONE : judge(result, timeLimit);
+        Plan plan = used.isEmpty() ? Plan.NONE : judge(found, timeLimit);
         if (view != ModelFacts.View.REDUCING_WITH_LEVEL || !plan.dropped().contains(Keyword.VIEW)) {
             return plan;
         }
@@ -85,8 +86,8 @@ final class Reductions {
     }
 
     /** Nothing is known of the VIEW then, and the model may be another one without it. So only TLC's own warning is acted on. */
-    private Plan withoutEngine(CheckResult result) {
-        boolean again = !recorded && warnsOfSymmetry(result);
+    private Plan withoutEngine(RunResult found) {
+        boolean again = !recorded && warnsOfSymmetry(found);
         if (again) {
             used.remove(Keyword.SYMMETRY);
         }
@@ -96,16 +97,16 @@ final class Reductions {
                 Optional.of("TLC's liveness check is unsound with SYMMETRY").filter(note -> again));
     }
 
-    private static boolean warnsOfSymmetry(CheckResult result) {
-        return Remarks.copyOf(result.details().warnings()).first(FindingKind.LIVENESS_UNDER_SYMMETRY).isPresent();
+    private static boolean warnsOfSymmetry(RunResult found) {
+        return Doubts.warning(found.warnings(), FindingKind.LIVENESS_UNDER_SYMMETRY).isPresent();
     }
 
-    private Plan judge(CheckResult result, Optional<Duration> timeLimit) throws InterruptedException {
-        if (warnsOfSymmetry(result)
+    private Plan judge(RunResult found, Optional<Duration> timeLimit) throws InterruptedException {
+        if (warnsOfSymmetry(found)
                 || review.facts().map(ModelFacts::checksLiveness).orElse(!config.names("PROPERTY").isEmpty())) {
             return underLiveness();
         }
-        Duration time = recorded ? TIME_IF_RECORDED : TIME.plus(result.details().statistics().duration());
+        Duration time = recorded ? TIME_IF_RECORDED : TIME.plus(found.result().details().statistics().duration());
         Duration allowed = timeLimit.filter(limit -> limit.compareTo(time) < 0).orElse(time);
         ReductionTest test = test(EnumSet.of(Keyword.SYMMETRY, Keyword.VIEW), allowed);
         return switch (test.verdict()) {

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.manifest.Model;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,20 +27,15 @@ final class ResultCache {
 
     private final Path folder;
 
-    /** One recorded outcome, and the hash of the inputs that it belongs to. */
-    record Entry(String inputs, Outcome outcome, List<Finding> findings) {
-        /** Returns the outcome with its warnings as findings. An earlier release recorded only their texts. */
-        Outcome restored() {
-            return findings == null ? outcome : outcome.with(outcome.properties(), Remarks.of(findings));
-        }
-    }
+    /** One recorded outcome with its warnings, and the hash of the inputs that it belongs to. */
+    record Entry(String inputs, Outcome outcome, List<Finding> findings) { }
 
     ResultCache(Path folder) {
         this.folder = folder;
     }
 
     /** Returns the outcome recorded for a model with these very inputs. */
-    Optional<Outcome> find(Model model, InputDigest inputs) {
+    Optional<Entry> find(Model model, InputDigest inputs) {
         Path file = file(model);
         if (!inputs.pure() || !Files.isRegularFile(file)) {
             return Optional.empty();
@@ -50,17 +43,17 @@ final class ResultCache {
         try {
             Entry entry = Mapper.JSON.readValue(file.toFile(), Entry.class);
             boolean valid = entry.inputs() != null && entry.inputs().equals(inputs.hash()) && entry.outcome() != null
-                    && Comparison.of(model, entry.outcome()).verdict() == ModelVerdict.AS_EXPECTED;
-            return valid ? Optional.of(entry.restored()) : Optional.empty();
+                    && entry.findings() != null && Comparison.of(model, entry.outcome()).verdict() == ModelVerdict.AS_EXPECTED;
+            return valid ? Optional.of(entry) : Optional.empty();
         } catch (IOException | RuntimeException e) {
             return Optional.empty();
         }
     }
 
     /** Records an outcome. The file appears whole or not at all. */
-    void record(Model model, InputDigest inputs, Outcome outcome) throws IOException {
-        OutputFile.write(file(model), Mapper.JSON.writeValueAsBytes(
-                new Entry(inputs.hash(), outcome, Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING))));
+    void record(CheckedModel checked, InputDigest inputs) throws IOException {
+        OutputFile.write(file(checked.model()),
+                Mapper.JSON.writeValueAsBytes(new Entry(inputs.hash(), checked.outcome().orElseThrow(), checked.warnings())));
     }
 
     /** Loads what recording needs. */

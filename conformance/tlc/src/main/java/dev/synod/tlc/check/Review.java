@@ -5,7 +5,6 @@ import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.spec.checks.PlusCalTranslation;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.Configuration;
@@ -93,32 +92,31 @@ final class Review {
     }
 
     /** Returns a checker's warnings and those of loading. Where both have one kind, those of loading stay, which have places. */
-    Remarks warnings(Outcome outcome) {
+    List<Finding> warnings(Outcome outcome, List<Finding> ofChecker) {
         boolean decided = DECIDED.contains(outcome.kind());
         List<Finding> loaded = findings();
-        List<Finding> all = new ArrayList<>(Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING));
+        List<Finding> all = new ArrayList<>(ofChecker);
         all.removeIf(warning -> loaded.stream().anyMatch(finding -> finding.kind() == warning.kind()));
         loaded.forEach(finding -> all.add(decided && finding.refuses() ? finding.as(Severity.WARNING) : finding));
         if (failure != null && decided) {
             all.add(Finding.of(FindingKind.NOT_ANALYZED, "the model was not checked for misleading results: " + failure()));
         }
-        return Remarks.of(all);
+        return all;
     }
 
     private Optional<String> spurious() {
-        Remarks loaded = Remarks.of(findings());
-        return loaded.first(FindingKind.IGNORED_CONJUNCT).or(() -> loaded.first(FindingKind.RANDOM_CONSTANT)).map(Finding::toString);
+        return Doubts.warning(findings(), FindingKind.IGNORED_CONJUNCT).or(() -> Doubts.warning(findings(), FindingKind.RANDOM_CONSTANT));
     }
 
     /** Returns why an outcome does not decide the model; empty if it does. */
-    Optional<String> doubt(Outcome outcome) {
-        if (outcome.kind() != ResultKind.SUCCESS && Doubts.reduction(outcome).isPresent()) {
-            return Doubts.reduction(outcome);
+    Optional<String> doubt(Outcome outcome, List<Finding> warnings) {
+        if (outcome.kind() != ResultKind.SUCCESS && Doubts.reduction(warnings).isPresent()) {
+            return Doubts.reduction(warnings);
         }
         return switch (outcome.kind()) {
-            case SUCCESS -> Doubts.vacuity(model, outcome).or(() -> Doubts.reduction(outcome));
+            case SUCCESS -> Doubts.vacuity(model, warnings).or(() -> Doubts.reduction(warnings));
             case SAFETY_FAILURE, DEADLOCK_FAILURE -> facts().isPresent() ? spurious() : Doubts.fromText(model);
-            case LIVENESS_FAILURE -> Doubts.lostFairness(outcome).or(() -> Doubts.reduction(outcome));
+            case LIVENESS_FAILURE -> Doubts.lostFairness(warnings).or(() -> Doubts.reduction(warnings));
             default -> Optional.empty();
         };
     }

@@ -45,10 +45,10 @@ public final class Vacuity {
     /** By the model as the user wrote it, and as it was checked. */
     private final Map<Model, Started> started = new ConcurrentHashMap<>();
     /** The reports of the models that have passed, without vacuity findings. */
-    private final Map<VacuityRun, ModelReport> passed = new LinkedHashMap<>();
+    private final Map<VacuityRun, CheckedModel> passed = new LinkedHashMap<>();
     /** The models that are expected to fail, by the same keys as the started ones. They are analyzed only on demand. */
     private final Map<Model, VacuityRun> negatives = new ConcurrentHashMap<>();
-    private final Map<VacuityRun, ModelReport> failedAsExpected = new LinkedHashMap<>();
+    private final Map<VacuityRun, CheckedModel> failedAsExpected = new LinkedHashMap<>();
     private final Set<Future<?>> tasks = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
 
@@ -113,16 +113,16 @@ public final class Vacuity {
     }
 
     /** Adds the findings to some reports. A report that has been through here before gets those that are left now. */
-    public CheckReport judge(CheckReport report) throws IOException, InterruptedException {
+    public CheckedModels judge(CheckedModels report) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        List<ModelReport> judged = new ArrayList<>();
+        List<CheckedModel> judged = new ArrayList<>();
         try {
-            for (ModelReport model : report.models()) {
+            for (CheckedModel model : report.models()) {
                 collect(model);
             }
             resume();
             Union union = union();
-            for (ModelReport model : report.models()) {
+            for (CheckedModel model : report.models()) {
                 Started task = started.get(model.model());
                 judged.add(task != null && passed.containsKey(task.run()) ? judge(task.run(), union).of(model.model()) : model);
             }
@@ -131,34 +131,34 @@ public final class Vacuity {
         } finally {
             tasks.forEach(task -> task.cancel(true));
         }
-        return new CheckReport(judged, report.duration().plusNanos(System.nanoTime() - start));
+        return CheckedModels.of(judged, report.duration().plusNanos(System.nanoTime() - start));
     }
 
     /** Combines the models. Suites keep faulty actions behind a constant that only a failing configuration sets; these are not dead. */
     private Union union() throws IOException, InterruptedException {
         Union union = new Union(passed.keySet().stream().map(this::member).toList());
-        for (Map.Entry<VacuityRun, ModelReport> failed : failedAsExpected.entrySet()) {
+        for (Map.Entry<VacuityRun, CheckedModel> failed : failedAsExpected.entrySet()) {
             VacuityRun run = failed.getKey();
             if (union.lacksStepsIn(run.readFiles())) {
                 await(submit(() -> {
                     run.analyzeOnce();
                     return run;
                 }));
-                union.includeSteps(run.member(failed.getValue().outcome().orElseThrow()));
+                union.includeSteps(run.member(failed.getValue()));
             }
         }
         return union;
     }
 
-    private ModelReport judge(VacuityRun run, Union union) throws IOException {
-        ModelReport report = Objects.requireNonNull(passed.get(run));
+    private CheckedModel judge(VacuityRun run, Union union) throws IOException {
+        CheckedModel report = checked(run);
         Union.Member member = strict ? union.withUnfinished(member(run), report.model().moduleName()) : member(run);
         Union.Findings findings = union.findings(member);
         return strict ? VacuityVerdict.strict(report, member, findings) : VacuityVerdict.warning(report, member, findings);
     }
 
     /** Returns whether checking another model may remove a finding from a judged report. */
-    public boolean mayChange(ModelReport report, Model other) throws IOException {
+    public boolean mayChange(CheckedModel report, Model other) throws IOException {
         Started task = started.get(report.model());
         List<Finding> findings = report.findings().stream().filter(finding -> Acceptance.OF_ANALYSIS.contains(finding.kind())
                 || finding.kind() == FindingKind.OBSOLETE_ACCEPTANCE).toList();
@@ -167,12 +167,12 @@ public final class Vacuity {
                 && Files.isReadable(other.module()) && Files.isReadable(other.config().source()) && task.run().shares(findings, other);
     }
 
-    private static boolean hasPassed(ModelReport report) {
+    private static boolean hasPassed(CheckedModel report) {
         return report.verdict() == ModelVerdict.AS_EXPECTED && report.outcome().map(Outcome::kind)
                 .filter(kind -> kind == ResultKind.SUCCESS || kind == ResultKind.NO_VIOLATION_FOUND).isPresent();
     }
 
-    private void collect(ModelReport report) throws IOException, InterruptedException {
+    private void collect(CheckedModel report) throws IOException, InterruptedException {
         Started task = started.get(report.model());
         if (task != null && hasPassed(report)) {
             await(task.task());
@@ -187,11 +187,11 @@ public final class Vacuity {
     /** Searches on where that may change a finding. Small models come first, because their witnesses are the cheapest. */
     private void resume() throws IOException, InterruptedException {
         Union union = union();
-        for (VacuityRun run : passed.keySet().stream().sorted(Comparator.comparingLong(each -> outcome(each).millis())).toList()) {
+        for (VacuityRun run : passed.keySet().stream().sorted(Comparator.comparingLong(this::millis)).toList()) {
             Set<String> keys = union.pending(member(run));
             if (strict ? !keys.isEmpty() : union.awaits(member(run))) {
                 await(submit(() -> {
-                    run.resume(keys, outcome(run), strict);
+                    run.resume(keys, checked(run), strict);
                     return run;
                 }));
                 union.include(member(run));
@@ -199,12 +199,16 @@ public final class Vacuity {
         }
     }
 
-    private Outcome outcome(VacuityRun run) {
-        return Objects.requireNonNull(passed.get(run)).outcome().orElseThrow();
+    private long millis(VacuityRun run) {
+        return checked(run).outcome().orElseThrow().millis();
+    }
+
+    private CheckedModel checked(VacuityRun run) {
+        return Objects.requireNonNull(passed.get(run));
     }
 
     private Union.Member member(VacuityRun run) {
-        return run.member(outcome(run));
+        return run.member(checked(run));
     }
 
     private static void await(Future<?> task) throws IOException, InterruptedException {

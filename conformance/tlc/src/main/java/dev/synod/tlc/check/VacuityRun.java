@@ -5,7 +5,6 @@ import dev.synod.spec.analysis.ModelFacts;
 import dev.synod.spec.analysis.VacuityAnalysis;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.engine.EngineRunner;
@@ -110,7 +109,8 @@ final class VacuityRun {
     }
 
     /** Searches on for the witnesses of some keys, once, after the check has passed. */
-    void resume(Set<String> keys, Outcome outcome, boolean strict) throws IOException {
+    void resume(Set<String> keys, CheckedModel checked, boolean strict) throws IOException {
+        Outcome outcome = checked.outcome().orElseThrow();
         Duration time = strict ? settings.timeLimit().orElse(Duration.ofMillis(outcome.millis() * STRICT_FACTOR).plusMinutes(1))
                 : allowance(outcome);
         if (searched || !strict && (recalled || time.isNegative())) {
@@ -127,7 +127,7 @@ final class VacuityRun {
             attempt(() -> loaded.explore(time));
         } else if (loaded != null) {
             boolean valid = Stream.of(FindingKind.INVALID_REDUCTION, FindingKind.UNTESTED_REDUCTION, FindingKind.UNCONFIRMED_RESULT)
-                    .allMatch(kind -> Doubts.warning(outcome, kind).isEmpty());
+                    .allMatch(kind -> Doubts.warning(checked.warnings(), kind).isEmpty());
             VacuityAnalysis.Resources resources = new VacuityAnalysis.Resources(time, settings.cores(), memory(), settings.work(),
                     run.diskReserve());
             attempt(() -> loaded.search(keys::contains, valid, resources));
@@ -183,10 +183,10 @@ final class VacuityRun {
     }
 
     /** Returns the analysis so far, with those warnings of the check that are about vacuity too. */
-    Union.Member member(Outcome outcome) {
+    Union.Member member(CheckedModel checked) {
         Exercise known = Objects.requireNonNull(exercise);
         List<Exercise.Gap> gaps = new ArrayList<>(known.gaps());
-        Remarks.copyOf(outcome.warnings()).findings().stream().filter(finding -> Acceptance.OF_CHECKS.contains(finding.kind()))
+        checked.warnings().stream().filter(finding -> Acceptance.OF_CHECKS.contains(finding.kind()))
                 .forEach(finding -> gaps.add(Exercise.Gap.of(given.moduleName(), finding)));
         return new Union.Member(files(), new Exercise(gaps, known.exercised(), known.pending(), known.unexamined()));
     }

@@ -3,14 +3,12 @@ package dev.synod.tlc.check;
 import dev.synod.spec.analysis.Exercise;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.vacuity.Acceptance;
 import dev.synod.tlc.vacuity.Union;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Puts vacuity findings into the report of a model that has passed. */
@@ -20,7 +18,7 @@ final class VacuityVerdict {
     private VacuityVerdict() { }
 
     /** Returns a report with the findings as warnings. */
-    static ModelReport warning(ModelReport report, Union.Member member, Union.Findings findings) {
+    static CheckedModel warning(CheckedModel report, Union.Member member, Union.Findings findings) {
         List<Finding> warnings = new ArrayList<>(findings.faulty());
         findings.open().stream().filter(gap -> !gap.tentative()).forEach(gap -> warnings.add(advised(gap, report)));
         List<Finding> tentative = findings.open().stream().filter(Exercise.Gap::tentative).map(Exercise.Gap::finding).toList();
@@ -34,14 +32,14 @@ final class VacuityVerdict {
     }
 
     /** Says how to settle a finding from a sample, where the check itself was complete. */
-    private static Finding advised(Exercise.Gap gap, ModelReport report) {
+    private static Finding advised(Exercise.Gap gap, CheckedModel report) {
         Finding found = gap.finding();
         return gap.certain() || gap.key().isEmpty() || report.outcome().orElseThrow().kind() != ResultKind.SUCCESS ? found
                 : new Finding(found.kind(), found.severity(), found.place(), found.message(), "A strict check searches all states");
     }
 
     /** Returns a report that fails if there is a finding. It is undecided if the findings all come from an incomplete analysis. */
-    static ModelReport strict(ModelReport report, Union.Member member, Union.Findings findings) {
+    static CheckedModel strict(CheckedModel report, Union.Member member, Union.Findings findings) {
         List<Finding> reasons = new ArrayList<>();
         findings.faulty().forEach(finding -> reasons.add(finding.as(Severity.ERROR)));
         for (Exercise.Gap gap : findings.open()) {
@@ -56,20 +54,17 @@ final class VacuityVerdict {
     }
 
     /** Returns the report of a model whose analysis was stopped. */
-    static ModelReport stopped(ModelReport report) {
+    static CheckedModel stopped(CheckedModel report) {
         Finding stopped = Exercise.Gap.undecided(report.model().moduleName(), "the check was stopped").finding();
-        return new ModelReport(report.model(), ModelVerdict.UNDECIDED, Remarks.of(List.of(stopped)), report.notes(), report.outcome(),
-                report.upToDate(), report.result(), report.log());
+        return report.faulted(ModelVerdict.UNDECIDED, List.of(stopped));
     }
 
-    private static ModelReport with(ModelReport report, Union.Member member, ModelVerdict verdict, List<Finding> reasons,
+    private static CheckedModel with(CheckedModel report, Union.Member member, ModelVerdict verdict, List<Finding> reasons,
             List<Finding> more) {
-        Outcome outcome = report.outcome().orElseThrow();
-        List<Finding> warnings = new ArrayList<>(Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING));
+        List<Finding> warnings = new ArrayList<>(report.warnings());
         // These are among the new findings, or are replaced by one with a position.
         member.exercise().gaps().forEach(gap -> warnings.removeIf(warning -> warning.kind() == gap.finding().kind()));
         more.stream().distinct().forEach(warnings::add);
-        return new ModelReport(report.model(), verdict, Remarks.copyOf(report.reasons()).plus(Remarks.of(reasons)), report.notes(),
-                Optional.of(outcome.with(outcome.properties(), Remarks.of(warnings))), report.upToDate(), report.result(), report.log());
+        return report.faulted(verdict, reasons).withWarnings(warnings);
     }
 }

@@ -27,7 +27,7 @@ public interface EngineRunner {
     }
 
     /** Runs a model in this process, and writes a log. */
-    CheckResult run(ModelRun run, Path log, ProgressListener progress) throws Declined, IOException, InterruptedException;
+    RunResult run(ModelRun run, Path log, ProgressListener progress) throws Declined, IOException, InterruptedException;
 
     /** Returns the candidates of a violation that are false of its behaviour, as far as they can be evaluated. */
     default List<String> violated(ModelRun run, CheckResult.LivenessViolation violation) throws InterruptedException {
@@ -43,7 +43,7 @@ public interface EngineRunner {
     final class Declined extends Exception {
         private static final long serialVersionUID = 1L;
 
-        private final transient @Nullable CheckResult finding;
+        private final transient @Nullable RunResult finding;
 
         /** Takes the reason. */
         public Declined(String reason) {
@@ -51,13 +51,13 @@ public interface EngineRunner {
         }
 
         /** Takes the reason, and a failure that the engine has found but cannot confirm. */
-        public Declined(String reason, @Nullable CheckResult finding) {
+        public Declined(String reason, @Nullable RunResult finding) {
             super(reason, null, false, false);
             this.finding = finding;
         }
 
         /** Returns the engine's finding, unless TLC has found a failure too. The model is undecided then. */
-        public Optional<CheckResult> findingMissedBy(CheckResult byTlc) {
+        public Optional<RunResult> findingMissedBy(CheckResult byTlc) {
             boolean fails = byTlc instanceof CheckResult.SpecError || byTlc instanceof CheckResult.ConfigError
                     || byTlc instanceof CheckResult.AssumptionFailed || byTlc instanceof CheckResult.SafetyViolation
                     || !byTlc.states().isEmpty();

@@ -1,6 +1,5 @@
 package dev.synod.tlc.manifest;
 
-import dev.synod.spec.finding.Attachments;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -44,9 +43,7 @@ public final class ManifestReader {
     private static final Set<String> MODEL_KEYS = Set.of("path", "runtime", "mode", "result", "distinctStates",
             "totalStates", "stateDepth", "workers", "synod");
     /** The first release wrote {@code explorer}. It has no effect now: the explorer's model is made from the algorithm's code. */
-    private static final Set<String> SYNOD_KEYS = Set.of("deep", "explorer", "violates", "options", ModelExtras.INVARIANTS,
-            ModelExtras.PROPERTIES);
-    private static final Attachments<Manifest, List<Model>> EXCLUDED = new Attachments<>();
+    private static final Set<String> SYNOD_KEYS = Set.of("deep", "explorer", "violates", "options", "invariants", "properties");
 
     private final Path file;
     private final Map<Path, Duration> proofRuntimes = new HashMap<>();
@@ -79,27 +76,57 @@ public final class ManifestReader {
         return Optional.ofNullable(reader.proofRuntimes.get(module.toAbsolutePath().normalize()));
     }
 
-    private Manifest manifest() {
-        byte[] bytes;
+    private LocatedJson json() {
         try {
-            bytes = Files.readAllBytes(file);
+            return LocatedJson.read(file, Files.readAllBytes(file));
         } catch (IOException e) {
             throw new UnusableInputException(file.toString(), "no readable file", "a manifest",
                     "correct the path");
         }
-        LocatedJson json = LocatedJson.read(file, bytes);
+    }
+
+    private Manifest manifest() {
+        LocatedJson json = json();
         Manifest manifest = manifest(json);
         LocatedJson synod = json.fields().get("synod");
         Map<String, LocatedJson> own = synod == null ? Map.of() : ModelFields.known(synod, Set.of("exclude", "library"));
         if (own.containsKey("library")) {
             own.get("library").items().forEach(this::requireFolder);
         }
-        return own.containsKey("exclude") ? EXCLUDED.attach(manifest, exclusions(manifest, own.get("exclude"))) : manifest;
+        exclusions(manifest, json);
+        return manifest;
     }
 
     /** Returns a model with a refusal for each configuration that a manifest excludes. */
     static List<Model> excluded(Manifest manifest) {
-        return EXCLUDED.of(manifest).orElse(List.of());
+        ManifestReader reader = new ManifestReader(manifest.file());
+        return reader.exclusions(manifest, reader.json());
+    }
+
+    /**
+     * Returns the fields under {@code synod} in the entry of a model, or of a sibling's original. Of several entries with its
+     * configuration, it takes the one that is most like the model, which a caller may have changed.
+     */
+    static Map<String, LocatedJson> ownFields(Model model) {
+        ManifestReader reader = new ManifestReader(model.manifest().orElseThrow());
+        reader.root = model.folder();
+        String name = model.sibling().map(sibling -> sibling.of() + ".cfg").orElse(model.config().fileName());
+        Map<String, LocatedJson> best = Map.of();
+        long mostAlike = -1;
+        for (LocatedJson module : ModelFields.required(reader.json(), "modules").items()) {
+            for (LocatedJson entry : ModelFields.required(module, "models").items()) {
+                if (("/" + ModelFields.required(entry, "path").text()).endsWith("/" + name)) {
+                    Model listed = reader.model(reader.existing(ModelFields.required(module, "path"), ".tla"), entry, false);
+                    long alike = Stream.<Function<Model, ?>>of(Model::module, Model::mode, Model::expectation, Model::workers,
+                            Model::runtime).filter(part -> part.apply(listed).equals(part.apply(model))).count();
+                    if (model.sibling().isPresent() ? mostAlike < 0 : alike > mostAlike && listed.config().equals(model.config())) {
+                        mostAlike = alike;
+                        best = entry.fields().containsKey("synod") ? entry.fields().get("synod").fields() : Map.of();
+                    }
+                }
+            }
+        }
+        return best;
     }
 
     private void requireFolder(LocatedJson path) {
@@ -110,7 +137,8 @@ public final class ManifestReader {
 
     private List<Model> exclusions(Manifest manifest, LocatedJson json) {
         List<Model> excluded = new ArrayList<>();
-        json.fields().forEach((path, reason) -> {
+        Optional<LocatedJson> exclude = Optional.ofNullable(json.fields().get("synod")).map(own -> own.fields().get("exclude"));
+        exclude.map(LocatedJson::fields).orElse(Map.of()).forEach((path, reason) -> {
             Path config = resolve(file.toAbsolutePath().normalize().getParent(), reason.withText(path));
             if (!path.endsWith(".cfg") || !Files.isRegularFile(config)) {
                 throw reason.wrong('"' + path + "\", but there is no such configuration", "the path of one, relative to the manifest",
@@ -120,18 +148,11 @@ public final class ManifestReader {
             } else if (manifest.listed().stream().anyMatch(model -> model.config().source().equals(config))) {
                 throw reason.wrong("a configuration that is both listed and excluded", "one of the two", "remove one");
             }
-            Model model = Model.of(Path.of(config.toString().replaceFirst("cfg$", "tla")), config, Expectation.success());
-            excluded.add(new ModelExtras("", Map.of(), Optional.of(reason.text()), false)
-                    .attachTo(model.refused("excluded: " + reason.text())));
+            excluded.add(new Model(Model.nameOf(config), Path.of(config.toString().replaceFirst("cfg$", "tla")), config,
+                    new SearchMode.Exhaustive(), Expectation.success(), Optional.empty(), Optional.empty(), false, Optional.of(file))
+                    .refused("excluded: " + reason.text()));
         });
         return excluded;
-    }
-
-    private static ModelExtras extras(Map<String, LocatedJson> own) {
-        Map<String, List<String>> pinned = new TreeMap<>();
-        Stream.of(ModelExtras.INVARIANTS, ModelExtras.PROPERTIES).filter(own::containsKey)
-                .forEach(key -> pinned.put(key, own.get(key).items().stream().map(LocatedJson::text).toList()));
-        return new ModelExtras(own.containsKey("options") ? own.get("options").text().strip() : "", pinned, Optional.empty(), false);
     }
 
     private Manifest manifest(LocatedJson json) {
@@ -233,13 +254,15 @@ public final class ManifestReader {
             Map<String, LocatedJson> own = ModelFields.known(synod, SYNOD_KEYS);
             deep = own.containsKey("deep") ? own.get("deep").truth() : deep;
             violates = violates(own.get("violates"), result);
+            // These are read when the model is checked, but an error in them is one of the manifest.
+            Optional.ofNullable(own.get("options")).ifPresent(LocatedJson::text);
+            Stream.of("invariants", "properties").filter(own::containsKey).forEach(key -> strings(own.get(key)));
         }
         Expectation expectation = new Expectation(result, violates, ModelFields.count(fields.get("distinctStates")),
                 ModelFields.count(fields.get("totalStates")), ModelFields.depth(fields.get("stateDepth")));
-        Model model = new Model(Model.nameOf(config), module, ModelConfig.of(config), mode, expectation, runtime,
+        return new Model(Model.nameOf(config), module, ModelConfig.of(config), mode, expectation, runtime,
                 ModelFields.workers(fields.get("workers")), deep, Optional.of(file), composesActions, root,
                 Optional.empty());
-        return synod == null ? model : extras(synod.fields()).attachTo(model);
     }
 
     private static Optional<String> violates(LocatedJson json, ExpectedResult result) {

@@ -1,45 +1,53 @@
 package dev.synod.tlc.manifest;
 
-import dev.synod.spec.finding.Attachments;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.tlc.ConfigFile;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What is known of a model besides the components of {@link Model}. It is attached to the model's configuration, so copies keep it.
+ * What is known of a model besides the components of {@link Model}. It is read from the model's manifest, so equal
+ * models have the same.
  *
  * @param options   TLC's options from the manifest; empty for none
  * @param pinned    under {@value #INVARIANTS} and {@value #PROPERTIES}, the names that the configuration must list
  * @param exclusion why the manifest excludes the configuration
- * @param paired    whether the module was found by the names that the configuration uses
  */
 @API(status = API.Status.INTERNAL)
 @NullMarked
-public record ModelExtras(String options, Map<String, List<String>> pinned, Optional<String> exclusion, boolean paired) {
+public record ModelExtras(String options, Map<String, List<String>> pinned, Optional<String> exclusion) {
     /** The key of the pinned invariants. */
     public static final String INVARIANTS = "invariants";
     /** The key of the pinned temporal properties. */
     public static final String PROPERTIES = "properties";
 
-    static final ModelExtras NONE = withOptions("");
-    static final ModelExtras PAIRED = new ModelExtras("", Map.of(), Optional.empty(), true);
+    static final ModelExtras NONE = new ModelExtras("", Map.of(), Optional.empty());
 
-    private static final Attachments<ModelConfig, ModelExtras> ATTACHED = new Attachments<>();
-
-    /** Returns the extras of a model. */
+    /** Returns the extras of a model. A sibling has the options of its original, and any other generated configuration has none. */
     public static ModelExtras of(Model model) {
-        return ATTACHED.of(model.config()).orElse(NONE);
-    }
-
-    /** Returns extras that have only options. */
-    public static ModelExtras withOptions(String options) {
-        return new ModelExtras(options, Map.of(), Optional.empty(), false);
+        if (model.manifest().filter(Files::isRegularFile).isEmpty() || model.config().written().isPresent() && model.sibling().isEmpty()) {
+            return NONE;
+        } else if (model.refusal().isPresent()) {
+            // Of the models that cannot be checked, only the excluded ones have a manifest.
+            return new ModelExtras("", Map.of(), model.refusal());
+        }
+        Map<String, LocatedJson> own = ManifestReader.ownFields(model);
+        String options = own.containsKey("options") ? own.get("options").text().strip() : "";
+        if (model.sibling().isPresent()) {
+            boolean overridden = options.contains("-deadlock") && SiblingsReader.setsDeadlock(model);
+            return new ModelExtras(overridden ? options.replace("-deadlock", "").strip() : options, Map.of(), Optional.empty());
+        }
+        Map<String, List<String>> pinned = new TreeMap<>();
+        Stream.of(INVARIANTS, PROPERTIES).filter(own::containsKey)
+                .forEach(key -> pinned.put(key, own.get(key).items().stream().map(LocatedJson::text).toList()));
+        return new ModelExtras(options, pinned, Optional.empty());
     }
 
     /** Returns the names that a model's configuration lists now, by the keys under which they are pinned. */
@@ -48,15 +56,11 @@ public record ModelExtras(String options, Map<String, List<String>> pinned, Opti
         return new TreeMap<>(Map.of(INVARIANTS, config.invariants(), PROPERTIES, config.properties()));
     }
 
-    /** Returns a note if a model's module was found by its names. */
+    /** Returns a note if neither a manifest nor the configuration's name says which module a model has. */
     public static Optional<Finding> pairing(Model model) {
-        return !of(model).paired ? Optional.empty() : Optional.of(Finding.of(FindingKind.PAIRED_MODULE,
-                "checked with " + model.module().getFileName() + ", the module that has the configuration's names"));
-    }
-
-    /** Gives these extras to a model, and returns it. */
-    public Model attachTo(Model model) {
-        ATTACHED.attach(model.config(), this);
-        return model;
+        boolean evident = model.manifest().isPresent() || model.refusal().isPresent() || model.config().written().isPresent()
+                || model.shortName().startsWith(model.moduleName());
+        return evident ? Optional.empty() : Optional.of(Finding.of(FindingKind.PAIRED_MODULE,
+                "checked with " + model.module().getFileName() + ", which is not named like the configuration"));
     }
 }

@@ -405,7 +405,7 @@ public final class ModelFinder {
         }
         try {
             return moduleBeside(config).map(module -> successful(module, config))
-                    .orElseGet(() -> ModelExtras.PAIRED.attachTo(successful(pairing.moduleOf(config), config)));
+                    .orElseGet(() -> successful(pairing.moduleOf(config), config));
         } catch (UnusableInputException e) {
             return stray.apply(config, e);
         }

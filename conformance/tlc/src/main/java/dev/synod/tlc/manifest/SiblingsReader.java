@@ -207,14 +207,23 @@ public final class SiblingsReader {
         String text = "\\* " + name.text() + ", a sibling of " + of.shortName() + "; made from " + FILE_NAME + ".\n"
                 + "\\* " + story + '\n' + statements.text();
         Path folder = file.toAbsolutePath().normalize().getParent();
-        Model sibling = new Model(Model.nameOf(folder, name.text()), module,
+        return new Model(Model.nameOf(folder, name.text()), module,
                 new ModelConfig(name.text(), file, OptionalInt.of((int) json.line()), Optional.of(text)),
                 fields.containsKey(MODE) ? ModelFields.mode(fields.get(MODE)) : new SearchMode.Exhaustive(),
                 expectation(result, violates, fields), runtime,
                 ModelFields.workers(fields.get(ModelFields.WORKERS)), deep(fields, runtime), Optional.of(manifest.file()),
                 of.composesActions(), manifest.root(), Optional.of(new Model.Sibling(of.shortName(), story)));
-        String options = ModelExtras.of(of).options();
-        return ModelExtras.withOptions(fields.containsKey(DEADLOCK) ? options.replace("-deadlock", "").strip() : options).attachTo(sibling);
+    }
+
+    /** Returns whether the entry of a sibling says if deadlock is checked. */
+    static boolean setsDeadlock(Model sibling) {
+        Path file = sibling.config().source();
+        try {
+            return ModelFields.required(LocatedJson.read(file, Files.readAllBytes(file)), SIBLINGS).items().stream().anyMatch(
+                    item -> ModelFields.required(item, NAME).text().equals(sibling.shortName()) && item.fields().containsKey(DEADLOCK));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Model of(LocatedJson json) {

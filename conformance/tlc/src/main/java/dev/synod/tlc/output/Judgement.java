@@ -3,11 +3,11 @@ package dev.synod.tlc.output;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ConfigFile;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Lasso;
 import dev.synod.tlc.result.Location;
@@ -59,7 +59,11 @@ public final class Judgement {
     }
 
     /** Returns the result of a run that was stopped, or that ended by itself. */
-    public CheckResult of(Stop stop) {
+    public RunResult of(Stop stop) {
+        return transcript.of(result(stop));
+    }
+
+    private CheckResult result(Stop stop) {
         List<ToolMessage> errors = transcript.errors();
         if (run.options().contains(CONTINUE) && !errors.isEmpty() && MessageCode.isFinding(errors.get(0).code())) {
             // Whatever ended the search later, the first violation stands.
@@ -123,9 +127,7 @@ public final class Judgement {
         return new CheckResult.LimitReached(CheckResult.Limit.MEMORY,
                 "the stack overflowed: a recursive definition is too deep or does not terminate. Raise the limit with --stack"
                         + " (in Maven, -Dsynod.stack)",
-                new RunDetails(details.toolVersion(), details.exitCode(), details.statistics(), details.coverage(),
-                        Remarks.copyOf(details.warnings()).plus(Finding.of(FindingKind.STACK_OVERFLOW, "TLC ran out of stack")),
-                        details.modules(), details.log()));
+                noting(Finding.of(FindingKind.STACK_OVERFLOW, "TLC ran out of stack")));
     }
 
     private CheckResult memory() {
@@ -227,7 +229,7 @@ public final class Judgement {
         if (MessageCode.isAssumption(code)) {
             // A postcondition may be false only because the search was cut short.
             return unfinished().orElseGet(() -> fitting(Set.of(VIOLATION_ASSUMPTION),
-                    new CheckResult.AssumptionFailed(MessageBodies.location(body), body.strip(), withPostcondition(details, code, body))));
+                    new CheckResult.AssumptionFailed(MessageBodies.location(body), body.strip(), withPostcondition(code, body))));
         }
         if (MessageCode.isParsing(code)) {
             Optional<CheckResult> missing = transcript.parser().missingModule().flatMap(this::fromLibrary);
@@ -338,14 +340,19 @@ public final class Judgement {
     }
 
     /** Notes that a failed assumption is a postcondition. TLC's output has one code for a false one and for _POSSIBLE. */
-    private static RunDetails withPostcondition(RunDetails run, int code, String body) {
+    private RunDetails withPostcondition(int code, String body) {
         if (code != MessageCode.TLC_POSTCONDITION_FALSE && code != MessageCode.TLC_POSTCONDITION_EVALUATION_ERROR) {
-            return run;
+            return details;
         }
         String found = code == MessageCode.TLC_POSTCONDITION_EVALUATION_ERROR ? "an error in a postcondition"
                 : body.strip().startsWith("Postcondition") ? "a false postcondition" : "a _POSSIBLE predicate that is never true";
-        Finding note = Finding.of(FindingKind.FAILED_POSTCONDITION, Place.NONE, found, "A manifest counts it as an assumption failure");
-        return new RunDetails(run.toolVersion(), run.exitCode(), run.statistics(), run.coverage(),
-                Remarks.copyOf(run.warnings()).plus(note), run.modules(), run.log());
+        return noting(Finding.of(FindingKind.FAILED_POSTCONDITION, Place.NONE, found, "A manifest counts it as an assumption failure"));
+    }
+
+    /** Adds a note to the run's warnings, and returns the details with it. */
+    private RunDetails noting(Finding note) {
+        transcript.warn(note);
+        return new RunDetails(details.toolVersion(), details.exitCode(), details.statistics(), details.coverage(), transcript.warnings(),
+                details.modules(), details.log());
     }
 }

@@ -2,9 +2,10 @@ package dev.synod.tlc.output;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.result.ActionCoverage;
+import dev.synod.tlc.result.CheckResult;
 import dev.synod.tlc.result.Progress;
 import dev.synod.tlc.result.ProgressListener;
 import dev.synod.tlc.result.State;
@@ -183,7 +184,7 @@ public final class RunTranscript {
         warn(Finding.of(FindingKind.CHECKER_WARNING, warning));
     }
 
-    private synchronized void warn(Finding warning) {
+    synchronized void warn(Finding warning) {
         warnings.add(warning);
     }
 
@@ -239,7 +240,17 @@ public final class RunTranscript {
         return coverage;
     }
 
-    public synchronized List<String> warnings() {
+    /** Returns the texts of the warnings. */
+    public List<String> warnings() {
+        return findings().stream().map(Finding::toString).toList();
+    }
+
+    /** Returns a result of this run with the run's warnings. */
+    public RunResult of(CheckResult result) {
+        return new RunResult(result, findings());
+    }
+
+    private synchronized List<Finding> findings() {
         List<Finding> all = new ArrayList<>(warnings);
         if (violations > 1) {
             all.add(continued(violations + " violations, of which the first is shown and all are in the log: "
@@ -247,7 +258,7 @@ public final class RunTranscript {
                             .collect(Collectors.joining("; "))));
         }
         laterError.ifPresent(error -> all.add(continued("an error, which ended the search: " + error)));
-        return Remarks.of(all);
+        return all;
     }
 
     private static Finding continued(String what) {

@@ -8,6 +8,7 @@ import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnsupportedByToolException;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.output.Judgement;
 import dev.synod.tlc.output.MessageCode;
 import dev.synod.tlc.output.RunTranscript;
@@ -43,7 +44,7 @@ final class DistributedRun {
 
     /** Checks a model on this machine alone. */
     interface Local {
-        CheckResult run(ModelRun run, Path log, ProgressListener listener) throws IOException, InterruptedException;
+        RunResult run(ModelRun run, Path log, ProgressListener listener) throws IOException, InterruptedException;
     }
 
     private final TlaTools tools;
@@ -62,8 +63,8 @@ final class DistributedRun {
         this.listener = listener;
     }
 
-    CheckResult run() throws IOException, InterruptedException {
-        Optional<CheckResult> unfit = refuseWhatTheModeCannotDo();
+    RunResult run() throws IOException, InterruptedException {
+        Optional<RunResult> unfit = refuseWhatTheModeCannotDo();
         if (unfit.isPresent()) {
             return unfit.get();
         }
@@ -84,15 +85,15 @@ final class DistributedRun {
             if (workers.exhausted().isEmpty()) {
                 throw e;
             }
-            return new CheckResult.ToolCrash(workers.exhausted().get(), transcript.tail(),
-                    details(transcript, -1, start));
+            return transcript.of(new CheckResult.ToolCrash(workers.exhausted().get(), transcript.tail(),
+                    details(transcript, -1, start)));
         } finally {
             workers.end();
         }
         return judge(transcript, ending, details(transcript, ending.exitCode(), start));
     }
 
-    private Optional<CheckResult> refuseWhatTheModeCannotDo() throws IOException, InterruptedException {
+    private Optional<RunResult> refuseWhatTheModeCannotDo() throws IOException, InterruptedException {
         if (!(run.search() instanceof Search.Exhaustive) || run.coverage() || run.graph().isPresent()
                 || run.checkpoints().isPresent()) {
             throw new UnsupportedByToolException("TLC's distributed mode is for exhaustive searches, without coverage, "
@@ -122,7 +123,7 @@ final class DistributedRun {
      * Runs a single step in the local mode, which checks the assumptions and says whether there are temporal properties. The distributed
      * mode ignores both. Returns the model's result if it is not to be distributed.
      */
-    private Optional<CheckResult> probe(List<String> properties) throws IOException, InterruptedException {
+    private Optional<RunResult> probe(List<String> properties) throws IOException, InterruptedException {
         ModelRun probe = local().search(new Search.Simulation(1, 1, 1)).brief(true).build();
         RunTranscript transcript = new RunTranscript(ProgressListener.NONE);
         long start = System.nanoTime();
@@ -133,14 +134,14 @@ final class DistributedRun {
             throw new UnsupportedByToolException("TLC's distributed mode ignores temporal properties, and there are some"
                     + " among " + String.join(", ", properties) + "; check this model without it");
         }
-        CheckResult result = new Judgement(probe, transcript, details(transcript, ending.exitCode(), start),
+        RunResult result = new Judgement(probe, transcript, details(transcript, ending.exitCode(), start),
                 ending.standardError()).of(ending.stop());
-        if (result instanceof CheckResult.NoViolationFound || result instanceof CheckResult.SafetyViolation
-                || result instanceof CheckResult.Deadlock) {
+        if (result.result() instanceof CheckResult.NoViolationFound || result.result() instanceof CheckResult.SafetyViolation
+                || result.result() instanceof CheckResult.Deadlock) {
             return Optional.empty();
         }
         // An error may be one of the simulation only, as for a model that has nothing but assumptions.
-        return Optional.of(result instanceof CheckResult.LimitReached ? result : alone.run(local().build(), log, listener));
+        return Optional.of(result.result() instanceof CheckResult.LimitReached ? result : alone.run(local().build(), log, listener));
     }
 
     private RunDetails details(RunTranscript transcript, int exitCode, long start) {
@@ -151,7 +152,7 @@ final class DistributedRun {
                 transcript.parser().files(), log);
     }
 
-    private CheckResult judge(RunTranscript transcript, ToolProcess.Ending ending, RunDetails details)
+    private RunResult judge(RunTranscript transcript, ToolProcess.Ending ending, RunDetails details)
             throws IOException, InterruptedException {
         boolean success = ending.stop() == Stop.NONE && ending.exitCode() == 0
                 && transcript.errors().isEmpty() && transcript.saw(MessageCode.TLC_SUCCESS)
@@ -161,18 +162,18 @@ final class DistributedRun {
                     : new Judgement(run, transcript, details, ending.standardError()).of(ending.stop());
         }
         if (transcript.counts().isEmpty() || transcript.counts().get().queued() != 0) {
-            return new CheckResult.ToolCrash("success, but states are left on the queue", transcript.tail(), details);
+            return transcript.of(new CheckResult.ToolCrash("success, but states are left on the queue", transcript.tail(), details));
         }
         return new Judgement(run, transcript, details, ending.standardError()).of(Stop.NONE);
     }
 
     /** Checks the model once more on this machine, since the distributed mode does not say what it has found. */
-    private CheckResult sayWhat(RunTranscript distributed) throws IOException, InterruptedException {
+    private RunResult sayWhat(RunTranscript distributed) throws IOException, InterruptedException {
         OutputFile.move(log, log.resolveSibling(log.getFileName() + ".server"));
-        CheckResult result = alone.run(local().build(), log, listener);
-        if (result instanceof CheckResult.Success) {
-            return new CheckResult.ToolCrash("the distributed search ended with an error, and the local one with "
-                    + "success", distributed.tail(), result.details());
+        RunResult result = alone.run(local().build(), log, listener);
+        if (result.result() instanceof CheckResult.Success) {
+            return new RunResult(new CheckResult.ToolCrash("the distributed search ended with an error, and the local one with "
+                    + "success", distributed.tail(), result.result().details()), result.warnings());
         }
         return result;
     }

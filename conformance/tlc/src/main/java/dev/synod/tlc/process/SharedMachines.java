@@ -8,6 +8,7 @@ import dev.synod.tlc.ForeignFiles;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.Search;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.host.Frames;
 import dev.synod.tlc.host.ModelHost;
 import dev.synod.tlc.output.RunTranscript;
@@ -41,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Virtual machines that run small models one after another, since starting one is most of what such a model costs. A
@@ -104,6 +106,12 @@ public final class SharedMachines implements AutoCloseable {
      */
     public CheckResult run(ModelRun run, Path log, ProgressListener listener)
             throws IOException, InterruptedException {
+        return search(run, log, listener).result();
+    }
+
+    /** Does the same, and returns the warnings as findings too. */
+    @API(status = API.Status.INTERNAL)
+    public RunResult search(ModelRun run, Path log, ProgressListener listener) throws IOException, InterruptedException {
         if (!accept(run)) {
             throw new IllegalArgumentException("not to be shared: " + run);
         }
@@ -111,12 +119,12 @@ public final class SharedMachines implements AutoCloseable {
         Files.createDirectories(logFile.getParent());
         Optional<CheckResult> refused = ConfigInput.refusal(tools, run, logFile);
         if (refused.isPresent()) {
-            return refused.get();
+            return new RunResult(refused.get(), List.of());
         }
         return StagedModules.run(tools, run, (stagedRun, staged) -> run(stagedRun, staged, logFile, listener));
     }
 
-    private CheckResult run(ModelRun run, StagedModules staged, Path logFile, ProgressListener listener)
+    private RunResult run(ModelRun run, StagedModules staged, Path logFile, ProgressListener listener)
             throws IOException, InterruptedException {
         RunTranscript transcript = new RunTranscript(listener);
         long start = System.nanoTime();
@@ -124,16 +132,16 @@ public final class SharedMachines implements AutoCloseable {
         boolean again = false;
         try {
             ToolProcess.Ending ending = machine.run(run, logFile, line -> transcript.line(staged.original(line)));
-            CheckResult result = Tlc.judge(run, transcript, ending, start, logFile);
-            again = machine.usable() && !(result instanceof CheckResult.ToolCrash)
-                    && !(result instanceof CheckResult.LimitReached);
+            RunResult result = Tlc.judge(run, transcript, ending, start, logFile);
+            again = machine.usable() && !(result.result() instanceof CheckResult.ToolCrash)
+                    && !(result.result() instanceof CheckResult.LimitReached);
             return result;
         } catch (Lost e) {
             ToolProcess.Ending ending = machine.end();
-            return new CheckResult.ToolCrash("the virtual machine that it shared with other models " + e.getMessage()
+            return transcript.of(new CheckResult.ToolCrash("the virtual machine that it shared with other models " + e.getMessage()
                     + ", with exit status " + ending.exitCode(), ending.standardError().isBlank() ? transcript.tail()
                     : ending.standardError().strip().lines().limit(40).toList(),
-                    Tlc.details(transcript, ending, start, logFile));
+                    Tlc.details(transcript, ending, start, logFile)));
         } finally {
             giveBack(machine, again);
         }

@@ -9,6 +9,7 @@ import dev.synod.tlc.Folders;
 import dev.synod.tlc.ModelRun;
 import dev.synod.tlc.ModuleScan;
 import dev.synod.tlc.TlaTools;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.output.ToolFeatures;
 import dev.synod.tlc.result.CheckResult;
 import java.io.File;
@@ -37,7 +38,7 @@ final class StagedModules implements AutoCloseable {
 
     /** Runs TLC on the staged modules. */
     interface Runner {
-        CheckResult run(ModelRun run, StagedModules staged) throws IOException, InterruptedException;
+        RunResult run(ModelRun run, StagedModules staged) throws IOException, InterruptedException;
     }
 
     /**
@@ -71,13 +72,13 @@ final class StagedModules implements AutoCloseable {
     }
 
     /** Runs a model; and once more, with private imports, if it defines a name that a bundled module passes on from another. */
-    static CheckResult run(TlaTools tools, ModelRun run, Runner runner) throws IOException, InterruptedException {
-        CheckResult first = run(tools, run, runner, false);
-        return first instanceof CheckResult.SpecError error && error.stage() == CheckResult.Stage.SEMANTICS
+    static RunResult run(TlaTools tools, ModelRun run, Runner runner) throws IOException, InterruptedException {
+        RunResult first = run(tools, run, runner, false);
+        return first.result() instanceof CheckResult.SpecError error && error.stage() == CheckResult.Stage.SEMANTICS
                 && mayClash(run.module(), run.library(), error.message()) ? run(tools, run, runner, true) : first;
     }
 
-    private static CheckResult run(TlaTools tools, ModelRun run, Runner runner, boolean privateImports)
+    private static RunResult run(TlaTools tools, ModelRun run, Runner runner, boolean privateImports)
             throws IOException, InterruptedException {
         try (StagedModules staged = new StagedModules(tools, run.module(), run.library(), privateImports)) {
             return runner.run(staged.of(run), staged);

@@ -6,6 +6,7 @@ import dev.synod.tlc.Search;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.UnsupportedByToolException;
 import dev.synod.tlc.cache.CheckpointFolder;
+import dev.synod.tlc.engine.RunResult;
 import dev.synod.tlc.output.Judgement;
 import dev.synod.tlc.output.RunTranscript;
 import dev.synod.tlc.output.Stop;
@@ -17,8 +18,10 @@ import dev.synod.tlc.result.Statistics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * Runs TLC, each model in a virtual machine of its own.
@@ -61,6 +64,12 @@ public class Tlc {
      */
     public CheckResult run(ModelRun run, Path log, ProgressListener listener)
             throws IOException, InterruptedException {
+        return search(run, log, listener).result();
+    }
+
+    /** Does the same, and returns the warnings as findings too. */
+    @API(status = API.Status.INTERNAL)
+    public RunResult search(ModelRun run, Path log, ProgressListener listener) throws IOException, InterruptedException {
         Path logFile = log.toAbsolutePath();
         if (run.search() instanceof Search.Generation && !ToolFeatures.knows(tools, ToolFeatures.GENERATE)) {
             throw new UnsupportedByToolException("this tla2tools has no option " + ToolFeatures.GENERATE
@@ -71,7 +80,7 @@ public class Tlc {
         }
         Optional<CheckResult> refused = ConfigInput.refusal(tools, run, logFile);
         if (refused.isPresent()) {
-            return refused.get();
+            return new RunResult(refused.get(), List.of());
         }
         if (run.checkpoints().isPresent()
                 && (run.options().contains("-continue") || !ConfigInput.statements(run).names(ConfigInput.POSSIBLE).isEmpty())) {
@@ -81,10 +90,10 @@ public class Tlc {
         return StagedModules.run(tools, run, (stagedRun, staged) -> run(stagedRun, staged, logFile, listener));
     }
 
-    private CheckResult run(ModelRun run, StagedModules staged, Path logFile, ProgressListener listener)
+    private RunResult run(ModelRun run, StagedModules staged, Path logFile, ProgressListener listener)
             throws IOException, InterruptedException {
         if (run.distribution().isPresent()) {
-            return new DistributedRun(tools, this::run, run, logFile, listener).run();
+            return new DistributedRun(tools, this::search, run, logFile, listener).run();
         }
         RunTranscript transcript = new RunTranscript(listener);
         long start = System.nanoTime();
@@ -93,15 +102,15 @@ public class Tlc {
                 .leaving(run.diskReserve(), run.checkpoints().map(Checkpoints::folder).stream().toList());
         run.folder().ifPresent(process::in);
         ToolProcess.Ending ending = process.run(line -> transcript.line(staged.original(line)));
-        CheckResult result = judge(run, transcript, ending, start, logFile);
+        RunResult result = judge(run, transcript, ending, start, logFile);
         if (run.checkpoints().isPresent()) {
-            CheckpointFolder.deleteIfFinished(run.checkpoints().get(), result);
+            CheckpointFolder.deleteIfFinished(run.checkpoints().get(), result.result());
         }
         return result;
     }
 
     /** Returns the result of a run that has ended, whichever machine ran it. */
-    static CheckResult judge(ModelRun run, RunTranscript transcript, ToolProcess.Ending ending, long start, Path log) {
+    static RunResult judge(ModelRun run, RunTranscript transcript, ToolProcess.Ending ending, long start, Path log) {
         RunDetails details = details(transcript, ending, start, log);
         return new Judgement(run, transcript, details, ending.standardError()).of(ending.stop());
     }

@@ -3,6 +3,8 @@ package dev.synod.tlc.report;
 import dev.synod.files.OutputFile;
 import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import java.io.IOException;
@@ -46,11 +48,11 @@ public final class JUnitReport {
      * @param folder the folder to write to; created if need be
      * @throws IOException if a file cannot be written
      */
-    public void write(CheckReport report, Path folder) throws IOException {
+    public void write(CheckedModels report, Path folder) throws IOException {
         Files.createDirectories(folder);
-        Map<String, List<ModelReport>> suites = new LinkedHashMap<>();
+        Map<String, List<CheckedModel>> suites = new LinkedHashMap<>();
         Set<String> taken = new HashSet<>();
-        for (ModelReport model : report.models()) {
+        for (CheckedModel model : report.models()) {
             String wanted = distinctSuite(model, report.models());
             String suite = wanted;
             // One configuration can belong to two modules, and two folders can differ only in characters that are replaced.
@@ -59,7 +61,7 @@ public final class JUnitReport {
             }
             suites.computeIfAbsent(suite, unused -> new ArrayList<>()).add(model);
         }
-        for (Map.Entry<String, List<ModelReport>> suite : suites.entrySet()) {
+        for (Map.Entry<String, List<CheckedModel>> suite : suites.entrySet()) {
             Path file = folder.resolve("TEST-" + suite.getKey() + ".xml");
             try (OutputFile output = OutputFile.open(file); Writer out = output.writer()) {
                 write(suite.getKey(), suite.getValue(), XMLOutputFactory.newFactory().createXMLStreamWriter(out));
@@ -70,9 +72,14 @@ public final class JUnitReport {
         }
     }
 
+    /** Does the same for a report that has only the texts of its findings. */
+    public void write(CheckReport report, Path folder) throws IOException {
+        write(CheckedModels.ofText(report), folder);
+    }
+
     /** Returns a model's suite: its folder, with as many parent folders as tell it from other models of the same name. */
-    private static String distinctSuite(ModelReport report, List<ModelReport> all) {
-        List<ModelReport> namesakes = all.stream().filter(other -> other.model().shortName().equals(report.model().shortName())
+    private static String distinctSuite(CheckedModel report, List<CheckedModel> all) {
+        List<CheckedModel> namesakes = all.stream().filter(other -> other.model().shortName().equals(report.model().shortName())
                 && !folder(other).equals(folder(report))).toList();
         int parents = 0;
         while (parents < folder(report).getNameCount() - 1 && isShared(report, namesakes, parents)) {
@@ -81,15 +88,15 @@ public final class JUnitReport {
         return suite(report, parents);
     }
 
-    private static boolean isShared(ModelReport report, List<ModelReport> others, int parents) {
+    private static boolean isShared(CheckedModel report, List<CheckedModel> others, int parents) {
         return others.stream().anyMatch(other -> suite(other, parents).equals(suite(report, parents)));
     }
 
-    private static Path folder(ModelReport report) {
+    private static Path folder(CheckedModel report) {
         return report.model().config().source().toAbsolutePath().normalize().getParent();
     }
 
-    private static String suite(ModelReport report, int parents) {
+    private static String suite(CheckedModel report, int parents) {
         StringBuilder suite = new StringBuilder("synod.");
         Path folder = folder(report);
         for (int at = Math.max(0, folder.getNameCount() - 1 - parents); at < folder.getNameCount() - 1; at++) {
@@ -99,7 +106,7 @@ public final class JUnitReport {
         return suite.append(name, 0, name.indexOf('/')).toString().replaceAll("[^A-Za-z0-9._-]", "-");
     }
 
-    private void write(String suite, List<ModelReport> reports, XMLStreamWriter xml) throws XMLStreamException {
+    private void write(String suite, List<CheckedModel> reports, XMLStreamWriter xml) throws XMLStreamException {
         xml.writeStartDocument("UTF-8", "1.0");
         xml.writeStartElement("testsuite");
         xml.writeAttribute("name", suite);
@@ -109,7 +116,7 @@ public final class JUnitReport {
         xml.writeAttribute("skipped", count(reports, ModelVerdict.SKIPPED));
         xml.writeAttribute("time", seconds(reports.stream().map(JUnitReport::time).reduce(Duration.ZERO,
                 Duration::plus)));
-        for (ModelReport report : reports) {
+        for (CheckedModel report : reports) {
             write(suite, report, xml);
         }
         xml.writeEndElement();
@@ -117,7 +124,7 @@ public final class JUnitReport {
         xml.flush();
     }
 
-    private void write(String suite, ModelReport report, XMLStreamWriter xml) throws XMLStreamException {
+    private void write(String suite, CheckedModel report, XMLStreamWriter xml) throws XMLStreamException {
         xml.writeStartElement("testcase");
         xml.writeAttribute("classname", suite);
         xml.writeAttribute("name", report.model().shortName());
@@ -130,7 +137,7 @@ public final class JUnitReport {
             xml.writeStartElement(isError(report) ? "error" : "failure");
             xml.writeAttribute("type", report.verdict().name());
             xml.writeAttribute("message", printable(String.join("; ", report.reasons())));
-            xml.writeCharacters(printable(String.join("\n", ModelStory.lines(report, again.apply(report)))));
+            xml.writeCharacters(printable(String.join("\n", ModelStory.lines(report, again.apply(report.report())))));
             xml.writeEndElement();
         }
         if (report.verdict() != ModelVerdict.SKIPPED && !report.findings().isEmpty()) {
@@ -143,17 +150,17 @@ public final class JUnitReport {
         xml.writeEndElement();
     }
 
-    private static boolean isError(ModelReport report) {
+    private static boolean isError(CheckedModel report) {
         return report.verdict() == ModelVerdict.UNUSABLE || report.verdict() == ModelVerdict.UNDECIDED
                 || report.verdict() == ModelVerdict.UNSUPPORTED;
     }
 
-    private static String count(List<ModelReport> reports, ModelVerdict verdict) {
+    private static String count(List<CheckedModel> reports, ModelVerdict verdict) {
         return Long.toString(reports.stream().filter(report -> report.verdict() == verdict).count());
     }
 
     /** Returns the time that a model took in this build; none if it was up to date. */
-    private static Duration time(ModelReport report) {
+    private static Duration time(CheckedModel report) {
         return report.upToDate() ? Duration.ZERO
                 : report.outcome().map(outcome -> Duration.ofMillis(outcome.millis())).orElse(Duration.ZERO);
     }

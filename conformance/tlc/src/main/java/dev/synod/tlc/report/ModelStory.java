@@ -2,8 +2,8 @@ package dev.synod.tlc.report;
 
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.Words;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
@@ -25,10 +25,10 @@ public final class ModelStory {
     private static final int STEPS = 20;
     private static final int LONGEST_VALUE = 400;
 
-    private final ModelReport report;
+    private final CheckedModel report;
     private final List<String> lines = new ArrayList<>();
 
-    private ModelStory(ModelReport report) {
+    private ModelStory(CheckedModel report) {
         this.report = report;
     }
 
@@ -39,22 +39,27 @@ public final class ModelStory {
      * @param again  the command that checks this model again
      * @return the lines; never empty
      */
-    public static List<String> lines(ModelReport report, String again) {
+    public static List<String> lines(CheckedModel report, String again) {
         ModelStory story = new ModelStory(report);
         story.tell(again);
         return story.lines;
+    }
+
+    /** Does the same for a report that has only the texts of its findings. */
+    public static List<String> lines(ModelReport report, String again) {
+        return lines(CheckedModel.ofText(report), again);
     }
 
     private void tell(String again) {
         lines.add(report.model().name() + ": " + headline());
         report.outcome().ifPresent(this::error);
         report.result().ifPresent(this::counterexample);
-        report.result().flatMap(result -> Remarks.copyOf(result.details().warnings()).first(FindingKind.CAUSE))
+        report.warnings().stream().filter(warning -> warning.kind() == FindingKind.CAUSE && !report.upToDate()).findFirst()
                 .ifPresent(logLine -> line("note", logLine.toString()));
         if (report.verdict() == ModelVerdict.UNEXPECTED || VacuityLines.isOnlyFault(report)) {
             report.reasons().stream().skip(1).forEach(reason -> line("also", reason));
         }
-        Remarks.copyOf(report.notes()).findings(FindingKind.CHECKER_NOTE).forEach(note -> {
+        report.notes().stream().filter(note -> note.kind() != FindingKind.PAIRED_MODULE).forEach(note -> {
             if (note.kind() != FindingKind.CAUSE) {
                 line("note", note.toString());
                 return;

@@ -10,6 +10,8 @@ import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckReport;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.ModelReport;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
@@ -82,13 +84,18 @@ public final class SarifReport {
      * @param file   the file to write; its folder is created if need be
      * @throws IOException if the file cannot be written
      */
-    public static void write(CheckReport report, Function<ModelReport, String> again, Path file) throws IOException {
+    public static void write(CheckedModels report, Function<ModelReport, String> again, Path file) throws IOException {
         Path absolute = file.toAbsolutePath();
         Files.createDirectories(absolute.getParent());
         OutputFile.writeString(OutputFile.requireNotSource(absolute), JSON.writeValueAsString(new SarifReport(again, rootOf(report)).log(report)) + "\n");
     }
 
-    private static Path rootOf(CheckReport report) {
+    /** Does the same for a report that has only the texts of its findings. */
+    public static void write(CheckReport report, Function<ModelReport, String> again, Path file) throws IOException {
+        write(CheckedModels.ofText(report), again, file);
+    }
+
+    private static Path rootOf(CheckedModels report) {
         Path here = Path.of("").toAbsolutePath();
         Path start = report.models().isEmpty() ? here : report.models().get(0).model().module().toAbsolutePath();
         for (Path at = start; at != null; at = at.getParent()) {
@@ -99,7 +106,7 @@ public final class SarifReport {
         return here;
     }
 
-    private ObjectNode log(CheckReport report) {
+    private ObjectNode log(CheckedModels report) {
         ObjectNode log = JSON.createObjectNode().put("$schema", SCHEMA).put("version", "2.1.0");
         ObjectNode run = log.putArray("runs").addObject();
         ObjectNode driver = run.putObject("tool").putObject("driver").put("name", "synod");
@@ -112,7 +119,7 @@ public final class SarifReport {
         ArrayNode results = run.putArray("results");
         report.failures().stream().filter(failure -> !VacuityLines.isOnlyFault(failure)).forEach(failure -> results.add(result(failure)));
         Set<FindingKind> kinds = EnumSet.noneOf(FindingKind.class);
-        for (ModelReport model : report.models()) {
+        for (CheckedModel model : report.models()) {
             model.findings().stream().filter(finding -> finding.severity() != Severity.NOTE && finding.kind() != FindingKind.NOT_ANALYZED)
                     .forEach(finding -> {
                         kinds.add(finding.kind());
@@ -123,7 +130,7 @@ public final class SarifReport {
         return log;
     }
 
-    private ObjectNode result(ModelReport report, Finding finding) {
+    private ObjectNode result(CheckedModel report, Finding finding) {
         ObjectNode result = JSON.createObjectNode().put("ruleId", finding.kind().id()).put("level", finding.severity().label());
         result.putObject("message").put("text", report.model().name() + ": " + finding.message()
                 + (finding.remedy().isEmpty() ? "" : ". " + finding.remedy()));
@@ -131,7 +138,7 @@ public final class SarifReport {
         return result;
     }
 
-    private ObjectNode result(ModelReport report) {
+    private ObjectNode result(CheckedModel report) {
         String rule = rule(report);
         ObjectNode result = JSON.createObjectNode().put("ruleId", rule)
                 .put("ruleIndex", List.copyOf(RULES.keySet()).indexOf(rule))
@@ -154,7 +161,7 @@ public final class SarifReport {
         return result;
     }
 
-    private static String rule(ModelReport report) {
+    private static String rule(CheckedModel report) {
         if (report.outcome().isEmpty()) {
             return switch (report.verdict()) {
                 case UNSUPPORTED -> "not-supported";
@@ -173,7 +180,7 @@ public final class SarifReport {
         };
     }
 
-    private String message(ModelReport report) {
+    private String message(CheckedModel report) {
         List<String> parts = new ArrayList<>(List.of(report.model().name() + ": "
                 + String.join("; ", report.reasons())));
         report.result().flatMap(ModelStory::property).ifPresent(parts::add);
@@ -181,7 +188,7 @@ public final class SarifReport {
                 .ifPresent(outcome -> parts.add((outcome.place() == null ? "" : outcome.place() + ": ")
                         + outcome.message().strip()));
         report.findings().stream().filter(finding -> finding.kind() == FindingKind.CAUSE).forEach(cause -> parts.add(cause.toString()));
-        parts.add("Rerun: " + again.apply(report));
+        parts.add("Rerun: " + again.apply(report.report()));
         return String.join("\n", parts);
     }
 
@@ -190,7 +197,7 @@ public final class SarifReport {
     }
 
     /** Returns the place to show the result at, and then others that have to do with it. */
-    private static List<Named> places(ModelReport report, String rule, SourceFiles files) {
+    private static List<Named> places(CheckedModel report, String rule, SourceFiles files) {
         List<Named> places = new ArrayList<>();
         if (report.result().isEmpty() || rule.equals(PINNED) || rule.equals(MISSING)) {
             places.add(new Named(files.entry(), "what the manifest expects"));
@@ -241,7 +248,7 @@ public final class SarifReport {
         }
     }
 
-    private Optional<ObjectNode> codeFlow(ModelReport report, SourceFiles files) {
+    private Optional<ObjectNode> codeFlow(CheckedModel report, SourceFiles files) {
         List<State> states = report.result().map(SarifReport::behaviour).orElse(List.of());
         if (states.isEmpty()) {
             return Optional.empty();

@@ -2,7 +2,7 @@ package dev.synod.tlc.report;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.tlc.TlaSource;
-import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.CheckedModel;
 import dev.synod.tlc.manifest.ModelConfig;
 import dev.synod.tlc.result.Location;
 import java.io.IOException;
@@ -51,7 +51,7 @@ final class SourceFiles {
     record Region(int beginLine, int beginColumn, int endLine, int endColumn) {
     }
 
-    SourceFiles(ModelReport report) {
+    SourceFiles(CheckedModel report) {
         this.root = report.model().module();
         this.config = report.model().config();
         this.manifest = report.model().manifest();

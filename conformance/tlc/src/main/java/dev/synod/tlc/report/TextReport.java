@@ -1,11 +1,11 @@
 package dev.synod.tlc.report;
 
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.TlaTools;
 import dev.synod.tlc.Words;
 import dev.synod.tlc.check.CheckReport;
-import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.ModelVerdict;
 import dev.synod.tlc.check.Outcome;
 import dev.synod.tlc.engine.EngineRunner;
@@ -55,21 +55,21 @@ public final class TextReport {
      * @return the lines; never null
      */
     public static List<String> lines(CheckReport report, int width) {
-        return lines(report, width, false);
+        return lines(CheckedModels.ofText(report), width, false);
     }
 
     /** Writes the same. If asked, it includes the routine notes of models that are ok: their pairing, and how states were stored. */
-    public static List<String> lines(CheckReport report, int width, boolean verbose) {
+    public static List<String> lines(CheckedModels report, int width, boolean verbose) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(HEADER);
-        report.models().stream().filter(model -> !model.leftOut()).forEach(model -> rows.add(row(model)));
+        report.models().stream().filter(model -> !model.report().leftOut()).forEach(model -> rows.add(row(model)));
         List<String> lines = new ArrayList<>(table(rows, width));
         Map<String, List<String>> remarks = new LinkedHashMap<>();
-        for (ModelReport model : report.models()) {
+        for (CheckedModel model : report.models()) {
             // The diagnostic of a failure has its cause.
-            Remarks.copyOf(model.notes()).findings(FindingKind.CHECKER_NOTE).stream().filter(note -> note.kind() != FindingKind.CAUSE)
-                    .filter(note -> verbose || model.verdict() != ModelVerdict.AS_EXPECTED
-                            || (note.kind() != FindingKind.PAIRED_MODULE && !note.message().equals(EngineRunner.STORED_EXACTLY)))
+            model.notes().stream().filter(note -> note.kind() != FindingKind.CAUSE)
+                    .filter(note -> verbose || note.kind() != FindingKind.PAIRED_MODULE
+                            && (model.verdict() != ModelVerdict.AS_EXPECTED || !note.message().equals(EngineRunner.STORED_EXACTLY)))
                     .forEach(note -> {
                         if (note.kind() == FindingKind.COUNTEREXAMPLE) {
                             // It ends with a command, which could not be pasted with the model's name behind it.
@@ -78,12 +78,12 @@ public final class TextReport {
                             remark(remarks, "note: " + note, model);
                         }
                     });
-            model.outcome().ifPresent(outcome -> VacuityLines.of(Remarks.copyOf(outcome.warnings()).findings(FindingKind.CHECKER_WARNING)
-                    .stream().filter(warning -> !model.notes().contains(warning.toString())).toList())
-                    .forEach(line -> remark(remarks, line, model)));
+            List<String> noted = model.report().notes();
+            VacuityLines.of(model.warnings().stream().filter(warning -> !noted.contains(warning.toString())).toList())
+                    .forEach(line -> remark(remarks, line, model));
         }
         Map<String, List<String>> leftOut = new LinkedHashMap<>();
-        report.models().stream().filter(ModelReport::leftOut)
+        report.models().stream().filter(model -> model.report().leftOut())
                 .forEach(model -> remark(leftOut, String.join("; ", model.reasons()), model));
         leftOut.forEach((reason, models) -> lines.add(Words.of(models.size(), "model") + " left out: " + reason + " ("
                 + some(models) + ")"));
@@ -114,7 +114,7 @@ public final class TextReport {
     }
 
     /** Returns the greatest probability of a collision, where it is not so small that nobody would want to know. */
-    private static Optional<String> collision(CheckReport report) {
+    private static Optional<String> collision(CheckedModels report) {
         return report.models().stream()
                 .filter(model -> model.outcome().map(Outcome::collision).orElse(0.0) >= WORTH_TELLING)
                 .max(Comparator.comparing(model -> model.outcome().orElseThrow().collision()))
@@ -122,7 +122,7 @@ public final class TextReport {
                         + " is %.1e (%s)", model.outcome().orElseThrow().collision(), model.model().name()));
     }
 
-    private static void remark(Map<String, List<String>> remarks, String text, ModelReport report) {
+    private static void remark(Map<String, List<String>> remarks, String text, CheckedModel report) {
         remarks.computeIfAbsent(text, unused -> new ArrayList<>()).add(report.model().name());
     }
 
@@ -131,7 +131,7 @@ public final class TextReport {
                 : String.join(", ", names.subList(0, NAMES)) + " and " + (names.size() - NAMES) + " more";
     }
 
-    private static String summary(CheckReport report) {
+    private static String summary(CheckedModels report) {
         StringBuilder text = new StringBuilder(Words.of(report.models().size(), "model")).append(":");
         String separator = " ";
         for (ModelVerdict verdict : ModelVerdict.values()) {
@@ -141,18 +141,18 @@ public final class TextReport {
                 separator = ", ";
             }
         }
-        long upToDate = report.models().stream().filter(ModelReport::upToDate).count();
+        long upToDate = report.models().stream().filter(CheckedModel::upToDate).count();
         if (upToDate > 0) {
             text.append(" (").append(upToDate).append(" up to date)");
         }
-        long limited = report.models().stream().filter(ModelReport::limited).count();
+        long limited = report.models().stream().filter(model -> model.report().limited()).count();
         if (limited > 0) {
             text.append(" (").append(limited).append(" limited by options)");
         }
         return text.append(", in ").append(Words.duration(report.duration())).toString();
     }
 
-    private static List<String> row(ModelReport report) {
+    private static List<String> row(CheckedModel report) {
         List<String> row = new ArrayList<>();
         row.add(report.model().name());
         row.add(report.outcome().map(TextReport::result).orElse("-"));
@@ -165,12 +165,12 @@ public final class TextReport {
         return row;
     }
 
-    private static String verdict(ModelReport report) {
+    private static String verdict(CheckedModel report) {
         String label = report.verdict().label();
         if (report.verdict() == ModelVerdict.SKIPPED || report.verdict() == ModelVerdict.UNSUPPORTED) {
             return label + ": " + String.join("; ", report.reasons());
         }
-        if (report.limited()) {
+        if (report.report().limited()) {
             label += ", limited";
         }
         return report.upToDate() ? label + ", up to date" : label;

@@ -2,11 +2,10 @@ package dev.synod.tlc.report;
 
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.Words;
-import dev.synod.tlc.check.CheckReport;
-import dev.synod.tlc.check.ModelReport;
+import dev.synod.tlc.check.CheckedModel;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.vacuity.Acceptance;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -48,14 +47,14 @@ final class VacuityLines {
     }
 
     /** Returns whether a model has failed only because the check is strict. Its reasons are the findings then. */
-    static boolean isOnlyFault(ModelReport report) {
-        return report.outcome().isPresent() && Remarks.copyOf(report.reasons()).findings().stream().map(Finding::kind)
+    static boolean isOnlyFault(CheckedModel report) {
+        return report.outcome().isPresent() && report.faults().stream().map(Finding::kind)
                 .anyMatch(kind -> Acceptance.OF_ANALYSIS.contains(kind) || Acceptance.OF_CHECKS.contains(kind)
                         || kind == FindingKind.OBSOLETE_ACCEPTANCE || kind == FindingKind.INVALID_ACCEPTANCE);
     }
 
     /** Returns the line that counts the accepted findings, if there are any. */
-    static Optional<String> accepted(CheckReport report) {
+    static Optional<String> accepted(CheckedModels report) {
         long count = report.models().stream().flatMap(model -> model.findings().stream())
                 .filter(finding -> finding.kind() == FindingKind.ACCEPTED_FINDING).map(Finding::place).distinct().count();
         return count == 0 ? Optional.empty() : Optional.of("note: " + Words.of(count, "vacuity finding") + " accepted");

@@ -1,6 +1,5 @@
 package dev.synod.tlc.result;
 
-import dev.synod.spec.finding.Remarks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +26,7 @@ public record RunDetails(String toolVersion, int exitCode, Statistics statistics
         Objects.requireNonNull(statistics);
         Objects.requireNonNull(log);
         coverage = List.copyOf(coverage);
-        warnings = Remarks.copyOf(warnings);
+        warnings = List.copyOf(warnings);
         modules = Set.copyOf(modules);
     }
 }

@@ -95,7 +95,7 @@ class ComparisonTest {
     @Test
     void randomBehavioursHaveNoFiguresToCompare() {
         Outcome found = outcome(ResultKind.SAFETY_FAILURE, PropertyKind.INVARIANT, List.of("P"), null, 7L, null, 1);
-        Comparison.Finding finding = Comparison.of(model(pinned(ExpectedResult.SAFETY_FAILURE), ONE), found,
+        Comparison.Result finding = Comparison.of(model(pinned(ExpectedResult.SAFETY_FAILURE), ONE), found, List.of(),
                 Comparison.Figures.NONE);
         assertThat(finding.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
         assertThat(finding.notes()).containsExactly("a simulation has no counts to compare");
@@ -105,9 +105,9 @@ class ComparisonTest {
     void ofADistributedSearchTheDistinctStatesAreCompared() {
         Outcome found = outcome(ResultKind.SUCCESS, null, List.of(), 8L, 12L, 7, 2);
         Model model = model(pinned(ExpectedResult.SUCCESS), ONE);
-        assertThat(Comparison.of(model, found, Comparison.Figures.DISTINCT).verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
+        assertThat(Comparison.of(model, found, List.of(), Comparison.Figures.DISTINCT).verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
         Outcome fewer = outcome(ResultKind.SUCCESS, null, List.of(), 7L, 9L, 3, 2);
-        assertThat(Comparison.of(model, fewer, Comparison.Figures.DISTINCT).reasons())
+        assertThat(Comparison.of(model, fewer, List.of(), Comparison.Figures.DISTINCT).reasons())
                 .containsExactly("distinctStates is pinned at 8, found 7");
     }
 
@@ -116,7 +116,7 @@ class ComparisonTest {
         Outcome small = outcome(ResultKind.SAFETY_FAILURE, PropertyKind.INVARIANT, List.of("Small"));
         assertThat(Comparison.of(model(expect(ExpectedResult.SAFETY_FAILURE, "Small"), ONE), small).verdict())
                 .isEqualTo(ModelVerdict.AS_EXPECTED);
-        Comparison.Finding other = Comparison.of(model(expect(ExpectedResult.SAFETY_FAILURE, "TypeOK"), ONE), small);
+        Comparison.Result other = Comparison.of(model(expect(ExpectedResult.SAFETY_FAILURE, "TypeOK"), ONE), small);
         assertThat(other.verdict()).isEqualTo(ModelVerdict.UNEXPECTED);
         assertThat(other.reasons()).containsExactly("expected a violation of TypeOK, found one of Small");
     }
@@ -124,7 +124,7 @@ class ComparisonTest {
     @Test
     void anExpectedPropertyAmongSeveralCandidatesIsUndecided() {
         Outcome either = outcome(ResultKind.LIVENESS_FAILURE, null, List.of("Live", "Fair"));
-        Comparison.Finding listed = Comparison.of(model(expect(ExpectedResult.LIVENESS_FAILURE, "Live"), ONE), either);
+        Comparison.Result listed = Comparison.of(model(expect(ExpectedResult.LIVENESS_FAILURE, "Live"), ONE), either);
         assertThat(listed.verdict()).isEqualTo(ModelVerdict.UNDECIDED);
         assertThat(listed.reasons()).singleElement().asString().contains("cannot tell which of Live, Fair is violated");
         assertThat(Comparison.of(model(expect(ExpectedResult.LIVENESS_FAILURE, "Absent"), ONE), either).verdict())
@@ -151,7 +151,7 @@ class ComparisonTest {
         Outcome deeper = outcome(ResultKind.SUCCESS, null, List.of(), 8L, 9L, 4, 1);
         assertThat(Comparison.of(model(pinned(ExpectedResult.SUCCESS), ONE), deeper).verdict())
                 .isEqualTo(ModelVerdict.UNEXPECTED);
-        Comparison.Finding free = Comparison.of(model(pinned(ExpectedResult.SUCCESS), null), deeper);
+        Comparison.Result free = Comparison.of(model(pinned(ExpectedResult.SUCCESS), null), deeper);
         assertThat(free.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
         assertThat(free.notes()).singleElement().asString().startsWith("stateDepth is compared only");
     }
@@ -162,7 +162,7 @@ class ComparisonTest {
         assertThat(Comparison.of(model(pinned(ExpectedResult.DEADLOCK_FAILURE), null), one).reasons())
                 .containsExactly("distinctStates is pinned at 8, found 7");
         Outcome two = outcome(ResultKind.DEADLOCK_FAILURE, null, List.of(), 7L, 9L, 3, 2);
-        Comparison.Finding finding = Comparison.of(model(pinned(ExpectedResult.DEADLOCK_FAILURE), null), two);
+        Comparison.Result finding = Comparison.of(model(pinned(ExpectedResult.DEADLOCK_FAILURE), null), two);
         assertThat(finding.verdict()).isEqualTo(ModelVerdict.AS_EXPECTED);
         assertThat(finding.notes()).hasSize(2);
     }

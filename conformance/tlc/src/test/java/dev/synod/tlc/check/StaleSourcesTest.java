@@ -220,7 +220,8 @@ class StaleSourcesTest {
             write(name + ".tla", "");
             write(name + ".cfg", "");
         }
-        List<ModelReport> reports = ModelFinder.models(folder).stream().map(model -> ModelReport.skipped(model, "deep")).toList();
+        List<ModelReport> reports = ModelFinder.models(folder).stream()
+                .map(model -> CheckedModel.of(model, ModelVerdict.SKIPPED, "deep").report()).toList();
 
         new JUnitReport(ModelReport::toString).write(new CheckReport(reports, Duration.ZERO), folder.resolve("xml"));
 

@@ -50,7 +50,7 @@ class JudgementTest {
     }
 
     private static CheckResult judge(String output, int exitCode) {
-        return judgement(output, exitCode, "").of(Stop.NONE);
+        return judgement(output, exitCode, "").of(Stop.NONE).result();
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class JudgementTest {
         assertThat(judge(output, 255)).isInstanceOfSatisfying(CheckResult.LimitReached.class,
                 limit -> assertThat(limit.limit()).isEqualTo(CheckResult.Limit.MEMORY));
         assertThat(judgement("", 1, "Exception in thread \"main\" java.lang.OutOfMemoryError: Java heap space")
-                .of(Stop.NONE)).isInstanceOf(CheckResult.LimitReached.class);
+                .of(Stop.NONE).result()).isInstanceOf(CheckResult.LimitReached.class);
     }
 
     @Test
@@ -152,7 +152,7 @@ class JudgementTest {
         }
         assertThat(judge(output.formatted("no such file"), 75)).isNotInstanceOf(CheckResult.Unsupported.class);
         assertThat(judgement("", 1, "Exception in thread \"main\" java.lang.NoClassDefFoundError: tlc2/overrides/ITLCOverrides\n"
-                + "\tat java.base/java.lang.ClassLoader.defineClass1(Native Method)\n").of(Stop.NONE))
+                + "\tat java.base/java.lang.ClassLoader.defineClass1(Native Method)\n").of(Stop.NONE).result())
                 .isInstanceOfSatisfying(CheckResult.Unsupported.class, result ->
                         assertThat(result.reason()).contains("tlc2.overrides.ITLCOverrides"));
     }
@@ -170,7 +170,7 @@ class JudgementTest {
 
     @Test
     void diskThatWouldRunOutIsALimit() {
-        assertThat(judgement(recorded("Counter").substring(0, 900), 143, "").of(Stop.DISK))
+        assertThat(judgement(recorded("Counter").substring(0, 900), 143, "").of(Stop.DISK).result())
                 .isInstanceOfSatisfying(CheckResult.LimitReached.class, limit -> {
                     assertThat(limit.limit()).isEqualTo(CheckResult.Limit.DISK);
                     assertThat(limit.message()).contains("256 MiB");
@@ -179,11 +179,11 @@ class JudgementTest {
 
     @Test
     void runThatEndedJustBeforeItsLimitKeepsItsResult() {
-        assertThat(judgement(recorded("Counter"), 0, "").of(Stop.TIME))
+        assertThat(judgement(recorded("Counter"), 0, "").of(Stop.TIME).result())
                 .isInstanceOf(CheckResult.Success.class);
-        assertThat(judgement(recorded("Counter"), 143, "").of(Stop.TIME))
+        assertThat(judgement(recorded("Counter"), 143, "").of(Stop.TIME).result())
                 .isInstanceOf(CheckResult.LimitReached.class);
-        assertThat(judgement(recorded("Counter").substring(0, 900), 143, "").of(Stop.TIME))
+        assertThat(judgement(recorded("Counter").substring(0, 900), 143, "").of(Stop.TIME).result())
                 .isInstanceOf(CheckResult.LimitReached.class);
     }
 }

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.tlc.PublishedSchema;
 import dev.synod.tlc.Specs;
 import dev.synod.tlc.check.CheckListener;
-import dev.synod.tlc.check.CheckReport;
 import dev.synod.tlc.check.CheckSettings;
+import dev.synod.tlc.check.CheckedModels;
 import dev.synod.tlc.check.Checker;
 import dev.synod.tlc.manifest.Expectation;
 import dev.synod.tlc.manifest.Model;
@@ -77,8 +77,8 @@ class SarifReportTest {
                 """);
         models.addAll(ModelFinder.models(tabbed));
         models.add(Model.of(tabbed.resolve("Tabbed.tla"), tabbed.resolve("Tabbed.cfg"), Expectation.success()));
-        CheckReport report = new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE)
-                .check(models);
+        CheckedModels report = new Checker(CheckSettings.defaults(folder.resolve("work")), CheckListener.NONE)
+                .run(models);
         Path file = folder.resolve("new/report.sarif");
         SarifReport.write(report, model -> "synod check it", file);
         log = JSON.readTree(file.toFile());

@@ -1,0 +1,207 @@
+package dev.synod.tlc.check;
+
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.FindingKind;
+import dev.synod.tlc.manifest.Model;
+import dev.synod.tlc.result.CheckResult;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The result of one model with its findings, which the report writers print with their ids and positions. Instances are immutable.
+ * {@link ModelReport} has the same as text, and describes the parts.
+ */
+@NullMarked
+public final class CheckedModel {
+    private Model model;
+    private ModelVerdict verdict;
+    /** The reasons for the verdict are these texts, such as a difference from the manifest, and then the faults. */
+    private List<String> differences = List.of();
+    private List<Finding> faults = List.of();
+    private List<Finding> notes = List.of();
+    private List<Finding> warnings = List.of();
+    private Optional<Outcome> outcome = Optional.empty();
+    private boolean upToDate;
+    private Optional<CheckResult> result = Optional.empty();
+    private Optional<Path> log = Optional.empty();
+
+    private CheckedModel(Model model, ModelVerdict verdict) {
+        this.model = model;
+        this.verdict = verdict;
+    }
+
+    /** Returns the result of a model that has no outcome. */
+    static CheckedModel of(Model model, ModelVerdict verdict, String reason) {
+        return new CheckedModel(model, verdict).judged(verdict, List.of(reason));
+    }
+
+    /** Returns the result of a model that findings keep from being run. */
+    static CheckedModel refused(Model model, ModelVerdict verdict, List<Finding> faults) {
+        return new CheckedModel(model, verdict).faulted(verdict, faults);
+    }
+
+    /** Returns an outcome that is as expected until it is judged otherwise. Without a result, it is a recorded one. */
+    static CheckedModel of(Model model, Outcome outcome, List<Finding> warnings, Optional<CheckResult> result) {
+        CheckedModel checked = new CheckedModel(model, ModelVerdict.AS_EXPECTED);
+        checked.outcome = Optional.of(outcome);
+        checked.result = result;
+        checked.upToDate = result.isEmpty();
+        return checked.withWarnings(warnings);
+    }
+
+    /** Takes a report that has only texts. Its notes and warnings get the general ids {@code checker-note} and {@code checker-warning}. */
+    public static CheckedModel ofText(ModelReport report) {
+        CheckedModel checked = new CheckedModel(report.model(), report.verdict());
+        checked.differences = report.reasons();
+        checked.notes = report.noteFindings();
+        checked.warnings = report.warningFindings();
+        checked.outcome = report.outcome();
+        checked.upToDate = report.upToDate();
+        checked.result = report.result();
+        checked.log = report.log();
+        return checked;
+    }
+
+    /** Returns this result with only the texts of its findings. */
+    public ModelReport report() {
+        return new ModelReport(model, verdict, reasons(), texts(notes), outcome, upToDate, result, log);
+    }
+
+    /** Returns the model and what was expected of it. */
+    public Model model() {
+        return model;
+    }
+
+    /** Returns the verdict. */
+    public ModelVerdict verdict() {
+        return verdict;
+    }
+
+    /** Returns whether the model is neither as expected nor skipped. */
+    public boolean failed() {
+        return verdict != ModelVerdict.AS_EXPECTED && verdict != ModelVerdict.SKIPPED;
+    }
+
+    /** Returns why the verdict is not as expected; empty if it is. */
+    public List<String> reasons() {
+        return Stream.concat(differences.stream(), texts(faults).stream()).toList();
+    }
+
+    /** Returns the result in short; empty if the model was not searched. */
+    public Optional<Outcome> outcome() {
+        return outcome;
+    }
+
+    /** Returns whether the outcome is a recorded one. */
+    public boolean upToDate() {
+        return upToDate;
+    }
+
+    /** Returns the whole result, if the model was run now. */
+    public Optional<CheckResult> result() {
+        return result;
+    }
+
+    /** Returns the checker's log, if there is one. */
+    public Optional<Path> log() {
+        return log;
+    }
+
+    /** Returns the findings among the reasons. */
+    @API(status = API.Status.INTERNAL)
+    public List<Finding> faults() {
+        return faults;
+    }
+
+    /** Returns the notes. */
+    @API(status = API.Status.INTERNAL)
+    public List<Finding> notes() {
+        return notes;
+    }
+
+    /** Returns the warnings of the outcome. */
+    @API(status = API.Status.INTERNAL)
+    public List<Finding> warnings() {
+        return warnings;
+    }
+
+    /** Returns the faults, notes and warnings. A note that only repeats a warning is left out. */
+    @API(status = API.Status.INTERNAL)
+    public List<Finding> findings() {
+        List<String> repeated = texts(warnings);
+        return Stream.of(faults.stream(), notes.stream().filter(note -> !repeated.contains(note.toString())), warnings.stream())
+                .flatMap(part -> part).distinct().toList();
+    }
+
+    /** Returns this result with another verdict, and only these reasons. */
+    @API(status = API.Status.INTERNAL)
+    public CheckedModel judged(ModelVerdict other, List<String> reasons) {
+        return faulted(other, List.of()).changed(copy -> copy.differences = List.copyOf(reasons));
+    }
+
+    /** Returns this result with another verdict, and these findings as its faults. */
+    CheckedModel faulted(ModelVerdict other, List<Finding> reasons) {
+        return changed(copy -> {
+            copy.verdict = other;
+            copy.faults = List.copyOf(reasons);
+        });
+    }
+
+    /** Returns this result with one more note of no particular kind. */
+    @API(status = API.Status.INTERNAL)
+    public CheckedModel with(String note) {
+        return with(List.of(Finding.of(FindingKind.CHECKER_NOTE, note)));
+    }
+
+    /** Returns this result with more notes. */
+    @API(status = API.Status.INTERNAL)
+    public CheckedModel with(List<Finding> more) {
+        return changed(copy -> copy.notes = Stream.concat(notes.stream(), more.stream()).toList());
+    }
+
+    /** Returns this result with another account of the search, such as one with the names of the steps. */
+    @API(status = API.Status.INTERNAL)
+    public CheckedModel with(CheckResult other) {
+        return changed(copy -> copy.result = Optional.of(other));
+    }
+
+    /** Returns this result as one of the model that the user wrote, where options made TLC check a derived one. */
+    @API(status = API.Status.INTERNAL)
+    public CheckedModel of(Model given) {
+        return changed(copy -> copy.model = given);
+    }
+
+    CheckedModel withWarnings(List<Finding> others) {
+        return changed(copy -> {
+            copy.warnings = List.copyOf(others);
+            copy.outcome = outcome.map(known -> known.with(known.properties(), texts(others)));
+        });
+    }
+
+    CheckedModel withLog(Optional<Path> file) {
+        return changed(copy -> copy.log = file);
+    }
+
+    private CheckedModel changed(Consumer<CheckedModel> change) {
+        CheckedModel copy = new CheckedModel(model, verdict);
+        copy.differences = differences;
+        copy.faults = faults;
+        copy.notes = notes;
+        copy.warnings = warnings;
+        copy.outcome = outcome;
+        copy.upToDate = upToDate;
+        copy.result = result;
+        copy.log = log;
+        change.accept(copy);
+        return copy;
+    }
+
+    private static List<String> texts(List<Finding> findings) {
+        return findings.stream().map(Finding::toString).toList();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.synod.tlc.check;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The results of a check with their findings, in the order of the models. {@link Checker#run} returns it. */
+@NullMarked
+public final class CheckedModels {
+    private final List<CheckedModel> models;
+    private final Duration duration;
+
+    private CheckedModels(List<CheckedModel> models, Duration duration) {
+        this.models = List.copyOf(models);
+        this.duration = duration;
+    }
+
+    /** Combines the results of some models, which together took some time. */
+    public static CheckedModels of(List<CheckedModel> models, Duration duration) {
+        return new CheckedModels(models, duration);
+    }
+
+    /** Takes each model of a report as {@link CheckedModel#ofText} does. */
+    public static CheckedModels ofText(CheckReport report) {
+        return of(report.models().stream().map(CheckedModel::ofText).toList(), report.duration());
+    }
+
+    /** Returns the result of each model. */
+    public List<CheckedModel> models() {
+        return models;
+    }
+
+    /** Returns how long the check took. */
+    public Duration duration() {
+        return duration;
+    }
+
+    /** Counts the models with a verdict. */
+    public long count(ModelVerdict verdict) {
+        return report().count(verdict);
+    }
+
+    /** Returns the overall verdict, as {@link CheckReport#verdict} defines it. */
+    public ModelVerdict verdict() {
+        return report().verdict();
+    }
+
+    /** Returns the models that are neither as expected nor skipped. */
+    public List<CheckedModel> failures() {
+        return models.stream().filter(CheckedModel::failed).toList();
+    }
+
+    /** Returns the same results with only the texts of the findings. */
+    public CheckReport report() {
+        return new CheckReport(models.stream().map(CheckedModel::report).toList(), duration);
+    }
+}

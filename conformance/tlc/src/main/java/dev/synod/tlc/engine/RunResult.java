@@ -1,0 +1,10 @@
+package dev.synod.tlc.engine;
+
+import dev.synod.spec.finding.Finding;
+import dev.synod.tlc.result.CheckResult;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The result of one search by TLC or the engine, and its warnings, of which the result's details have only the texts. */
+@NullMarked
+public record RunResult(CheckResult result, List<Finding> warnings) { }
