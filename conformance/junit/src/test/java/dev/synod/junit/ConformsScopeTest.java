@@ -415,6 +415,6 @@ class ConformsScopeTest {
 
     @Test
     void terminatingNeedNotOccurAndMessagesNameAttributes() {
-        assertThat(failures(Options.class)).singleElement().asString().contains("Missing", "the attribute module").doesNotContain("(--");
+        assertThat(failures(Options.class)).singleElement().asString().contains("Missing", "--spec is the attribute module");
     }
 }

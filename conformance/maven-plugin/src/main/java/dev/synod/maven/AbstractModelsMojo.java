@@ -163,7 +163,8 @@ abstract class AbstractModelsMojo extends AbstractSelectionMojo {
         TextReport.repairs(settings.tools(), report.report())
                 .ifPresent(brief || report.failures().isEmpty() ? getLog()::debug : getLog()::info);
         List<String> lines = TextReport.lines(report, Integer.MAX_VALUE, getLog().isDebugEnabled());
-        lines.subList(brief ? lines.size() - 1 : 0, lines.size()).forEach(getLog()::info);
+        GoalLog.report(getLog(), lines.subList(brief ? lines.size() - 1 : 0, lines.size()),
+                report.models().stream().flatMap(model -> model.findings().stream()).toList());
     }
 
     /** Returns whether the engine searches each model again. */

@@ -92,7 +92,7 @@ public final class AdoptMojo extends AbstractToolMojo {
                 OptionalInt.empty(), cores == null ? Runtime.getRuntime().availableProcessors() : cores, work());
         AdoptionReport report = Adoption.run(suite, request, settings, new ProgressLines(getLog()::info));
         OutputFile.writeString(work().resolve("adoption.json"), AdoptionOutput.json(report) + "\n");
-        AdoptionOutput.lines(report).forEach(getLog()::info);
+        GoalLog.report(getLog(), AdoptionOutput.lines(report), report.rows().stream().flatMap(row -> row.findings().stream()).toList());
         String message = AdoptionOutput.summary(report) + "; see above for those that are not recorded.";
         if (report.verdict() == ModelVerdict.UNUSABLE) {
             throw new MojoExecutionException(message);

@@ -1,15 +1,28 @@
 package dev.synod.maven;
 
 import dev.synod.replay.run.OptionNames;
-import java.util.regex.Pattern;
+import dev.synod.spec.finding.Finding;
+import dev.synod.spec.finding.Severity;
+import java.util.Collection;
+import java.util.List;
 import org.apache.maven.plugin.logging.Log;
 import org.jspecify.annotations.NullMarked;
 
-/** Maven's log, in which messages name the parameters of goals and not command-line flags, and warnings have their level. */
+/** Maven's log, which adds the parameters of goals to the messages that name command-line flags. */
 @NullMarked
 record GoalLog(Log log) implements Log {
-    /** The label of a warning among the lines of a report, which all front ends share. */
-    private static final Pattern WARNING = Pattern.compile("\\s*warning(: | {2})");
+    /** Logs the lines of a report. Those that show one of its warnings or errors get Maven's level for warnings. */
+    static void report(Log log, List<String> lines, Collection<Finding> findings) {
+        List<String> warnings = findings.stream().filter(finding -> finding.severity() != Severity.NOTE)
+                .flatMap(finding -> finding.message().strip().lines().limit(1)).distinct().toList();
+        for (String line : lines) {
+            if (warnings.stream().anyMatch(line::contains)) {
+                log.warn(line);
+            } else {
+                log.info(line);
+            }
+        }
+    }
 
     private static String named(CharSequence text) {
         return OptionNames.MAVEN.in(String.valueOf(text));
@@ -42,11 +55,7 @@ record GoalLog(Log log) implements Log {
 
     @Override
     public void info(CharSequence text) {
-        if (WARNING.matcher(String.valueOf(text)).lookingAt()) {
-            warn(text);
-        } else {
-            log.info(named(text));
-        }
+        log.info(named(text));
     }
 
     @Override

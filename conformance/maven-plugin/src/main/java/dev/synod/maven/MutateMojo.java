@@ -103,7 +103,8 @@ public final class MutateMojo extends AbstractSelectionMojo {
         }
         OutputFile.writeString(work().resolve("mutation.json"), StrengthJson.text(report) + "\n");
         Path text = OutputFile.writeString(work().resolve("mutation.txt"), String.join("\n", StrengthText.lines(report, true)) + "\n");
-        StrengthText.lines(report, showKilled).forEach(getLog()::info);
+        GoalLog.report(getLog(), StrengthText.lines(report, showKilled),
+                report.models().stream().flatMap(row -> row.findings().stream()).toList());
         if (keep != null && !report.mutants().isEmpty()) {
             getLog().info(KeptMutant.keep(report, keep, new CheckSettings(tools(), settings.library(), true, true, timeLimit(),
                     OptionalInt.empty(), OptionalInt.empty(), 1, work())));

@@ -192,9 +192,12 @@ public final class ReplayMojo extends AbstractWorkMojo {
                 ReplayResult result = validated.result();
                 Path file = merge ? traces : first;
                 boolean good = runner.passes(result);
-                (formats.hasRuns() ? runs.add(validated, () -> again(file)) : examination.lines(validated, again(file), formats))
-                        .forEach(good ? getLog()::info : getLog()::error);
-                if (!good) {
+                List<String> lines = formats.hasRuns() ? runs.add(validated, () -> again(file))
+                        : examination.lines(validated, again(file), formats);
+                if (good) {
+                    GoalLog.report(getLog(), lines, validated.findings());
+                } else {
+                    lines.forEach(getLog()::error);
                     int run = result.trace().endsWith("]") ? result.trace().lastIndexOf('[') : -1;
                     bad.add(file.getFileName() + (run < 0 ? "" : result.trace().substring(run)));
                 }
@@ -205,7 +208,7 @@ public final class ReplayMojo extends AbstractWorkMojo {
             });
         }
         if (formats.hasRuns()) {
-            runs.lines().forEach(getLog()::info);
+            GoalLog.report(getLog(), runs.lines(), runs.warnings());
         } else {
             getLog().info(Words.of(results.size(), merge ? "run" : "trace") + ": " + (results.size() - bad.size()) + " ok");
         }

@@ -4,15 +4,16 @@ import dev.synod.replay.OptionStyle;
 import dev.synod.tlc.UnusableInputException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.StringTokenizer;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a front end calls the options. The layers below write an option as its flag, and a front end translates their messages as it prints
- * them. Quoted values and commands to copy stay as they are.
+ * What a front end calls the options. The layers below write an option as its flag. A front end prints their messages unchanged, and adds
+ * its own name for each flag in them.
  */
 @NullMarked
 public final class OptionNames {
@@ -43,11 +44,7 @@ public final class OptionNames {
                     "library", "Replayer.withLibrary", "allow-java", "Replayer.withJava", "by", "Replayer.separatedBy",
                     "time-limit", "Replayer.withTimeLimit", "model", "Replayer.withProperties"));
 
-    private static final Pattern MENTION = Pattern.compile("\"[^\"\\n]*\"|(?<![\\w./-])(?:synod|mvn|\\S*gradlew?) [a-z][^\\n]*"
-            + "|the limit --(?<limit>[a-z-]+) (?<most>\\d+); synod\\.\\w+ in Maven, \\w+ in JUnit"
-            + "|(?<![^\\s(])--(?<flag>[a-z][a-z\\d-]*)"
-            + "(?: (?:FILE|DIR|NAME)\\b|(?: (?<value>\\w+))? \\(in Maven, (?:synod\\.(?<parameter>[a-z]+)|[^)\\n]*)\\)"
-            + "|, synod\\.\\w+)?");
+    private static final Set<String> COMMANDS = Set.of("synod", "mvn", "gradle", "/gradlew");
 
     private final Map<String, String> names = new HashMap<>();
 
@@ -60,31 +57,37 @@ public final class OptionNames {
         return "the attribute " + OptionStyle.ANNOTATION.name(flag);
     }
 
-    /** Returns a message with this front end's names. A flag for which it has none stays. */
+    /** Returns a message, and a line with this front end's names if it has flags. */
     public String in(String message) {
-        Matcher mention = MENTION.matcher(message);
-        return mention.replaceAll(found -> Matcher.quoteReplacement(translated(mention)));
+        String legend = legend(message);
+        return legend.isEmpty() ? message : message + "\n  " + legend;
     }
 
-    /** Returns an error with this front end's names. */
+    /** Returns an error whose remedy has this front end's names for the flags in it. */
     public UnusableInputException in(UnusableInputException error) {
-        UnusableInputException own = new UnusableInputException(in(error.where()), in(error.found()), in(error.expected()),
-                in(error.remedy()));
+        String legend = legend(String.valueOf(error.getMessage()));
+        if (legend.isEmpty()) {
+            return error;
+        }
+        UnusableInputException own = new UnusableInputException(error.where(), error.found(), error.expected(),
+                error.remedy() + " " + legend);
         own.setStackTrace(error.getStackTrace());
         return own;
     }
 
-    private String translated(Matcher mention) {
-        String limit = mention.group("limit");
-        // A flag can stand for different parameters in different goals, so a parameter that the message names takes precedence.
-        String parameter = mention.group("parameter");
-        String flag = parameter != null ? parameter : mention.group("flag");
-        String name = names.get(limit != null ? limit : flag);
-        if (name == null) {
-            return mention.group();
-        } else if (limit != null) {
-            return "the limit is " + mention.group("most") + "; raise " + name;
+    /** The flags of a command to copy need no other name, and a line that names a Maven parameter knows its goal best. */
+    private String legend(String message) {
+        Set<String> entries = new LinkedHashSet<>();
+        for (String line : message.lines().filter(each -> !equals(MAVEN) || !each.contains("in Maven")).toList()) {
+            StringTokenizer words = new StringTokenizer(line, " (),;:=.");
+            String word = "";
+            while (words.hasMoreTokens() && !COMMANDS.contains(word)) {
+                word = words.nextToken();
+                if (word.startsWith("--") && names.containsKey(word.substring(2))) {
+                    entries.add(word + " is " + names.get(word.substring(2)));
+                }
+            }
         }
-        return mention.group("value") == null ? name : name + "=" + mention.group("value");
+        return entries.isEmpty() ? "" : "(here, " + String.join("; ", entries) + ")";
     }
 }

@@ -88,6 +88,11 @@ public final class RunReport {
         return count > (unfinished ? 1 : EXPLAINED) ? story.subList(0, 1) : story;
     }
 
+    /** Returns the warnings that the summary lists. */
+    public List<Finding> warnings() {
+        return List.copyOf(warnings.keySet());
+    }
+
     private void note(Finding warning, ReplayResult result) {
         Seen seen = warnings.get(warning);
         if (seen == null) {

@@ -8,13 +8,11 @@ import org.junit.jupiter.api.Test;
 class OptionNamesTest {
     @Test
     void namesTheOptionsOfTheFrontEnd() {
-        assertThat(OptionNames.CONFORMS.in(ReplayLimits.limit("hidden-steps", 8)))
-                .isEqualTo("(the limit is 8; raise the attribute hiddenSteps)");
-        assertThat(OptionNames.MAVEN.in("name it (--spec FILE), or use --library (in Maven, -Dsynod.libraryPath)"))
-                .isEqualTo("name it (synod.spec), or use synod.libraryPath");
-        assertThat(OptionNames.MAVEN.in("use --cfg (in Maven, synod.config), not --cfg")).isEqualTo("use synod.config, not synod.cfg");
-        assertThat(OptionNames.MAVEN.in("raise --time-limit (in Maven, synod.timeout), or")).isEqualTo("raise synod.timeout, or");
-        assertThat(OptionNames.MODEL_CHECK.in("with --allow exec (in Maven, -Dsynod.allow=exec)")).isEqualTo("with -Dsynod.allow=exec");
+        String limit = ReplayLimits.limit("hidden-steps", 8);
+        assertThat(OptionNames.CONFORMS.in(limit)).isEqualTo(limit + "\n  (here, --hidden-steps is the attribute hiddenSteps)");
+        assertThat(OptionNames.MAVEN.in("name it (--spec FILE), or use --library."))
+                .isEqualTo("name it (--spec FILE), or use --library.\n  (here, --spec is synod.spec; --library is synod.libraryPath)");
+        assertThat(OptionNames.MAVEN.in("use --cfg (in Maven, synod.config)")).isEqualTo("use --cfg (in Maven, synod.config)");
     }
 
     @Test

@@ -48,7 +48,8 @@ public record AdoptionReport(List<Row> rows, List<Path> manifests, boolean dryRu
      * @param check  its check; empty if it was not run
      */
     public record Row(Path config, Status status, String detail, Optional<CheckedModel> check) {
-        List<Finding> findings() {
+        /** Returns the warnings and errors of its check. */
+        public List<Finding> findings() {
             return check.stream().flatMap(report -> report.findings().stream()).filter(each -> each.severity() != Severity.NOTE).toList();
         }
     }
