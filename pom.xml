@@ -125,7 +125,9 @@
     <!-- Virtual machines for the tests of a module; two where they take minutes. -->
     <tests.forks>1</tests.forks>
     <!-- Most tests end before the optimizing compiler could pay for itself. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC</tests.jvm>
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC ${tests.memory}</tests.jvm>
+    <!-- A larger first heap and huge pages, which only Linux knows, save about a tenth of the CPU time. -->
+    <tests.memory>-XX:InitialRAMPercentage=5 -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</tests.memory>
   </properties>
 
   <dependencyManagement>

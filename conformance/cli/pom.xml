@@ -266,6 +266,7 @@
                   <!-- With what is provided: the tools that make the manual. -->
                   <classpathScope>compile</classpathScope>
                   <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>-cp</argument>
                     <classpath/>
                     <argument>picocli.codegen.docgen.manpage.ManPageGenerator</argument>
@@ -285,6 +286,7 @@
                   <!-- With what is provided: the tools that make the manual. -->
                   <classpathScope>compile</classpathScope>
                   <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>-cp</argument>
                     <classpath/>
                     <argument>org.asciidoctor.cli.jruby.AsciidoctorInvoker</argument>
@@ -310,6 +312,7 @@
                   <!-- With what is provided: the tools that make the manual. -->
                   <classpathScope>compile</classpathScope>
                   <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>-cp</argument>
                     <classpath/>
                     <argument>picocli.AutoComplete</argument>

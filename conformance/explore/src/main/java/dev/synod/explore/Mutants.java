@@ -21,6 +21,7 @@ import java.util.stream.LongStream;
 public final class Mutants {
     private static final int SCHEDULES = 12;
     private static final int STEPS = 2_000;
+    private static final int FIRST_STEPS = 150;
     /** The number of rejections for the right reason after which a mutant counts as killed. */
     private static final int ENOUGH = 3;
 
@@ -81,7 +82,7 @@ public final class Mutants {
         Conformance conformance = new Conformance(mutant.algorithm(), replayer);
         List<Conformance.Failure> rejected = new ArrayList<>();
         for (int i = 0; i < schedules.size() && rejected.size() < ENOUGH; i++) {
-            rejected.addAll(conformance.check(schedules.subList(i, i + 1), done -> {}).failures());
+            rejected.addAll(failures(conformance, schedules.get(i)));
         }
         if (rejected.isEmpty()) {
             return new Outcome(mutant, rejected, "it passes all of " + SCHEDULES + " schedules, seeds 1 to " + SCHEDULES
@@ -92,6 +93,17 @@ public final class Mutants {
                 .filter(reason -> reason != null)
                 .findFirst()
                 .orElse(null));
+    }
+
+    /** Tries a prefix of the schedule first: most mutants diverge early, and the simulation costs more than the validation. */
+    private static List<Conformance.Failure> failures(Conformance conformance, Schedule whole) {
+        Schedule prefix = new Schedule(whole.nodes(), whole.faults(), whole.policy(), whole.seed(), FIRST_STEPS, whole.options());
+        for (Conformance.Failure early : conformance.check(List.of(prefix), done -> {}).failures()) {
+            if (early.result().verdict() instanceof Verdict.Diverged) {
+                return List.of(new Conformance.Failure(whole, early.result(), early.trace()));
+            }
+        }
+        return conformance.check(List.of(whole), done -> {}).failures();
     }
 
     /** Returns the schedules in which a mutant is tried. If its small model is a sweep, half of them run in instances of that. */

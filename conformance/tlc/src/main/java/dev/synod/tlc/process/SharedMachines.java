@@ -228,6 +228,9 @@ public final class SharedMachines implements AutoCloseable {
             line.addAll(TlcCommand.virtualMachine(true, Optional.empty()));
             // Classes come and go with each model; a collection every few megabytes of them would be most of the work.
             line.addAll(List.of("-XX:MetaspaceSize=256m", "-XX:ReservedCodeCacheSize=256m"));
+            // Only Linux knows huge pages, and a warning about them would be taken for a frame.
+            line.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages", "-Xlog:disable",
+                    "-Xlog:all=error:stderr"));
             line.addAll(ToolProcess.environment(work));
             line.addAll(List.of("-cp", TlaTools.codeSource(host).toString(), host.getName()));
             ProcessBuilder builder = new ProcessBuilder(line).directory(folder("cwd").toFile())
