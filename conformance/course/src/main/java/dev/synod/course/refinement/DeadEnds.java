@@ -1,6 +1,7 @@
 package dev.synod.course.refinement;
 
 import dev.synod.course.refinement.MappedSpec.Node;
+import dev.synod.engine.search.BreadthFirst;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -52,14 +53,8 @@ final class DeadEnds {
 
     /** Returns whether a test is known to hold wherever steps that leave the view unchanged lead. */
     private static boolean allHidden(MappedSpec spec, Set<Node> from, Predicate<Node> test) {
-        Set<Node> seen = new HashSet<>(from);
-        for (Deque<Node> waiting = new ArrayDeque<>(from); !waiting.isEmpty();) {
-            Node node = waiting.remove();
-            if (seen.size() > MOST_HIDDEN || !test.test(node)) {
-                return false;
-            }
-            spec.successors(node).stream().filter(next -> next.view.equals(node.view) && seen.add(next)).forEach(waiting::add);
-        }
-        return true;
+        BreadthFirst<Node> search = new BreadthFirst<>(from);
+        return search.find(node -> search.size() > MOST_HIDDEN || !test.test(node),
+                node -> spec.successors(node).stream().filter(next -> next.view.equals(node.view)).toList(), Integer.MAX_VALUE).isEmpty();
     }
 }

@@ -14,6 +14,7 @@ import dev.synod.engine.model.ModelLoader;
 import dev.synod.engine.model.ModuleSource;
 import dev.synod.engine.model.PlainValues;
 import dev.synod.engine.model.Transition;
+import dev.synod.engine.search.BreadthFirst;
 import dev.synod.engine.value.Atoms;
 import dev.synod.engine.value.FunctionValue;
 import dev.synod.engine.value.IntValue;
@@ -28,10 +29,7 @@ import dev.synod.spec.resolved.Symbol;
 import dev.synod.tlc.Configuration;
 import dev.synod.tlc.Configuration.Keyword;
 import dev.synod.trace.Value.Rec;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -276,26 +274,6 @@ public final class MappedSpec {
 
     /** Returns a shortest path to a state that passes a test, among the first states in breadth-first order. */
     Optional<List<Node>> path(List<Node> from, int mostStates, Predicate<Node> wanted) {
-        Map<Node, @Nullable Node> parents = new HashMap<>();
-        Deque<Node> waiting = new ArrayDeque<>(from);
-        waiting.forEach(node -> parents.put(node, null));
-        for (int expanded = 0; !waiting.isEmpty() && expanded < mostStates; expanded++) {
-            Node node = waiting.remove();
-            if (wanted.test(node)) {
-                List<Node> path = new ArrayList<>();
-                for (Node at = node; at != null; at = parents.get(at)) {
-                    path.add(at);
-                }
-                Collections.reverse(path);
-                return Optional.of(path);
-            }
-            for (Node next : parents.size() < mostStates ? successors(node) : List.<Node>of()) {
-                if (!parents.containsKey(next)) {
-                    parents.put(next, node);
-                    waiting.add(next);
-                }
-            }
-        }
-        return Optional.empty();
+        return new BreadthFirst<>(from).find(wanted, this::successors, mostStates);
     }
 }

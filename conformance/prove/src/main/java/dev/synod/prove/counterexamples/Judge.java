@@ -7,6 +7,7 @@ import dev.synod.engine.TemporalFormula;
 import dev.synod.engine.model.Behaviour;
 import dev.synod.engine.model.Model;
 import dev.synod.engine.model.ModuleSource;
+import dev.synod.engine.search.BreadthFirst;
 import dev.synod.evaluate.Truth;
 import dev.synod.evaluate.Undetermined;
 import dev.synod.evaluate.trace.ReferenceValues;
@@ -27,7 +28,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -371,11 +371,10 @@ public final class Judge {
         return wrong.stream().filter(c -> second.truth(c.formula(), null, List.of(), values(there), null).isFalse()).findFirst();
     }
 
-    private static String way(BoundedInstance stepper, Map<State, State> from, State to) {
-        LinkedList<String> steps = new LinkedList<>();
-        for (State at = to; !from.get(at).equals(at); at = from.get(at)) {
-            steps.addFirst(stepper.step(from.get(at), at).map(step -> step.instance().shown()).orElse("a step"));
-        }
+    private static String way(BoundedInstance stepper, BreadthFirst<State> search, State to) {
+        List<State> path = search.pathTo(to);
+        List<String> steps = IntStream.range(1, path.size())
+                .mapToObj(i -> stepper.step(path.get(i - 1), path.get(i)).map(step -> step.instance().shown()).orElse("a step")).toList();
         if (steps.size() > SHOWN_STEPS) {
             return ", by " + steps.size() + " steps that end with " + String.join(", ", steps.subList(steps.size() - SMALL, steps.size()));
         }
@@ -384,22 +383,16 @@ public final class Judge {
 
     private Candidate reached(BoundedInstance stepper, Candidate found, long highest) {
         State wanted = stepper.state(found.before());
-        Map<State, State> from = new HashMap<>();
-        Deque<State> open = new ArrayDeque<>();
-        for (State first : stepper.initial()) {
-            if (from.putIfAbsent(first, first) == null) {
-                open.add(first);
-            }
-        }
+        BreadthFirst<State> search = new BreadthFirst<>(stepper.initial());
         Map<dev.synod.engine.value.Value, Long> known = new HashMap<>();
         List<ProofModule.Conjunct> asked = asked(found);
         String noInvariant = null;
         // The search goes on where that state is found: something may be false before it.
-        while (!open.isEmpty() && from.size() < most) {
-            State state = open.remove();
+        while (search.hasNext() && search.size() < most) {
+            State state = search.next();
             Optional<ProofModule.Conjunct> wrong = asked.isEmpty() ? Optional.empty() : isFalse(stepper, found, asked, state);
             if (wrong.isPresent()) {
-                String there = wrong.get().name() + " is false in a reachable state" + way(stepper, from, state) + ". ";
+                String there = wrong.get().name() + " is false in a reachable state" + way(stepper, search, state) + ". ";
                 if (induction.proof().properties().contains(wrong.get())) {
                     return found.violated(there + "So the algorithm or the property is wrong, and no invariant can prove it");
                 }
@@ -407,26 +400,22 @@ public final class Judge {
                 noInvariant = there + "So it is not an invariant, whatever is added to it";
                 asked = induction.proof().properties();
             }
-            stepper.successors(state).forEach(next -> {
-                if (isWithin(next, highest, stepper, known) && from.putIfAbsent(next, state) == null) {
-                    open.add(next);
-                }
-            });
+            search.expand(state, stepper.successors(state).stream().filter(next -> isWithin(next, highest, stepper, known)).toList());
         }
         most = FEWER;
         if (noInvariant != null) {
             return found.violated(noInvariant);
-        } else if (from.containsKey(wanted)) {
+        } else if (!search.pathTo(wanted).isEmpty()) {
             return found.reached("The state " + (found.action().isEmpty() ? "" : "before the step ") + "can be reached"
-                    + way(stepper, from, wanted)
+                    + way(stepper, search, wanted)
                     + ". So " + found.goal() + " is not an invariant");
         }
         boolean numbers = found.before().values().stream().mapToLong(Judge::highest).anyMatch(n -> n > NONE);
         String among = "with these constants" + (numbers ? " and numbers up to " + highest : "");
-        return found.reached(!open.isEmpty() ? "It is unknown whether that state is reachable: it is not among the first "
-                + from.size() + " " + among
-                : from.size() == 1 ? "It is unknown whether that state is reachable: " + among + " no step leads out of the initial state"
-                : "That state cannot be reached " + among + ": it is not among the " + from.size() + " states that can. Add a"
+        return found.reached(search.hasNext() ? "It is unknown whether that state is reachable: it is not among the first "
+                + search.size() + " " + among
+                : search.size() == 1 ? "It is unknown whether that state is reachable: " + among + " no step leads out of the initial state"
+                : "That state cannot be reached " + among + ": it is not among the " + search.size() + " states that can. Add a"
                         + " conjunct to the invariant that excludes it");
     }
 }

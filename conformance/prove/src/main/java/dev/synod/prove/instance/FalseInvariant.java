@@ -1,5 +1,6 @@
 package dev.synod.prove.instance;
 
+import dev.synod.engine.search.BreadthFirst;
 import dev.synod.engine.value.BoolValue;
 import dev.synod.engine.value.Value;
 import dev.synod.prove.logic.Deadline;
@@ -10,14 +11,10 @@ import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -58,23 +55,10 @@ public final class FalseInvariant {
     }
 
     private List<Sample> path(FiniteInstance instance) {
-        Map<Sample, Sample> parents = new LinkedHashMap<>();
-        instance.initialStates().stream().map(state -> new Sample(instance, state)).forEach(first -> parents.put(first, first));
-        Deque<Sample> open = new ArrayDeque<>(parents.keySet());
-        while (!open.isEmpty()) {
+        return new BreadthFirst<>(instance.initialStates().stream().map(state -> new Sample(instance, state)).toList()).find(at -> {
             Deadline.checkNow();
-            Sample at = open.remove();
-            if (violated(predicates, at).isPresent()) {
-                List<Sample> path = new ArrayList<>(List.of(at));
-                while (!path.get(0).equals(parents.get(path.get(0)))) {
-                    path.add(0, Objects.requireNonNull(parents.get(path.get(0))));
-                }
-                return path;
-            } else if (parents.size() < STATES) {
-                at.successors().stream().filter(next -> parents.putIfAbsent(next, at) == null).forEach(open::add);
-            }
-        }
-        return List.of();
+            return violated(predicates, at).isPresent();
+        }, Sample::successors, STATES).orElse(List.of());
     }
 
     private static Optional<Expr> violated(List<Expr> formulas, Sample sample) {
