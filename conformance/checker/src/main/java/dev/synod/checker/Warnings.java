@@ -21,7 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The warnings of a search by the engine, which are those that TLC gives. */
+/** The warnings of a search by the engine, which are those that TLC gives, and the errors that only TLC stops at. */
 @NullMarked
 final class Warnings {
     private Warnings() {
@@ -37,6 +37,9 @@ final class Warnings {
         met.absent().forEach((at, key) -> all.add(Finding.of(FindingKind.EXCEPT_OUTSIDE_DOMAIN, Place.of(at),
                 "EXCEPT has no effect, because " + ValueText.brief(key) + " is not in the domain" + PlusCalLabels.suffix(spec, at),
                 "Correct the field or index, or add the entry with @@")));
+        met.undefined().forEach((at, error) -> all.add(Finding.of(FindingKind.UNDEFINED_ELEMENT, Place.of(at),
+                "the quantifier's body is undefined for an element (" + error + "). Another element decides, but TLC can fail here"
+                        + PlusCalLabels.suffix(spec, at), "Correct the set, or exclude that element with a condition")));
         all.sort(Comparator.comparing((Finding found) -> found.place().file()).thenComparingInt(found -> found.place().line())
                 .thenComparingInt(found -> found.place().column()));
         if (!model.liveness().isEmpty() && !(model.constraints().isEmpty() && model.actionConstraints().isEmpty())) {

@@ -100,6 +100,8 @@ class BothCheckersTest {
             INVARIANT F ; f # (5 :> 0 @@ 6 :> 0) ; EVALUATION_ERROR ; ; cannot be compared
             NEXT F ; x' = x /\\ f' = {<<i, 0>> : i \\in 1..20} \\cup {<<7, "a">>} ; EVALUATION_ERROR ; ;
             NEXT F ; x' = x /\\ f' = {<<1, x>>, <<2, "a">>} /\\ <<2, "b">> \\notin f' /\\ Cardinality(f') = 2 ; SUCCESS ; ;
+            INVARIANT F CONSTANT Low <- TRUE ; Low ; SUCCESS ; ;
+            INVARIANT F CONSTANT Shown <- BOOLEAN ; Shown = {TRUE, FALSE} ; SUCCESS ; ;
             SYMMETRY F ; Permutations(One) ; SUCCESS ; trivial-symmetry ;
             CONSTRAINT F PROPERTY G ; x < 9 G == <>(x = 2) ; SUCCESS ; liveness-under-constraint ;
             """;
@@ -180,6 +182,22 @@ class BothCheckersTest {
             """)
     void theEnginesCounterexampleIsConfirmedWithoutTlc(String configuration, String formula, int length) throws Exception {
         assertThat(byEngine(model("m", configuration, formula), new Search.Exhaustive()).states()).hasSize(length);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            ~\\A i \\in 1..2 : <<2, 1>>[i - 1] <= <<2, 1>>[i]                       ; true
+            \\E m \\in {[a |-> x], [a |-> x, val |-> 1]} : m.val = 1                ; true
+            \\E m \\in {[b |-> x + 1], [b |-> x + 2, val |-> 1]} : m.val = 1        ; true
+            \\E k \\in {"b", "a"} : (k = "b" \\/ 1 \\div (x - x) = 0)                 ; true
+            \\E i \\in 1..3 : <<x, x>>[i] = x                                       ; false
+            \\E m \\in {[a |-> x], [val |-> 1, a |-> x]} : "val" \\in DOMAIN m /\\ m.val = 1 ; false
+            """)
+    void anErrorThatAnotherElementHidesIsAWarning(String formula, boolean warned) throws Exception {
+        CheckResult result = byEngine(model("m", "INVARIANT F", formula), new Search.Exhaustive());
+
+        assertThat(result).isInstanceOf(CheckResult.Success.class);
+        assertThat(result.details().warnings().stream().anyMatch(warning -> warning.contains("is undefined for"))).isEqualTo(warned);
     }
 
     @Test

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public record Configuration(String file, Map<String, TlaValue> values, Map<String, String> substitutions,
         List<Within> within, Map<Keyword, List<String>> names) {
 
+    /** The values that TLC also takes after {@code <-}, although no module defines them. */
+    private static final Map<String, String> BUILT_IN = Map.of("TRUE", "TRUE", "FALSE", "FALSE", "BOOLEAN", "{FALSE, TRUE}");
+
     /** A keyword that is followed by names, as TLC understands it. */
     public enum Keyword {
         /** The formula that is the specification. */
@@ -137,7 +140,12 @@ public record Configuration(String file, Map<String, TlaValue> values, Map<Strin
         Map<String, String> tables = new LinkedHashMap<>();
         for (Statements.Assignment constant : read.constants()) {
             String name = constant.name().text();
-            if (!constant.arguments().isEmpty() && !constant.replaces() && constant.module().isEmpty()) {
+            String builtIn = constant.replaces() ? BUILT_IN.get(constant.valueText()) : null;
+            if (builtIn != null && constant.module().isEmpty()) {
+                values.put(name, value(file, constant, builtIn));
+            } else if (builtIn != null) {
+                within.add(new Within(constant.module(), name, "=" + builtIn));
+            } else if (!constant.arguments().isEmpty() && !constant.replaces() && constant.module().isEmpty()) {
                 String arguments = constant.target().substring(name.length() + 1, constant.target().length() - 1);
                 tables.merge(name, (isSeveral(arguments) ? "<<" + arguments + ">>" : arguments) + " :> " + constant.valueText(),
                         (first, more) -> first + " @@ " + more);

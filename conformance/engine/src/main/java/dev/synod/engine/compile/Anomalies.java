@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
 public final class Anomalies {
     private final Map<Position, Integer> changed = new ConcurrentHashMap<>();
     private final Map<Position, Value> absent = new ConcurrentHashMap<>();
+    private final Map<Position, String> undefined = new ConcurrentHashMap<>();
 
     boolean hasChanged(Position unchanged) {
         return changed.containsKey(unchanged);
@@ -18,6 +19,10 @@ public final class Anomalies {
 
     boolean hasAbsent(Position except) {
         return absent.containsKey(except);
+    }
+
+    boolean hasUndefined(Position quantifier) {
+        return undefined.containsKey(quantifier);
     }
 
     /** Adds an entry to {@link #changed}. */
@@ -28,6 +33,16 @@ public final class Anomalies {
     /** Adds an entry to {@link #absent}. */
     public void noteAbsent(Position except, Value key) {
         absent.computeIfAbsent(except, at -> key);
+    }
+
+    /** Adds an entry to {@link #undefined}. */
+    public void noteUndefined(Position quantifier, String error) {
+        undefined.putIfAbsent(quantifier, error);
+    }
+
+    /** Returns, for each quantifier that one element decided after its body was undefined for another, that error. */
+    public Map<Position, String> undefined() {
+        return Map.copyOf(undefined);
     }
 
     /** Returns, for each UNCHANGED that contradicted an earlier conjunct, the index of a variable that this had changed. */

@@ -83,16 +83,17 @@ final class Binders {
         Term set = unit.set(range, bind.position(), outside, mode);
         Pattern pattern = unit.pattern(range.symbols(), range.tuple(), inside);
         Term body = quantifier(bind, index + 1, outside, pattern.scope(), mode);
+        Quantifier loop = new Quantifier(pattern, body, wanted, bind.position(), !unit.traced && unit.probes == null);
         if (unit.traced) {
             Parameters parameters = parameters(new Expr.Bind(bind.binder(), bind.ranges().subList(index, bind.ranges().size()), bind.body(),
                     bind.position()), inside, mode);
             return (Term.Guard) f -> {
                 Value all = Proxy.opened(set.peek(f));
                 return wanted == (all instanceof SetProxy proxy ? proxy.anyMatch(parameters.key(f), test(f, pattern, body, wanted))
-                        : find(f, Sets.forLoop(SetValue.cast(Proxy.plain(all))), pattern, body, wanted));
+                        : loop.find(f, Sets.forLoop(SetValue.cast(Proxy.plain(all)))));
             };
         }
-        return (Term.Guard) f -> find(f, Sets.forLoop(SetValue.cast(set.eval(f))), pattern, body, wanted) == wanted;
+        return (Term.Guard) f -> loop.find(f, Sets.forLoop(SetValue.cast(set.eval(f)))) == wanted;
     }
 
     private static Predicate<Value> test(Frame f, Pattern pattern, Term body, boolean wanted) {
@@ -121,50 +122,6 @@ final class Binders {
             Value some = narrowed.peek(f);
             return some instanceof SetProxy ? some : filter(name, new Term.Fixed(some), pattern, body).eval(f);
         };
-    }
-
-    /** An element for which the body fails matters only if no other element decides, so the result does not depend on the order. */
-    private static boolean find(Frame f, SetValue set, Pattern pattern, Term body, boolean wanted) {
-        if (set instanceof ArraySet array) {
-            EvalException failure = null;
-            f.watch.tick();
-            for (int i = 0; i < array.size(); i++) {
-                try {
-                    pattern.bind(f, array.get(i));
-                    if (body.test(f) == wanted) {
-                        return true;
-                    }
-                } catch (EvalException e) {
-                    failure = recovered(failure, e);
-                }
-            }
-            if (failure != null) {
-                throw failure;
-            }
-            return false;
-        }
-        EvalException[] failure = new EvalException[1];
-        boolean found = set.anyMatch(element -> {
-            f.watch.tick();
-            try {
-                pattern.bind(f, element);
-                return body.test(f) == wanted;
-            } catch (EvalException e) {
-                failure[0] = recovered(failure[0], e);
-                return false;
-            }
-        });
-        if (!found && failure[0] != null) {
-            throw failure[0];
-        }
-        return found;
-    }
-
-    private static EvalException recovered(@Nullable EvalException first, EvalException e) {
-        if (e instanceof EvalException.FailedAssertion) {
-            throw e;
-        }
-        return first == null ? e : first;
     }
 
     private static Term filter(String name, Term set, Pattern pattern, Term body) {
@@ -245,7 +202,7 @@ final class Binders {
                 try {
                     return table(f, keys.explicit(), patterns, body);
                 } catch (EvalException e) {
-                    recovered(null, e);
+                    Quantifier.recovered(null, e);
                 }
             }
             Frame made = f.snapshot();
@@ -276,7 +233,7 @@ final class Binders {
                     return TableProxy.of(listed, values);
                 }
             } catch (EvalException e) {
-                recovered(null, e);
+                Quantifier.recovered(null, e);
             }
             return ordinary.eval(f);
         };

@@ -4,6 +4,7 @@ import dev.synod.engine.trace.Proxy;
 import dev.synod.engine.trace.ProxyEquality;
 import dev.synod.engine.trace.Untraceable;
 import dev.synod.engine.value.Comparisons;
+import dev.synod.engine.value.EvalException;
 import dev.synod.engine.value.LimitException;
 import dev.synod.engine.value.SetValue;
 import dev.synod.engine.value.StrictComparisons;
@@ -133,6 +134,13 @@ public final class Watch {
         if (anomalies != null && !anomalies.hasAbsent(except)) {
             requireUntraced();
             anomalies.noteAbsent(except, key);
+        }
+    }
+
+    void noteUndefined(Position quantifier, EvalException failure) {
+        if (anomalies != null && !anomalies.hasUndefined(quantifier)) {
+            requireUntraced();
+            anomalies.noteUndefined(quantifier, failure.reason());
         }
     }
 

@@ -34,8 +34,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class Checkpoint {
+    private static final int CHANGED = 0;
+    private static final int ABSENT = 1;
+    private static final int UNDEFINED = 2;
     /** It changes with the format, and with the way in which bits and fingerprints are assigned. */
-    private static final long FORMAT = 0x53796E6F64430001L;
+    private static final long FORMAT = 0x53796E6F64430002L;
 
     private final SearchState search;
     private final StateStore store;
@@ -121,14 +124,15 @@ final class Checkpoint {
 
     private Value anomalies() {
         List<Value> all = new ArrayList<>();
-        search.anomalies.changed().forEach((at, variable) -> all.add(anomaly(at, true, IntValue.of(variable))));
-        search.anomalies.absent().forEach((at, key) -> all.add(anomaly(at, false, key)));
+        search.anomalies.changed().forEach((at, variable) -> all.add(anomaly(at, CHANGED, IntValue.of(variable))));
+        search.anomalies.absent().forEach((at, key) -> all.add(anomaly(at, ABSENT, key)));
+        search.anomalies.undefined().forEach((at, error) -> all.add(anomaly(at, UNDEFINED, atoms.string(error))));
         return TupleValue.of(all);
     }
 
-    private Value anomaly(Position at, boolean changed, Value detail) {
+    private Value anomaly(Position at, int kind, Value detail) {
         return TupleValue.of(atoms.string(at.module()), numbers(at.line(), at.column(), at.endLine(), at.endColumn()),
-                BoolValue.of(changed), detail);
+                IntValue.of(kind), detail);
     }
 
     private void restoreAnomalies(Value[] all) {
@@ -136,10 +140,10 @@ final class Checkpoint {
             Value[] parts = items(anomaly);
             Value[] span = items(parts[1]);
             Position at = new Position(Atom.string(parts[0]), number(span[0]), number(span[1]), number(span[2]), number(span[3]));
-            if (BoolValue.truth(parts[2])) {
-                search.anomalies.noteChanged(at, number(parts[3]));
-            } else {
-                search.anomalies.noteAbsent(at, parts[3]);
+            switch (number(parts[2])) {
+                case CHANGED -> search.anomalies.noteChanged(at, number(parts[3]));
+                case ABSENT -> search.anomalies.noteAbsent(at, parts[3]);
+                default -> search.anomalies.noteUndefined(at, Atom.string(parts[3]));
             }
         }
     }
