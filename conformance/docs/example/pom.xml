@@ -43,4 +43,11 @@
       <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>spring</id>
+      <modules><module>outbox-spring</module></modules>
+    </profile>
+  </profiles>
 </project>
