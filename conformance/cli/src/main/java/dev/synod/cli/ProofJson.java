@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.prove.Counterexample;
+import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
@@ -15,14 +16,15 @@ import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.Unconfirmed;
+import dev.synod.prove.results.InductionResult;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.trace.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** The results of {@code synod prove} as JSON. Each result belongs to the module that was begun last. */
@@ -58,14 +60,14 @@ final class ProofJson {
         return verdict == ProofVerdict.PROVED && unconfirmed ? UNCONFIRMED : word(verdict);
     }
 
-    void add(ProofResult result) {
-        unconfirmed = Unconfirmed.isIn(result.rests());
-        module.putArray("obligations").addAll(result.obligations().stream().map(this::obligation).toList());
-        remarks(result.rests(), result.notes());
+    void add(InductionResult result) {
+        unconfirmed = result.isUnconfirmed();
+        module.putArray("obligations").addAll(Obligations.released(result).obligations().stream().map(this::obligation).toList());
+        remarks(result.rests(), result.findingsAndNotes(), result.unconfirmed(), result.findings());
     }
 
     void add(CheckedProof proof, ProofSession session) {
-        unconfirmed = Unconfirmed.isIn(proof.rests());
+        unconfirmed = !session.unconfirmed().isEmpty();
         ArrayNode theorems = module.putArray("theorems");
         for (CheckedTheorem theorem : proof.theorems()) {
             ObjectNode node = theorems.addObject().put("name", theorem.name())
@@ -76,7 +78,7 @@ final class ProofJson {
                 add(leaf, session, leaves.addObject());
             }
         }
-        remarks(proof.rests(), session.warnings());
+        remarks(proof.rests(), session.warnings(), session.unconfirmed(), session.findings());
     }
 
     private static void add(CheckedLeaf leaf, ProofSession session, ObjectNode node) {
@@ -123,10 +125,10 @@ final class ProofJson {
         return modules.objectNode().put("verdict", verdict).set("modules", modules).toPrettyString();
     }
 
-    private void remarks(List<String> rests, List<String> notes) {
+    private void remarks(List<String> rests, List<String> notes, List<Finding> unconfirmedParts, List<Finding> others) {
         rests.forEach(module.putArray("reliesOn")::add);
         notes.forEach(module.putArray("notes")::add);
-        Remarks.copyOf(rests).plus(notes).findings().stream().map(Finding::fields).forEach(module.putArray("findings")::addPOJO);
+        Stream.concat(unconfirmedParts.stream(), others.stream()).map(Finding::fields).forEach(module.putArray("findings")::addPOJO);
     }
 
     private ObjectNode obligation(ProofResult.Judged judged) {

@@ -6,7 +6,6 @@ import dev.synod.cli.options.SynodVersion;
 import dev.synod.cli.terminal.ExitCode;
 import dev.synod.explore.ProofResults;
 import dev.synod.prove.Obligations;
-import dev.synod.prove.ProofResult;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.Suggestion;
@@ -15,7 +14,9 @@ import dev.synod.prove.language.Outlines;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.Unconfirmed;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.Severity;
 import dev.synod.tlc.UnusableInputException;
 import dev.synod.tlc.check.WorkFiles;
@@ -236,35 +237,39 @@ final class ProveCommand implements Callable<Integer> {
             out.println("  " + prover.export(module, library, export) + " SMT-LIB scripts written to " + export);
         }
         Set<String> reasons = new HashSet<>();
-        ProofResult result = prover.prove(module, library, each -> tell(each, reasons, out));
+        InductionResult result = Obligations.prove(prover, module, library, each -> tell(each, reasons, out));
         report.add(result);
-        boolean unconfirmed = Unconfirmed.isIn(result.rests());
-        Map<Boolean, List<Remarks>> notes = Remarks.copyOf(result.notes()).each().collect(Collectors.partitioningBy(
-                note -> note.findings().stream().anyMatch(finding -> finding.severity() == Severity.WARNING)));
-        notes.get(true).forEach(warning -> out.println("  warning: " + warning.get(0)));
-        if (result.verdict() == ProofVerdict.PROVED) {
+        boolean unconfirmed = result.isUnconfirmed();
+        Map<Boolean, List<Finding>> findings = result.findings().stream()
+                .collect(Collectors.partitioningBy(finding -> finding.severity() == Severity.WARNING));
+        findings.get(true).forEach(warning -> out.println("  warning: " + warning));
+        if (result.isProved()) {
             if (unconfirmed) {
                 out.println("  " + Unconfirmed.WARNING);
             }
             out.println((unconfirmed ? "  Unconfirmed, " : "  Always true, ") + (bounds.isEmpty() ? "for any number of processes" : "where "
                     + String.join(", ", bounds.entrySet().stream().map(b -> b.getKey() + " has " + b.getValue() + " elements").toList()))
-                    + ": " + String.join(", ", result.obligations().stream().filter(Obligations::isProperty)
-                            .map(ProofResult.Judged::goal).toList()));
+                    + ": " + String.join(", ", result.obligations().stream().filter(Judgement::property)
+                            .map(Judgement::goal).toList()));
         }
         out.println("  " + result.proved() + " of " + result.obligations().size() + (unconfirmed ? " obligations accepted" : " obligations proved")
                 + (result.rests().isEmpty() ? "" : ". The proof relies on " + String.join("; ", result.rests())));
-        if (result.obligations().stream().anyMatch(o -> o.verdict() == ProofVerdict.REFUTED)) {
+        if (result.isRefuted()) {
             out.println("  A counterexample to induction is not a run of the algorithm: its first state only has to satisfy the invariant");
         }
         writeCounterexamples(module, result);
-        notes.get(false).forEach(note -> out.println("  " + note.get(0)));
+        Stream.concat(findings.get(false).stream(), result.notes().stream()).forEach(note -> out.println("  " + note));
         out.flush();
         // With these options something else is proved than the module states.
-        if (without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || result.verdict() == ProofVerdict.PROVED)) {
+        if (without.isEmpty() && bounds.isEmpty() && (invariant.equals("Invariant") || result.isProved())) {
             attempt.outline(Outlines.of(result));
-            attempt.record(recorded(result.verdict()));
+            attempt.record(recorded(verdict(result)));
         }
-        return result.verdict();
+        return verdict(result);
+    }
+
+    private static ProofVerdict verdict(InductionResult result) {
+        return Obligations.released(result).verdict();
     }
 
     /** Returns the writer for lines that the JSON has no key for. */
@@ -272,19 +277,20 @@ final class ProveCommand implements Callable<Integer> {
         return json ? spec.commandLine().getErr() : spec.commandLine().getOut();
     }
 
-    private void writeCounterexamples(Path module, ProofResult result) throws IOException {
+    private void writeCounterexamples(Path module, InductionResult result) throws IOException {
         if (counterexamples != null) {
-            new InductionTraces(counterexamples, module, library).write(result.obligations()).forEach(notices()::println);
+            new InductionTraces(counterexamples, module, library).write(Obligations.released(result).obligations())
+                    .forEach(notices()::println);
         }
     }
 
     private ProofVerdict refute(Prover prover, Path module, PrintWriter out) throws IOException {
-        ProofResult result = prover.refute(module, library);
+        InductionResult result = Obligations.refute(prover, module, library);
         report.add(result);
         result.obligations().forEach(each -> tell(each, new HashSet<>(), out));
         writeCounterexamples(module, result);
-        Remarks.copyOf(result.notes()).findings().forEach(warning -> out.println("  " + warning));
-        return result.verdict();
+        result.findings().forEach(warning -> out.println("  " + warning));
+        return verdict(result);
     }
 
     /**
@@ -323,14 +329,14 @@ final class ProveCommand implements Callable<Integer> {
     /** Finds out which conjuncts the proof needs. Returns {@code UNKNOWN} if that is not known of each. */
     private ProofVerdict needed(Prover prover, Path module, PrintWriter out) {
         Set<String> reasons = new HashSet<>();
-        ProofResult whole = prover.prove(module, library, each -> tell(each, reasons, out));
+        InductionResult whole = Obligations.prove(prover, module, library, each -> tell(each, reasons, out));
         report.add(whole);
-        whole.notes().forEach(note -> out.println("  " + note));
-        if (whole.verdict() != ProofVerdict.PROVED) {
-            out.println("  The whole invariant is " + (whole.verdict() == ProofVerdict.REFUTED
+        whole.findingsAndNotes().forEach(note -> out.println("  " + note));
+        if (!whole.isProved()) {
+            out.println("  The whole invariant is " + (whole.isRefuted()
                     ? "not inductive, or does not imply the properties" : "not proved") + ". Complete the proof before using --needed");
             out.flush();
-            return whole.verdict();
+            return verdict(whole);
         }
         out.println("  Each conjunct is left out in turn, and the invariant is what is left:");
         out.flush();
@@ -351,9 +357,9 @@ final class ProveCommand implements Callable<Integer> {
     }
 
     /** Tells a reason once: what one formula lacks, all obligations about it lack. */
-    private static void tell(ProofResult.Judged each, Set<String> reasons, PrintWriter out) {
+    private static void tell(Judgement each, Set<String> reasons, PrintWriter out) {
         List<String> story = each.story();
-        if (each.verdict() == ProofVerdict.UNKNOWN && !reasons.add(each.reason())) {
+        if (!each.isProved() && !each.isRefuted() && !reasons.add(each.reason())) {
             story = List.of(story.get(0) + ", for the same reason as above");
         }
         story.forEach(line -> out.println("  " + line));

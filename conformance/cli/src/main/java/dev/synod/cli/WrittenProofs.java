@@ -35,7 +35,7 @@ final class WrittenProofs {
             out.println("  Failed leaves that are unchanged, and were not tried again: " + session.reused());
         }
         proof.theorems().forEach(theorem -> out.println("  " + theorem.name() + " " + result(theorem, session)));
-        if (Unconfirmed.isIn(proof.rests())) {
+        if (!session.unconfirmed().isEmpty()) {
             out.println("  " + Unconfirmed.WARNING);
         }
         if (!proof.rests().isEmpty()) {

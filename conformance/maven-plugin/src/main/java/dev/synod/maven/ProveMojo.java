@@ -1,7 +1,7 @@
 package dev.synod.maven;
 
 import dev.synod.explore.ProofResults;
-import dev.synod.prove.ProofResult;
+import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.language.CheckedLeaf;
@@ -12,9 +12,9 @@ import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.modules.ProofFiles;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.prove.reports.Unconfirmed;
+import dev.synod.prove.results.InductionResult;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.ModuleReport;
 import dev.synod.tlc.ModuleReport.Status;
 import dev.synod.tlc.UnusableInputException;
@@ -105,24 +105,23 @@ public final class ProveMojo extends AbstractModulesMojo {
             last.warnings().forEach(getLog()::warn);
             attempt.outline(last.outline());
             List<CheckedLeaf> leaves = proof.theorems().stream().flatMap(t -> t.leaves().stream()).toList();
-            return conclude(module, attempt, proof.verdict(), proof.rests(), leaves.size() + " leaves",
+            return conclude(module, attempt, proof.verdict(), last.unconfirmed(), leaves.size() + " leaves",
                     Stream.concat(leaves.stream().flatMap(ProveMojo::lines), proof.theorems().stream().flatMap(ProveMojo::lines)));
         }
         Prover prover = (kernelOnly ? new Prover().kernelOnly() : new Prover()).remembering(known);
-        ProofResult result = timeLimit().map(prover::within).orElse(prover).prove(module, library(List.of(module)), each -> { });
+        InductionResult result = Obligations.prove(timeLimit().map(prover::within).orElse(prover), module, library(List.of(module)),
+                each -> { });
         attempt.outline(Outlines.of(result));
-        if (result.verdict() == ProofVerdict.PROVED) {
-            Remarks.copyOf(result.notes()).findings().forEach(warning -> getLog().warn(warning.toString()));
+        if (result.isProved()) {
+            result.findings().forEach(warning -> getLog().warn(warning.toString()));
         }
-        return conclude(module, attempt, result.verdict(), result.rests(), result.proved() + " obligations",
-                Stream.concat(result.obligations().stream().flatMap(o -> o.story().stream()), result.notes().stream()));
+        return conclude(module, attempt, Obligations.released(result).verdict(), result.unconfirmed(), result.proved() + " obligations",
+                Stream.concat(result.obligations().stream().flatMap(o -> o.story().stream()), result.findingsAndNotes().stream()));
     }
 
     /** Returns the parts of a proof that the kernel has not confirmed, as the end of a sentence. */
-    private static String unconfirmed(List<String> rests) {
-        List<String> parts = Remarks.copyOf(rests).findings().stream().filter(rest -> rest.kind() == FindingKind.UNCONFIRMED_PROOF)
-                .map(Finding::message).toList();
-        return parts.isEmpty() ? "" : "; relies on " + String.join(", ", parts);
+    private static String unconfirmed(List<Finding> parts) {
+        return parts.isEmpty() ? "" : "; relies on " + String.join(", ", parts.stream().map(Finding::message).toList());
     }
 
     private static Stream<String> lines(CheckedLeaf leaf) {
@@ -136,20 +135,20 @@ public final class ProveMojo extends AbstractModulesMojo {
     }
 
     /** Records a verdict, and returns its report. */
-    private ModuleReport conclude(Path module, ProofResults.Attempt attempt, ProofVerdict verdict, List<String> rests, String extent,
+    private ModuleReport conclude(Path module, ProofResults.Attempt attempt, ProofVerdict verdict, List<Finding> parts, String extent,
             Stream<String> story) throws IOException {
         Status status = switch (verdict) {
             case PROVED -> Status.DONE;
             case REFUTED -> Status.WRONG;
             case UNKNOWN -> Status.UNDECIDED;
         };
-        boolean unconfirmed = status == Status.DONE && Unconfirmed.isIn(rests);
+        boolean unconfirmed = status == Status.DONE && !parts.isEmpty();
         if (unconfirmed) {
             getLog().warn(module.getFileName() + ": " + Unconfirmed.FINDING + " [" + FindingKind.UNCONFIRMED_PROOF.id()
                     + "]. With synod.kernelOnly this fails the build");
         }
         attempt.record(unconfirmed ? ProofResults.Result.UNCONFIRMED : result(status));
-        return report(module, status, status == Status.DONE ? extent + unconfirmed(rests) : String.join("\n", story.toList()));
+        return report(module, status, status == Status.DONE ? extent + unconfirmed(parts) : String.join("\n", story.toList()));
     }
 
     private static ModuleReport report(Path module, Status status, String message) {

@@ -8,17 +8,18 @@ import dev.synod.prove.logic.Op;
 import dev.synod.prove.logic.Term;
 import dev.synod.prove.logic.Terms;
 import dev.synod.prove.logic.UnsupportedException;
+import dev.synod.prove.modules.AddedTypes;
 import dev.synod.prove.obligations.Fact;
 import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.KindFormula;
 import dev.synod.prove.reports.Unconfirmed;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
+import dev.synod.prove.results.Judgement.Status;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Proposal;
 import dev.synod.prove.search.Search;
-import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -51,6 +53,7 @@ final class Confirmation {
     private final @Nullable Path cache;
     private final Duration limit;
     private @Nullable List<String> open;
+    private @Nullable Set<String> narrowed;
     private BooleanSupplier inTime = () -> true;
 
     /**
@@ -79,27 +82,24 @@ final class Confirmation {
      *
      * @param each receives the final verdict of these obligations
      */
-    ProofResult completed(ProofResult result, Consumer<ProofResult.Judged> each) {
-        boolean proved = result.verdict() == ProofVerdict.UNKNOWN
-                && result.obligations().stream().allMatch(one -> one.verdict() == ProofVerdict.PROVED || Obligations.isUndecided(one))
+    InductionResult completed(InductionResult result, Consumer<Judgement> each) {
+        boolean proved = !result.isProved() && result.obligations().stream().allMatch(one -> one.isProved() || one.isUndecided())
                 && open().isEmpty();
         if (proved && isContradictory()) {
-            ProofResult.Judged impossible = new ProofResult.Judged("what is assumed is possible", "", "", ProofVerdict.UNKNOWN,
-                    "The assumptions contradict each other, so anything would follow from them", Optional.empty());
+            Judgement impossible = Judgement.unknown("what is assumed is possible",
+                    "The assumptions contradict each other, so anything would follow from them");
             each.accept(impossible);
-            return new ProofResult(result.module(), List.of(impossible), rests(result, result.rests(), assumptions(claim()).toList()),
-                    List.of());
+            return result.withObligations(List.of(impossible)).plusRests(assumptions(claim()).toList()).withNotes(List.of());
         }
-        List<ProofResult.Judged> obligations = new ArrayList<>();
-        for (ProofResult.Judged one : result.obligations()) {
-            obligations.add(!proved ? one
-                    : Obligations.proved(one.name(), one.step(), one.goal(), Obligations.isProperty(one)));
-            if (Obligations.isUndecided(one)) {
+        List<Judgement> obligations = new ArrayList<>();
+        for (Judgement one : result.obligations()) {
+            obligations.add(!proved ? one : Judgement.proved(one.name(), one.step(), one.goal(), one.property()));
+            if (one.isUndecided()) {
                 each.accept(obligations.get(obligations.size() - 1));
             }
         }
         // The notes name the assumptions that the sorted encoding has left out, and the kernel may have used these.
-        return new ProofResult(result.module(), obligations, result.rests(), proved ? List.of() : result.notes());
+        return result.withObligations(obligations).withNotes(proved ? List.of() : result.notes());
     }
 
     /** The sorted encoding looks for a contradiction only among the assumptions that it can translate, and the kernel uses all. */
@@ -114,68 +114,71 @@ final class Confirmation {
     }
 
     /** Returns a proved result with the kernel's obligations added, from the module's own assumptions; any other result as it is. */
-    ProofResult required(ProofResult result, Consumer<ProofResult.Judged> each) {
-        if (result.verdict() != ProofVerdict.PROVED) {
+    InductionResult required(InductionResult result, Consumer<Judgement> each) {
+        if (!result.isProved()) {
             return result;
         }
         InvarianceClaim claim = claim();
-        List<ProofResult.Judged> obligations = new ArrayList<>(result.obligations());
+        List<Judgement> obligations = new ArrayList<>(result.obligations());
         BiConsumer<String, Boolean> report = (name, proved) -> {
-            obligations.add(new ProofResult.Judged(Unconfirmed.OBLIGATION + "that " + name, "", "",
-                    proved ? ProofVerdict.PROVED : ProofVerdict.UNKNOWN, proved ? "" : OPEN, Optional.empty()));
+            obligations.add(Judgement.of("the kernel confirms that " + name, proved ? Status.PROVED : Status.UNCONFIRMED,
+                    proved ? "" : OPEN));
             each.accept(obligations.get(obligations.size() - 1));
         };
         report.accept("the theorems hold", proves(claim, (lemma, proved) -> {
             report.accept(lemma, proved);
             return true;
         }));
-        return new ProofResult(result.module(), obligations, rests(result, List.of(KERNEL), assumptions(claim).toList()), result.notes());
+        return solverOnly(result).withObligations(obligations).plusRests(List.of(KERNEL)).plusRests(assumptions(claim).toList());
     }
 
     /**
      * Returns a proved result that says whether the kernel has confirmed it; any other result as it is. A proof that the kernel cannot
-     * confirm keeps its verdict only if it has only listed constructs, and a finite instance satisfies the facts that the sorted
-     * encoding has added.
+     * confirm keeps its verdict only if it has only listed constructs, narrows the type of no constant, and a finite instance
+     * satisfies the facts that the sorted encoding has added.
      */
-    ProofResult attempted(ProofResult result, Path module, List<Path> library, Consumer<ProofResult.Judged> each) {
-        if (result.verdict() != ProofVerdict.PROVED) {
+    InductionResult attempted(InductionResult result, Path module, List<Path> library, Consumer<Judgement> each) {
+        if (!result.isProved()) {
             return result;
         }
-        Remarks listed = Remarks.copyOf(result.rests()).each().skip(1).reduce(Remarks.NONE, Remarks::plus);
+        List<String> listed = result.rests().subList(1, result.rests().size());
         if (open().isEmpty()) {
             // The sorted encoding names an unnamed assumption by its line and column, and the kernel by its line.
             Stream<String> unlisted = assumptions(claim())
                     .filter(name -> result.rests().stream().noneMatch(known -> known.startsWith("ASSUME " + name + ":")));
-            return new ProofResult(result.module(), result.obligations(),
-                    rests(result, List.of(KERNEL), listed.plus(unlisted.toList())), result.notes());
+            List<String> unused = narrowed().stream().map(induction::typeOf).toList();
+            return solverOnly(result).plusRests(List.of(KERNEL)).plusRests(listed.stream().filter(rest -> !unused.contains(rest)).toList())
+                    .plusRests(unlisted.toList());
         }
         String unconfirmed = "The kernel found no proof that " + open().get(0);
-        List<String> rests = rests(result,
-                Remarks.NONE.plus(Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding (unconfirmed)")), listed);
+        InductionResult marked = solverOnly(result).plusUnconfirmed("the sorted encoding (unconfirmed)").plusRests(listed);
+        if (!narrowed().isEmpty()) {
+            return doubted(marked, unconfirmed + ". The sorted encoding has taken for granted that "
+                    + String.join(" and ", narrowed().stream().map(induction::typeOf).toList())
+                    + ", which the specification does not say. If that is meant, state it in an ASSUME", each);
+        }
         Optional<String> unlisted = induction.unlistedConstruct();
         if (unlisted.isPresent()) {
-            return doubted(result, rests, unconfirmed + ". The sorted encoding may not decide alone, because the proof uses "
+            return doubted(marked, unconfirmed + ". The sorted encoding may not decide alone, because the proof uses "
                     + unlisted.get() + ". " + ADVICE, each);
         }
         AddedFacts.Result facts = AddedFacts.test(induction, module, library);
         if (facts instanceof AddedFacts.Satisfied satisfied) {
             String note = "Unconfirmed: " + unconfirmed + ". The facts that the sorted encoding adds were tested on " + satisfied.states()
                     + " states and " + satisfied.steps() + " steps of a finite instance. " + ADVICE;
-            return new ProofResult(result.module(), result.obligations(), rests, plus(result.notes(), note));
+            return marked.plusNotes(List.of(note));
         }
         String reason = facts instanceof AddedFacts.Contradicted wrong
                 ? "The sorted encoding assumes " + wrong.fact() + ", which is false in " + wrong.state() + ". This is an error in Synod"
                 : "No finite instance was found on which to test the sorted encoding. Put a TLC model beside the module: X.cfg, or MCX.tla "
                         + "and MCX.cfg, for a module X";
-        return doubted(result, rests, unconfirmed + ". " + reason, each);
+        return doubted(marked, unconfirmed + ". " + reason, each);
     }
 
-    private static ProofResult doubted(ProofResult result, List<String> rests, String reason, Consumer<ProofResult.Judged> each) {
-        ProofResult.Judged doubt = Obligations.noted(
-                new ProofResult.Judged("the proof is confirmed", "", "", ProofVerdict.UNKNOWN, reason, Optional.empty()), false,
-                Obligations.Cause.SEARCH_WITH_DOUBT, Optional.empty());
+    private static InductionResult doubted(InductionResult result, String reason, Consumer<Judgement> each) {
+        Judgement doubt = Judgement.of("the proof is confirmed", Status.UNCONFIRMED, reason);
         each.accept(doubt);
-        return new ProofResult(result.module(), plus(result.obligations(), doubt), rests, result.notes());
+        return result.plus(doubt);
     }
 
     /** Returns whether the kernel proves the theorems, from assumptions in which it finds no contradiction. */
@@ -193,15 +196,21 @@ final class Confirmation {
         return open;
     }
 
-    private static <T> List<T> plus(List<T> all, T last) {
-        return Stream.concat(all.stream(), Stream.of(last)).toList();
+    /** Returns the constants whose inferred kinds would narrow the theorems, so that the kernel must do without them. */
+    private Set<String> narrowed() {
+        if (narrowed == null) {
+            narrowed = AddedTypes.of(induction);
+        }
+        return narrowed;
     }
 
-    /** Returns the claim under the inferred kinds and the sizes, which the result lists among what it relies on. */
+    /** Returns the claim under the kinds that the specification implies and the sizes, which the result lists among what it relies on. */
     private InvarianceClaim typedClaim() {
         InvarianceClaim claim = claim();
         for (Map.Entry<String, Kind> kind : induction.inferred().entrySet()) {
-            claim = claim.assuming(kind.getKey(), constant -> KindFormula.of(constant, kind.getValue()));
+            if (!narrowed().contains(kind.getKey())) {
+                claim = claim.assuming(kind.getKey(), constant -> KindFormula.of(constant, kind.getValue()));
+            }
         }
         return sized(claim, sizes);
     }
@@ -238,9 +247,8 @@ final class Confirmation {
         return claim.leaf().facts().stream().map(Fact::source).filter(Objects::nonNull).map(Fact.Source::name);
     }
 
-    /** Returns what a proof relies on: the solver, which every result names first, then Synod's own part, then the assumptions. */
-    private static List<String> rests(ProofResult result, List<String> trusted, List<String> assumptions) {
-        return Remarks.copyOf(result.rests().subList(0, 1)).plus(trusted).plus(assumptions).each().distinct()
-                .reduce(Remarks.NONE, Remarks::plus);
+    /** Returns a result that relies only on the solver, which every result names first. */
+    private static InductionResult solverOnly(InductionResult result) {
+        return result.withRests(result.rests().subList(0, 1));
     }
 }

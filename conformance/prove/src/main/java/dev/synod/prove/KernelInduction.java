@@ -10,6 +10,9 @@ import dev.synod.prove.obligations.ImpureOperators;
 import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
+import dev.synod.prove.results.Judgement.Status;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Premise;
 import dev.synod.prove.search.Premise.Role;
@@ -19,7 +22,6 @@ import dev.synod.spec.Builtin;
 import dev.synod.spec.Origin;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
 import dev.synod.spec.resolved.Step;
@@ -52,7 +54,7 @@ final class KernelInduction {
     private final Duration limit;
     private final List<Sample> reached;
     private final Map<Premise, Candidate> refuted;
-    private final List<ProofResult.Judged> obligations = new ArrayList<>();
+    private final List<Judgement> obligations = new ArrayList<>();
 
     /**
      * Searches for counterexamples.
@@ -82,8 +84,8 @@ final class KernelInduction {
      * @param whole    whether to go on after an obligation that is not proved
      * @param each     receives each obligation as soon as its verdict is known
      */
-    ProofResult prove(String obstacle, @Nullable Path cache, boolean whole, Consumer<ProofResult.Judged> each) {
-        Consumer<ProofResult.Judged> report = one -> {
+    InductionResult prove(String obstacle, @Nullable Path cache, boolean whole, Consumer<Judgement> each) {
+        Consumer<Judgement> report = one -> {
             if (whole || isProvedSoFar()) {
                 obligations.add(one);
                 each.accept(one);
@@ -98,17 +100,17 @@ final class KernelInduction {
         List<String> rests = new ArrayList<>(List.of("the solver, " + Z3Library.version(), Confirmation.KERNEL));
         Confirmation.assumptions(claim).forEach(rests::add);
         sizes.forEach((constant, size) -> rests.add(Induction.bound(constant, size)));
-        return new ProofResult(spec.name(), obligations, rests, Remarks.NONE.plus(Finding.of(FindingKind.UNCHECKED_DEFINEDNESS,
-                "Not checked: that TLC can evaluate every expression. The kernel worked alone, because for the sorted encoding "
-                        + obstacle)));
+        return InductionResult.of(spec.name(), obligations).withRests(rests).afterFindings(List.of(Finding.of(
+                FindingKind.UNCHECKED_DEFINEDNESS, "Not checked: that TLC can evaluate every expression. The kernel worked alone, "
+                        + "because for the sorted encoding " + obstacle)));
     }
 
-    private void prove(InvarianceClaim claim, @Nullable Path cache, boolean whole, Consumer<ProofResult.Judged> report) {
+    private void prove(InvarianceClaim claim, @Nullable Path cache, boolean whole, Consumer<Judgement> report) {
         LeafProof proof = new LeafProof(claim.leaf());
         Proposal proposal = Proposal.of(claim.invariant(), induction, invariant).observing(ObservedKinds.of(reached), refuted.keySet());
         try (InductionSearch search = new InductionSearch(proof, proposal, cache, limit).unfoldingRecursion()) {
             if (reached.isEmpty() && search.isVacuous()) {
-                report.accept(unknown("what is assumed is possible",
+                report.accept(Judgement.unknown("what is assumed is possible",
                         "No state satisfies the assumptions and the initial predicate, so every invariant would hold vacuously"));
                 return;
             }
@@ -123,46 +125,41 @@ final class KernelInduction {
         }
         if (proof.isProved()) {
             // A property that is a conjunct of the invariant has needed no premise.
-            List<String> reported = obligations.stream().filter(Obligations::isProperty).map(ProofResult.Judged::goal).toList();
+            List<String> reported = obligations.stream().filter(Judgement::property).map(Judgement::goal).toList();
             proposal.properties().stream().distinct().filter(name -> !reported.contains(name))
                     .forEach(name -> report.accept(proved(new Premise(Role.PROPERTY, name))));
-            ImpureOperators.firstIn(claim.leaf().goal()).ifPresent(name -> report.accept(unknown("the theorems hold",
+            ImpureOperators.firstIn(claim.leaf().goal()).ifPresent(name -> report.accept(Judgement.unknown("the theorems hold",
                     "The proof treats " + name + " as a fixed function, but in model checking each call may have another value. "
                             + "Use \\E, a variable or a constant instead")));
         } else if (isProvedSoFar()) {
-            report.accept(unknown("the theorems hold", "The kernel could not derive them from the induction. Write the proof in steps"));
+            report.accept(Judgement.unknown("the theorems hold", "The kernel could not derive them from the induction. Write the proof in steps"));
         }
     }
 
     private boolean isProvedSoFar() {
-        return obligations.stream().allMatch(one -> one.verdict() == ProofVerdict.PROVED);
+        return obligations.stream().allMatch(Judgement::isProved);
     }
 
-    private Stream<ProofResult.Judged> otherForms() {
+    private Stream<Judgement> otherForms() {
         Stream<String> properties = induction.proof().properties().stream()
                 .filter(property -> property.formula().origin().level().compareTo(Origin.Level.STATE) > 0).map(ProofModule.Conjunct::name);
         return Stream.concat(properties, induction.proof().others().stream().map(ProofModule.Theorem::name))
-                .map(name -> unknown(name, "Only theorems Spec => []P about a state predicate P are proved automatically"));
+                .map(name -> Judgement.unknown(name, "Only theorems Spec => []P about a state predicate P are proved automatically"));
     }
 
-    private static ProofResult.Judged unknown(String name, String reason) {
-        return new ProofResult.Judged(name, "", "", ProofVerdict.UNKNOWN, reason, Optional.empty());
+    private Judgement proved(Premise premise) {
+        return Judgement.proved(premise.toString(), step(premise), premise.goal(), premise.role() == Role.PROPERTY);
     }
 
-    private ProofResult.Judged proved(Premise premise) {
-        return Obligations.proved(premise.toString(), step(premise), premise.goal(), premise.role() == Role.PROPERTY);
-    }
-
-    private ProofResult.Judged open(Premise premise, Optional<String> action) {
+    private Judgement open(Premise premise, Optional<String> action) {
         String untyped = String.join(", ", untypedNumbers());
         String reason = "The kernel found no proof" + action.map(name -> " for " + name).orElse("")
                 + (reached.isEmpty() ? ", and there is no small instance to search for a counterexample. "
                         : ", and the engine no counterexample. ")
                 + (untyped.isEmpty() ? "State the types of the variables in the invariant, strengthen it, or write the proof in steps"
                         : "The kernel knows the type of a constant only from an ASSUME: add one for " + untyped);
-        return Obligations.noted(new ProofResult.Judged(premise.toString(), action.orElse(step(premise)), premise.goal(),
-                ProofVerdict.UNKNOWN, reason, Optional.empty()), premise.role() == Role.PROPERTY, Obligations.Cause.SEARCH,
-                Optional.empty());
+        return new Judgement(premise.toString(), action.orElse(step(premise)), premise.goal(), premise.role() == Role.PROPERTY,
+                Status.UNDECIDED, reason, Optional.empty());
     }
 
     private String step(Premise premise) {

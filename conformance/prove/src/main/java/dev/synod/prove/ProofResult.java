@@ -1,7 +1,8 @@
 package dev.synod.prove;
 
-import dev.synod.spec.finding.Remarks;
-import java.util.ArrayList;
+import dev.synod.prove.reports.induction.Story;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,8 +18,13 @@ public record ProofResult(String module, List<Judged> obligations, List<String> 
     /** Copies the lists. */
     public ProofResult {
         obligations = List.copyOf(obligations);
-        rests = Remarks.copyOf(rests);
-        notes = Remarks.copyOf(notes);
+        rests = List.copyOf(rests);
+        notes = List.copyOf(notes);
+    }
+
+    static ProofResult of(InductionResult result) {
+        return new ProofResult(result.module(), result.obligations().stream().map(Judged::of).toList(), result.rests(),
+                result.findingsAndNotes());
     }
 
     /**
@@ -34,15 +40,21 @@ public record ProofResult(String module, List<Judged> obligations, List<String> 
     public record Judged(String name, String step, String goal, ProofVerdict verdict, String reason,
             Optional<Counterexample> against) {
 
+        static Judged of(Judgement one) {
+            ProofVerdict verdict = switch (one.status()) {
+                case PROVED -> ProofVerdict.PROVED;
+                case REFUTED -> ProofVerdict.REFUTED;
+                default -> ProofVerdict.UNKNOWN;
+            };
+            return new Judged(one.name(), one.step(), one.goal(), verdict, one.reason(), one.against().map(Counterexample::of));
+        }
+
         /** Returns the explanation of an obligation that is not proved, line by line; nothing if it is proved. */
         public List<String> story() {
             if (verdict == ProofVerdict.PROVED) {
                 return List.of();
             }
-            List<String> lines = new ArrayList<>(List.of((verdict == ProofVerdict.REFUTED ? "false: " : "unknown: ") + name,
-                    "  " + reason));
-            against.ifPresent(c -> c.story().forEach(line -> lines.add("  " + line)));
-            return lines;
+            return Story.ofObligation(name, verdict == ProofVerdict.REFUTED, reason, against.map(Counterexample::story).orElse(List.of()));
         }
     }
 

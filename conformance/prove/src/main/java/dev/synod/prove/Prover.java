@@ -6,15 +6,15 @@ import dev.synod.prove.encoding.sorted.UntranslatableException;
 import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.instance.OwnModels;
 import dev.synod.prove.instance.ProofChecks;
-import dev.synod.prove.modules.AddedTypes;
 import dev.synod.prove.obligations.IgnoredModules;
 import dev.synod.prove.obligations.induction.FiniteSets;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.reports.induction.Exporting;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.spec.checks.RefusedException;
 import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.tlc.UnusableInputException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -145,24 +145,23 @@ public final class Prover {
      * @throws dev.synod.tlc.UnusableInputException if the module does not parse, or states nothing that can be proved so
      */
     public ProofResult prove(Path module, List<Path> library, Consumer<ProofResult.Judged> each) {
-        return prove(module, library, true, each);
+        return ProofResult.of(proof(module, library, true, one -> each.accept(ProofResult.Judged.of(one))));
     }
 
-    private ProofResult prove(Path module, List<Path> library, boolean refuting, Consumer<ProofResult.Judged> each) {
+    InductionResult proof(Path module, List<Path> library, boolean refuting, Consumer<Judgement> each) {
         FlatModule specification = FlatModule.read(module, library, replaced);
         List<Finding> findings = ProofChecks.of(specification.resolved(), module, library, false);
-        List<ProofResult.Judged> refused = findings.stream().filter(Finding::refuses).map(error -> new ProofResult.Judged(
-                "the checks of the module", "", "", ProofVerdict.UNKNOWN, error.toString(), Optional.empty())).toList();
+        List<Judgement> refused = findings.stream().filter(Finding::refuses)
+                .map(error -> Judgement.unknown("the checks of the module", error.toString())).toList();
         if (!refused.isEmpty()) {
             refused.forEach(each);
-            return new ProofResult(specification.root(), refused, List.of(), List.of());
+            return InductionResult.of(specification.root(), refused);
         }
-        ProofResult result = prove(specification, module, library, refuting, each);
+        InductionResult result = prove(specification, module, library, refuting, each);
         List<String> ignored = IgnoredModules.of(specification.resolved(), module, library);
-        List<Finding> failing = refuting && result.verdict() == ProofVerdict.PROVED && replaced.isEmpty() && without.isEmpty()
+        List<Finding> failing = refuting && result.isProved() && replaced.isEmpty() && without.isEmpty()
                 ? OwnModels.failures(specification.resolved(), module, library) : List.of();
-        return new ProofResult(result.module(), result.obligations(), Remarks.copyOf(result.rests()).plus(ignored),
-                Remarks.of(findings).plus(Remarks.of(failing)).plus(result.notes()));
+        return result.plusRests(ignored).afterFindings(failing).afterFindings(findings);
     }
 
     /** Reads a module for a question that has no verdict "unknown" to give. */
@@ -176,8 +175,8 @@ public final class Prover {
         return specification;
     }
 
-    private ProofResult prove(FlatModule specification, Path module, List<Path> library, boolean refuting,
-            Consumer<ProofResult.Judged> each) {
+    private InductionResult prove(FlatModule specification, Path module, List<Path> library, boolean refuting,
+            Consumer<Judgement> each) {
         Induction induction = new Induction(specification, invariant, without, sizes);
         try (Proving proof = new Proving(specification, module, library, induction, cache, (int) limit.toMillis(), refuting)) {
             if (proof.obstacle().isPresent()) {
@@ -185,8 +184,8 @@ public final class Prover {
             }
             Confirmation confirmation = new Confirmation(induction, invariant, sizes, cache, limit);
             boolean completing = whole && refuting;
-            ProofResult result = proof.prove(whole, one -> {
-                if (!completing || !Obligations.isUndecided(one)) {
+            InductionResult result = proof.prove(whole, one -> {
+                if (!completing || !one.isUndecided()) {
                     each.accept(one);
                 }
             });
@@ -198,8 +197,7 @@ public final class Prover {
             result = Retesting.consistent(result, induction, module, library, each);
             result = new StepLemmas(induction, limit, cache, kernelOnly).added(result, invariant, each);
             result = refuting && sizes.isEmpty() ? Retesting.tested(result, induction, module, library, each) : result;
-            // A type that only the invariant gives to a constant would narrow the theorem, so the kernel must do without it.
-            if (kernelOnly || refuting && result.verdict() == ProofVerdict.PROVED && AddedTypes.byInvariant(induction)) {
+            if (kernelOnly) {
                 result = confirmation.required(result, each);
             } else if (refuting) {
                 result = confirmation.attempted(result, module, library, each);
@@ -210,10 +208,9 @@ public final class Prover {
             if (!e.isMistake()) {
                 return byKernel(specification, obstacle, module, library, each);
             }
-            ProofResult.Judged judged = new ProofResult.Judged("the specification has a translation", "", "", ProofVerdict.UNKNOWN,
-                    obstacle, Optional.empty());
+            Judgement judged = Judgement.unknown("the specification has a translation", obstacle);
             each.accept(judged);
-            return new ProofResult(specification.root(), List.of(judged), List.of(), List.of());
+            return InductionResult.of(specification.root(), List.of(judged));
         }
     }
 
@@ -222,11 +219,11 @@ public final class Prover {
         return whole && sizes.isEmpty() && replaced.isEmpty() && without.isEmpty();
     }
 
-    private ProofResult byKernel(FlatModule specification, String obstacle, Path module, List<Path> library,
-            Consumer<ProofResult.Judged> each) {
+    private InductionResult byKernel(FlatModule specification, String obstacle, Path module, List<Path> library,
+            Consumer<Judgement> each) {
         // A new induction has none of the kinds that the failed translation inferred.
         Induction induction = new Induction(specification, invariant, without, sizes);
-        ProofResult result = new KernelInduction(induction, invariant, sizes, module, library, limit).prove(obstacle, cache, whole, each);
+        InductionResult result = new KernelInduction(induction, invariant, sizes, module, library, limit).prove(obstacle, cache, whole, each);
         if (isExplaining()) {
             result = Retesting.explained(result, specification.resolved(), invariant, (constant, value) -> true, module, library, limit);
         }
@@ -262,12 +259,15 @@ public final class Prover {
      * @throws dev.synod.tlc.UnusableInputException as above
      */
     public ProofResult refute(Path module, List<Path> library) {
+        return ProofResult.of(refutation(module, library));
+    }
+
+    InductionResult refutation(Path module, List<Path> library) {
         FlatModule specification = checked(module, library, replaced);
-        ProofResult result = refuting(specification, module, library, (refuting, induction) -> refuting.refute(),
+        InductionResult result = refuting(specification, module, library, (refuting, induction) -> refuting.refute(),
                 induction -> Refuting.result(specification,
                         new KernelInduction(induction, invariant, sizes, module, library, limit.multipliedBy(LONG)).counterexample()));
-        return new ProofResult(result.module(), result.obligations(), result.rests(),
-                Remarks.of(ProofChecks.of(specification.resolved(), module, library, false)).plus(result.notes()));
+        return result.afterFindings(ProofChecks.of(specification.resolved(), module, library, false));
     }
 
     /**
@@ -280,6 +280,10 @@ public final class Prover {
      * @param against  the step that it forbids, or the state; what is not proved otherwise
      */
     public record Needed(String conjunct, ProofVerdict without, boolean infinite, Optional<ProofResult.Judged> against) {
+        private Needed(String conjunct, Judgement open) {
+            this(conjunct, ProofResult.Judged.of(open));
+        }
+
         private Needed(String conjunct, ProofResult.Judged open) {
             this(conjunct, open.verdict(), false, Optional.of(open));
         }
@@ -311,7 +315,7 @@ public final class Prover {
         String name = module.getFileName().toString();
         boolean isWhole = name.endsWith(PROOF) && without.isEmpty() && sizes.isEmpty() && replaced.isEmpty()
                 && invariant.equals(ProofModule.INVARIANT);
-        Map<String, ProofResult.Judged> written = new LinkedHashMap<>();
+        Map<String, Judgement> written = new LinkedHashMap<>();
         if (isWhole) {
             Examples.confirmed(module.resolveSibling(name.replace(PROOF, EXAMPLES)), library)
                     .forEach((conjunct, shown) -> written.put(conjunct, Refuting.judged(shown)));
@@ -358,8 +362,7 @@ public final class Prover {
     private Needed provedWithout(Path module, List<Path> library, String conjunct, boolean refuting) {
         Set<String> less = new HashSet<>(without);
         less.add(conjunct);
-        ProofResult result = without(less).untilFailure().prove(module, library, refuting, one -> { });
-        return result.obligations().stream().filter(o -> o.verdict() != ProofVerdict.PROVED).findFirst()
+        return without(less).untilFailure().proof(module, library, refuting, one -> { }).firstFailure()
                 .map(open -> new Needed(conjunct, open)).orElse(new Needed(conjunct, ProofVerdict.PROVED, false, Optional.empty()));
     }
 
@@ -372,8 +375,8 @@ public final class Prover {
         return new FiniteSets(specification).induction(conjunct).filter(finite -> {
             Induction states = new Induction(specification, induction.proof().without(Set.of(conjunct.name())).about(finite), sizes);
             try (Proving proof = new Proving(specification, module, library, states, cache, (int) limit.toMillis(), false)) {
-                ProofResult result = proof.ofStates().prove(false, one -> { });
-                return result.verdict() == ProofVerdict.PROVED && result.obligations().stream().anyMatch(o -> o.goal().equals(finite.name()));
+                InductionResult result = proof.ofStates().prove(false, one -> { });
+                return result.isProved() && result.obligations().stream().anyMatch(o -> o.goal().equals(finite.name()));
             } catch (UntranslatableException e) {
                 return false;
             }

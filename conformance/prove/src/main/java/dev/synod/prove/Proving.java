@@ -1,6 +1,5 @@
 package dev.synod.prove;
 
-import dev.synod.prove.Obligations.Cause;
 import dev.synod.prove.counterexamples.Candidate;
 import dev.synod.prove.counterexamples.Worlds;
 import dev.synod.prove.encoding.sorted.FlatModule;
@@ -8,6 +7,9 @@ import dev.synod.prove.kernel.sorted.Digests;
 import dev.synod.prove.kernel.sorted.Question;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.Obligation;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
+import dev.synod.prove.results.Judgement.Status;
 import dev.synod.prove.search.Solving;
 import dev.synod.prove.solver.ProofCache;
 import dev.synod.prove.solver.Z3Library;
@@ -102,9 +104,9 @@ final class Proving implements AutoCloseable {
         return this;
     }
 
-    private ProofResult result(List<ProofResult.Judged> judged) {
-        return new ProofResult(specification.root(), judged, translation.rests(Z3Library.version()),
-                translation.unused.stream().map(u -> "An assumption is not used: " + u).toList());
+    private InductionResult result(List<Judgement> judged) {
+        return InductionResult.of(specification.root(), judged).withRests(translation.rests(Z3Library.version()))
+                .withNotes(translation.unused.stream().map(u -> "An assumption is not used: " + u).toList());
     }
 
     /**
@@ -113,12 +115,12 @@ final class Proving implements AutoCloseable {
      * @param whole whether to go on where something is not proved
      * @param each  receives each obligation as soon as its verdict is known
      */
-    ProofResult prove(boolean whole, Consumer<ProofResult.Judged> each) {
+    InductionResult prove(boolean whole, Consumer<Judgement> each) {
         Future<Boolean> sound = ask(new Obligation.Task(translation.everything(), translation.logic.no, null),
                 List.of(Set.of()), GLANCE, null);
         List<Future<Boolean>> never = translation.beginnings().stream().map(given ->
                 ask(new Obligation.Task(given, translation.logic.no, null), List.of(Set.of()), GLANCE, null)).toList();
-        Map<Obligation, ProofResult.Judged> judged = new LinkedHashMap<>();
+        Map<Obligation, Judgement> judged = new LinkedHashMap<>();
         translation.obligations.forEach(o -> judged.put(o, null));
         int briefly = Math.min(BRIEFLY, limit);
         boolean once = limit <= BRIEFLY;
@@ -127,8 +129,7 @@ final class Proving implements AutoCloseable {
                 + " anything would follow from them" : never.stream().allMatch(Proving::isProved)
                         ? "No state satisfies the initial predicate, so every invariant would hold vacuously" : "";
         if (!vacuous.isEmpty()) {
-            ProofResult.Judged impossible = new ProofResult.Judged("what is assumed is possible", "", "", ProofVerdict.UNKNOWN, vacuous,
-                    Optional.empty());
+            Judgement impossible = Judgement.unknown("what is assumed is possible", vacuous);
             each.accept(impossible);
             return result(List.of(impossible));
         } else if (!done) {
@@ -145,8 +146,8 @@ final class Proving implements AutoCloseable {
      * @param last   whether what is open after that stays unknown
      * @return whether there is nothing more to be done
      */
-    private boolean settle(Map<Obligation, ProofResult.Judged> judged, int time, int search, boolean last, boolean whole,
-            Consumer<ProofResult.Judged> each) {
+    private boolean settle(Map<Obligation, Judgement> judged, int time, int search, boolean last, boolean whole,
+            Consumer<Judgement> each) {
         Map<Obligation, List<Future<Boolean>>> asked = new LinkedHashMap<>();
         List<Obligation> pending = judged.keySet().stream().filter(obligation -> judged.get(obligation) == null).toList();
         boolean done = true;
@@ -157,38 +158,39 @@ final class Proving implements AutoCloseable {
                 asked.put(next, next.tasks().stream().map(t -> ask(t, next.likely(t), time, next.name())).toList());
             }
             Obligation open = pending.get(i);
-            ProofResult.Judged one = judged(open, asked.get(open), search, last);
-            if (one.verdict() == ProofVerdict.UNKNOWN && !last && open.obstacle() == null) {
+            Judgement one = judged(open, asked.get(open), search, last);
+            if (!one.isProved() && !one.isRefuted() && !last && open.obstacle() == null) {
                 done = false;
                 continue;
             }
             judged.put(open, one);
             each.accept(one);
-            if (!whole && one.verdict() != ProofVerdict.PROVED) {
+            if (!whole && !one.isProved()) {
                 return true;
             }
         }
         return done;
     }
 
-    private ProofResult.Judged judged(Obligation obligation, List<Future<Boolean>> answers, int search, boolean last) {
+    private Judgement judged(Obligation obligation, List<Future<Boolean>> answers, int search, boolean last) {
         String reason = obligation.obstacle() == null ? "" : obligation.obstacle();
         boolean isGoal = false;
         boolean property = translation.isProperty(obligation);
-        Cause cause = Cause.OTHER;
+        Status status = Status.UNKNOWN;
         for (int i = 0; i < answers.size(); i++) {
             if (!isProved(answers.get(i))) {
                 String missing = obligation.tasks().get(i).missing();
                 isGoal |= missing == null;
                 if (reason.isEmpty()) {
-                    cause = missing == null ? Cause.SEARCH : obligation.tasks().get(i).finiteness() ? Cause.FINITENESS : Cause.OTHER;
+                    status = missing == null ? Status.UNDECIDED
+                            : obligation.tasks().get(i).finiteness() ? Status.MAYBE_INFINITE : Status.UNKNOWN;
                 }
                 reason = !reason.isEmpty() ? reason : missing == null ? "The solver found no proof" : missing
                         + ". TLC would stop there with an error. The invariant must say why that cannot happen";
             }
         }
         if (reason.isEmpty()) {
-            return Obligations.proved(obligation.name(), obligation.step(), obligation.goal(), property);
+            return Judgement.proved(obligation.name(), obligation.step(), obligation.goal(), property);
         }
         Optional<Candidate> against = isGoal && refuting ? worlds.search(obligation, search) : Optional.empty();
         if (isGoal && refuting && last && against.filter(found -> found.confirmed().isEmpty()).isEmpty()) {
@@ -205,12 +207,11 @@ final class Proving implements AutoCloseable {
         if (!refuted && isGoal && !worlds.unspoken().isEmpty()) {
             reason += ". It has no facts about " + String.join(", ", worlds.unspoken()) + ", which has no translation";
         }
-        if (cause == Cause.SEARCH && (against.isPresent() || !worlds.unspoken().isEmpty())) {
-            cause = Cause.SEARCH_WITH_DOUBT;
+        if (status == Status.UNDECIDED && (against.isPresent() || !worlds.unspoken().isEmpty())) {
+            status = Status.UNCONFIRMED;
         }
-        return Obligations.noted(new ProofResult.Judged(obligation.name(), obligation.step(), obligation.goal(),
-                refuted ? ProofVerdict.REFUTED : ProofVerdict.UNKNOWN, reason, against.map(Counterexample::of)),
-                property, refuted ? Cause.OTHER : cause, against);
+        return new Judgement(obligation.name(), obligation.step(), obligation.goal(), property, refuted ? Status.REFUTED : status, reason,
+                against);
     }
 
     /** Asks the solver; once only if that is for no obligation. */

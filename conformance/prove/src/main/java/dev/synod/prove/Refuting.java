@@ -7,6 +7,9 @@ import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.Obligation;
 import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
+import dev.synod.prove.results.Judgement.Status;
 import dev.synod.prove.solver.Z3Library;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,20 +46,19 @@ final class Refuting implements AutoCloseable {
      * @param longest how long to look for it, in milliseconds, about
      * @return what is refuted; empty if there is none that the evaluator confirms in the worlds that were searched
      */
-    Optional<ProofResult.Judged> refute(List<ProofModule.Conjunct> held, List<ProofModule.Conjunct> besides, int longest) {
+    Optional<Judgement> refute(List<ProofModule.Conjunct> held, List<ProofModule.Conjunct> besides, int longest) {
         return worlds.search(held, besides, longest).filter(c -> c.confirmed().isEmpty()).map(Refuting::judged);
     }
 
     /** Returns what a counterexample refutes. */
-    static ProofResult.Judged judged(Candidate c) {
+    static Judgement judged(Candidate c) {
         // Either a step has no meaning or a part of the invariant: one of the two names is empty.
         String name = c.isWithoutMeaning() ? c.action() + c.goal() + " can be evaluated"
                 : c.before().isEmpty() ? "Init gives " + c.goal()
                 : c.action().isEmpty() ? Obligation.IMPLIES + c.goal()
                 : c.action() + " keeps " + c.goal();
         boolean property = !c.isWithoutMeaning() && !c.before().isEmpty() && c.action().isEmpty();
-        return Obligations.noted(new ProofResult.Judged(name, c.before().isEmpty() ? "Init" : c.action(), c.goal(), ProofVerdict.REFUTED,
-                REFUTED, Optional.of(Counterexample.of(c))), property, Obligations.Cause.OTHER, Optional.of(c));
+        return new Judgement(name, c.before().isEmpty() ? "Init" : c.action(), c.goal(), property, Status.REFUTED, REFUTED, Optional.of(c));
     }
 
     /**
@@ -64,7 +66,7 @@ final class Refuting implements AutoCloseable {
      *
      * @param longest how long to look for it, in milliseconds, about
      */
-    Optional<ProofResult.Judged> refuteWithout(ProofModule.Conjunct conjunct, int longest) {
+    Optional<Judgement> refuteWithout(ProofModule.Conjunct conjunct, int longest) {
         return refute(without(conjunct), List.of(), longest);
     }
 
@@ -73,18 +75,18 @@ final class Refuting implements AutoCloseable {
      *
      * @param longest how long to look for it, in milliseconds, about, for each part
      */
-    Optional<ProofResult.Judged> refuteWithoutAPart(ProofModule.Conjunct conjunct, int longest) {
+    Optional<Judgement> refuteWithoutAPart(ProofModule.Conjunct conjunct, int longest) {
         return new Weakened(specification).of(conjunct).stream().map(left -> refute(without(conjunct), left, longest))
                 .flatMap(Optional::stream).findFirst();
     }
 
     /** Returns such a counterexample in which a step has no meaning; it need not break the invariant then. */
-    Optional<ProofResult.Judged> undefinedWithout(ProofModule.Conjunct conjunct, int longest) {
+    Optional<Judgement> undefinedWithout(ProofModule.Conjunct conjunct, int longest) {
         return worlds.withoutMeaning(without(conjunct), longest).map(Refuting::judged);
     }
 
     /** Returns such a counterexample from states that {@code Mixing} puts together, which may be too large for the solver. */
-    Optional<ProofResult.Judged> mixWithout(ProofModule.Conjunct conjunct, int longest) {
+    Optional<Judgement> mixWithout(ProofModule.Conjunct conjunct, int longest) {
         return worlds.mixed(conjunct, without(conjunct), longest).map(Refuting::judged);
     }
 
@@ -93,18 +95,18 @@ final class Refuting implements AutoCloseable {
     }
 
     /** Returns the smallest counterexample to the whole induction, and whether its state can be reached. */
-    ProofResult refute() {
+    InductionResult refute() {
         Optional<Candidate> found = worlds.search(induction.proof().conjuncts(), List.of(), milliseconds)
                 .filter(c -> c.confirmed().isEmpty()).or(() -> worlds.searchLarge(milliseconds)).map(worlds::reached);
         return result(specification, found);
     }
 
     /** Returns the result of a search for a counterexample. */
-    static ProofResult result(FlatModule specification, Optional<Candidate> found) {
-        ProofResult.Judged judged = found.map(Refuting::judged)
-                .orElseGet(() -> new ProofResult.Judged("the invariant is inductive, and implies the properties", "", "",
-                        ProofVerdict.UNKNOWN, "No counterexample was found in finite instances. That proves nothing", Optional.empty()));
-        return new ProofResult(specification.root(), List.of(judged), List.of(), List.of());
+    static InductionResult result(FlatModule specification, Optional<Candidate> found) {
+        Judgement judged = found.map(Refuting::judged)
+                .orElseGet(() -> Judgement.unknown("the invariant is inductive, and implies the properties",
+                        "No counterexample was found in finite instances. That proves nothing"));
+        return InductionResult.of(specification.root(), List.of(judged));
     }
 
     @Override

@@ -8,7 +8,8 @@ import dev.synod.prove.instance.Kinds;
 import dev.synod.prove.instance.SafetyClaim;
 import dev.synod.prove.instance.SpotCheck;
 import dev.synod.prove.obligations.induction.Induction;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.spec.resolved.Expr;
 import dev.synod.spec.resolved.Exprs;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Tests the properties of a proof by induction on a small instance before they are reported as proved, or when the proof fails. */
@@ -29,46 +29,44 @@ final class Retesting {
     }
 
     /** Returns the result, with one more obligation that is unknown if a reachable state violates a proved property or an assertion. */
-    static ProofResult tested(ProofResult result, Induction induction, Path module, List<Path> library, Consumer<ProofResult.Judged> each) {
-        if (result.verdict() != ProofVerdict.PROVED || !induction.specification().replaced().isEmpty()) {
+    static InductionResult tested(InductionResult result, Induction induction, Path module, List<Path> library, Consumer<Judgement> each) {
+        if (!result.isProved() || !induction.specification().replaced().isEmpty()) {
             return result;
         }
         ResolvedSpec spec = induction.specification().resolved();
         List<String> assertions = new ArrayList<>();
-        ProofResult tested = doubted(result, "the properties hold in a small instance",
+        InductionResult tested = doubted(result, "the properties hold in a small instance",
                 SpotCheck.violation(spec, SafetyClaim.of(spec), module, library, Kinds.admissible(induction), assertions::add), each);
         return doubted(tested, "the assertions hold in a small instance", assertions.stream().findFirst(), each);
     }
 
     /** Returns the result, with one more obligation that is unknown if the inferred kinds may contradict the assumptions. */
-    static ProofResult consistent(ProofResult result, Induction induction, Path module, List<Path> library,
-            Consumer<ProofResult.Judged> each) {
-        return result.verdict() != ProofVerdict.PROVED ? result : doubted(result, "the inferred kinds satisfy the assumptions",
+    static InductionResult consistent(InductionResult result, Induction induction, Path module, List<Path> library,
+            Consumer<Judgement> each) {
+        return !result.isProved() ? result : doubted(result, "the inferred kinds satisfy the assumptions",
                 InferredKinds.conflict(induction, induction.specification(), module, library), each);
     }
 
     /** Returns a failed result with notes that show a path to a violation, unless a counterexample already names one. */
-    static ProofResult explained(ProofResult result, ResolvedSpec spec, String invariant, BiPredicate<String, Value> admissible,
+    static InductionResult explained(InductionResult result, ResolvedSpec spec, String invariant, BiPredicate<String, Value> admissible,
             Path module, List<Path> library, Duration limit) {
         List<SafetyClaim> claims = SafetyClaim.of(spec);
-        if (result.verdict() == ProofVerdict.PROVED || claims.isEmpty()
-                || result.obligations().stream().anyMatch(Obligations::isReachablyFalse)) {
+        if (result.isProved() || claims.isEmpty()
+                || result.obligations().stream().anyMatch(Judgement::isReachablyFalse)) {
             return result;
         }
         List<Expr> predicates = new ArrayList<>(claims.stream().flatMap(claim -> claim.properties().stream()).toList());
         spec.definition(invariant).ifPresent(definition -> predicates.addAll(Exprs.conjuncts(definition.body())));
         List<String> path = new FalseInvariant(spec, predicates).search(new Instances(spec, claims.get(0).behaviour(), admissible), module,
                 library, limit.dividedBy(2));
-        return new ProofResult(result.module(), result.obligations(), result.rests(),
-                Remarks.copyOf(result.notes()).plus(path));
+        return result.plusNotes(path);
     }
 
-    private static ProofResult doubted(ProofResult result, String obligation, Optional<String> reason, Consumer<ProofResult.Judged> each) {
+    private static InductionResult doubted(InductionResult result, String obligation, Optional<String> reason, Consumer<Judgement> each) {
         return reason.map(why -> {
-            ProofResult.Judged doubt = new ProofResult.Judged(obligation, "", "", ProofVerdict.UNKNOWN, why, Optional.empty());
+            Judgement doubt = Judgement.unknown(obligation, why);
             each.accept(doubt);
-            return new ProofResult(result.module(), Stream.concat(result.obligations().stream(), Stream.of(doubt)).toList(), result.rests(),
-                    result.notes());
+            return result.plus(doubt);
         }).orElse(result);
     }
 }

@@ -10,17 +10,15 @@ import dev.synod.prove.obligations.InvarianceClaim;
 import dev.synod.prove.obligations.Leaf;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.prove.search.Search;
 import dev.synod.prove.search.Solving;
 import dev.synod.spec.Origin;
-import dev.synod.spec.finding.Finding;
-import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,14 +47,13 @@ final class StepLemmas {
     }
 
     /** Returns a proved result with an obligation for each lemma; any other result as it is. */
-    ProofResult added(ProofResult result, String invariant, Consumer<ProofResult.Judged> each) {
-        if (result.verdict() != ProofVerdict.PROVED || induction.proof().lemmas().isEmpty()) {
+    InductionResult added(InductionResult result, String invariant, Consumer<Judgement> each) {
+        if (!result.isProved() || induction.proof().lemmas().isEmpty()) {
             return result;
         }
         ResolvedSpec spec = induction.specification().resolved();
         Leaf theorems = InvarianceClaim.of(spec, spec.definition(invariant).orElseThrow()).leaf();
-        List<ProofResult.Judged> obligations = new ArrayList<>(result.obligations());
-        Remarks rests = Remarks.copyOf(result.rests());
+        InductionResult all = result;
         Search.warmUp();
         for (ProofModule.Theorem lemma : induction.proof().lemmas()) {
             Optional<Leaf> leaf = theorems.scope().facts().stream().filter(fact -> isAt(fact.position(), lemma.origin()))
@@ -64,13 +61,13 @@ final class StepLemmas {
             boolean proved = leaf.filter(this::byKernel).isPresent();
             if (!proved && !kernelOnly && leaf.filter(this::bySorts).isPresent()) {
                 proved = true;
-                rests = rests.plus(Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding for " + lemma.name() + " (unconfirmed)"));
+                all = all.plusUnconfirmed("the sorted encoding for " + lemma.name() + " (unconfirmed)");
             }
-            obligations.add(new ProofResult.Judged(lemma.name(), "", "", proved ? ProofVerdict.PROVED : ProofVerdict.UNKNOWN,
-                    proved ? "" : OPEN, Optional.empty()));
-            each.accept(obligations.get(obligations.size() - 1));
+            Judgement judgement = proved ? Judgement.proved(lemma.name(), "", "", false) : Judgement.unknown(lemma.name(), OPEN);
+            each.accept(judgement);
+            all = all.plus(judgement);
         }
-        return new ProofResult(result.module(), obligations, rests, result.notes());
+        return all;
     }
 
     private static boolean isAt(Position position, Origin origin) {

@@ -20,6 +20,8 @@ import dev.synod.prove.logic.Deadline;
 import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.reports.Unconfirmed;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.prove.solver.Z3Library;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -230,24 +232,24 @@ final class Suggesting {
             budget.run(inference::strengthen);
             rejectUnparsable(inference, file);
             List<String> texts = conjuncts(inference);
-            Optional<ProofResult.Judged> failed = failed(file, texts, Effort.COUNTEREXAMPLE)
-                    .flatMap(first -> first.verdict() == ProofVerdict.REFUTED || obstacle.isPresent() ? Optional.of(first)
+            Optional<Judgement> failed = failed(file, texts, Effort.COUNTEREXAMPLE)
+                    .flatMap(first -> first.isRefuted() || obstacle.isPresent() ? Optional.of(first)
                             : failed(file, texts, Effort.PROOF));
             if (failed.isEmpty()) {
                 return Optional.empty();
             }
-            Optional<Counterexample> found = failed.get().against().filter(step -> failed.get().verdict() == ProofVerdict.REFUTED);
+            Optional<Counterexample> found = failed.get().against().filter(step -> failed.get().isRefuted()).map(Counterexample::of);
             Optional<Lemma> culprit = chosen(inference).filter(lemma -> !properties.contains(lemma.text()))
                     .filter(lemma -> name(texts, texts.indexOf(lemma.text())).equals(failed.get().goal())).findFirst();
             boolean changed = found.isPresent()
                     ? inference.exclude(failure(found.get(), spec), unread(failed.get().goal(), spec)) || inference.widen()
                     : adapt(inference, failed.get(), culprit);
-            if (!changed && Obligations.isUndecided(failed.get()) && obstacle.isEmpty()
+            if (!changed && failed.get().isUndecided() && obstacle.isEmpty()
                     && Deadline.unlimited(() -> confirmation(file, texts).succeeds())) {
                 return Optional.empty();
             } else if (!changed) {
-                open = found.map(step -> failed(file, texts, Effort.EXPLANATION).flatMap(ProofResult.Judged::against).orElse(step))
-                        .map(step -> named(step, texts));
+                open = found.map(step -> failed(file, texts, Effort.EXPLANATION).flatMap(Judgement::against).map(Counterexample::of)
+                        .orElse(step)).map(step -> named(step, texts));
                 return Optional.of(open.isPresent() ? "The proof needs a conjunct that is not among the candidates. Add one that excludes "
                         + "the counterexample, and run --suggest again"
                         : "This is neither proved nor refuted: " + named(failed.get().name(), texts) + ". "
@@ -275,12 +277,12 @@ final class Suggesting {
     }
 
     /** Reacts to an obligation that is open without a counterexample, and returns whether another round may succeed. */
-    private boolean adapt(Inference inference, ProofResult.Judged failed, Optional<Lemma> culprit) {
-        if (Obligations.needsFiniteness(failed) && inference.chooseFiniteness()) {
+    private boolean adapt(Inference inference, Judgement failed, Optional<Lemma> culprit) {
+        if (failed.status() == Judgement.Status.MAYBE_INFINITE && inference.chooseFiniteness()) {
             return true;
         }
         return !hasTypes() && inference.chooseTypes() || culprit.filter(inference::reject).isPresent()
-                || !Obligations.isGivenUp(failed) && inference.requireDefinedness();
+                || !failed.isGivenUp() && inference.requireDefinedness();
     }
 
     private boolean hasTypes() {
@@ -288,7 +290,7 @@ final class Suggesting {
     }
 
     /** Returns the first obligation that is not proved. */
-    private Optional<ProofResult.Judged> failed(Path file, List<String> conjuncts, Effort effort) {
+    private Optional<Judgement> failed(Path file, List<String> conjuncts, Effort effort) {
         Deadline.checkNow();
         int milliseconds = (int) Math.min(limit.toMillis(), effort.milliseconds);
         return Deadline.unlimited(() -> {
@@ -297,14 +299,12 @@ final class Suggesting {
                 budget.check();
                 Duration time = effort == Effort.GLANCE ? limit.dividedBy(MINIMISATION) : limit.dividedBy(3);
                 return new KernelInduction(induction, NAME, Map.of(), module, folders, time)
-                        .prove(obstacle.get(), file.resolveSibling("proofs"), false, each -> { }).obligations().stream()
-                        .filter(each -> each.verdict() != ProofVerdict.PROVED).findFirst();
+                        .prove(obstacle.get(), file.resolveSibling("proofs"), false, each -> { }).firstFailure();
             }
             try (Proving proof = new Proving(induction.specification(), file, folders, induction, file.resolveSibling("proofs"),
                     milliseconds, effort != Effort.GLANCE)) {
-                Optional<ProofResult.Judged> first = (effort == Effort.EXPLANATION ? proof : proof.withoutReachability())
-                        .resuming(lastFailed, budget).prove(false, each -> { }).obligations().stream()
-                        .filter(each -> each.verdict() != ProofVerdict.PROVED).findFirst();
+                Optional<Judgement> first = (effort == Effort.EXPLANATION ? proof : proof.withoutReachability())
+                        .resuming(lastFailed, budget).prove(false, each -> { }).firstFailure();
                 first.ifPresent(each -> lastFailed = each.name());
                 return first;
             }
@@ -313,13 +313,13 @@ final class Suggesting {
 
     /** Returns whether the proof with an invariant passes the checks that follow any automatic proof. It warns if it is unconfirmed. */
     private boolean isConfirmed(Path file, List<String> conjuncts) {
-        ProofResult proved = new ProofResult(NAME, List.of(), List.of("the solver"), List.of());
-        ProofResult result = confirmation(file, conjuncts)
+        InductionResult proved = InductionResult.of(NAME, List.of()).withRests(List.of("the solver"));
+        InductionResult result = confirmation(file, conjuncts)
                 .attempted(proved, module, folders, doubt -> why.accept(named(doubt.reason(), conjuncts)));
-        if (result.verdict() == ProofVerdict.PROVED && Unconfirmed.isIn(result.rests())) {
+        if (result.isProved() && result.isUnconfirmed()) {
             why.accept(Unconfirmed.WARNING);
         }
-        return result.verdict() == ProofVerdict.PROVED;
+        return result.isProved();
     }
 
     private Confirmation confirmation(Path file, List<String> conjuncts) {

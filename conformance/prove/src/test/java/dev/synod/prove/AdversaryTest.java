@@ -176,7 +176,7 @@ class AdversaryTest {
         ProofModule.Conjunct property = all.properties().stream().filter(p -> p.name().equals(name(claim))).findFirst().orElseThrow();
         Induction induction = new Induction(specification, all.about(property), Map.of());
         try (Proving proof = new Proving(specification, file, List.of(), induction, null, MILLISECONDS, false)) {
-            return proof.prove(true, each -> { });
+            return ProofResult.of(proof.prove(true, each -> { }));
         }
     }
 

@@ -8,10 +8,11 @@ import dev.synod.prove.kernel.LeafProof;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.ProofChecker;
 import dev.synod.prove.obligations.InvarianceClaim;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.prove.search.InductionSearch;
 import dev.synod.prove.search.Proposal;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.ResolvedSpec;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The kernel confirms automatic proofs. With {@code kernelOnly}, no verdict rests on the sorted encoding. */
 class ConfirmationTest {
@@ -131,18 +133,32 @@ class ConfirmationTest {
     }
 
     /** Few holds for at most two nodes, as there are if they are truth values. */
-    @Test
-    void theInvariantCannotNarrowTheTypeOfAConstant() throws IOException {
-        Path module = module("Few_proof", """
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "Invariant == x \\in Node /\\ Truth THEOREM Spec => []Few",
+        "Invariant == x \\in Node THEOREM Spec => []Truth THEOREM Spec => []Few",
+        "Invariant == x \\in Node THEOREM Spec => [](Few /\\ (Truth \\/ ~Truth))"})
+    void onlyTheSpecificationGivesAConstantItsType(String proof) throws IOException {
+        module("Few", """
                 CONSTANT Node
                 VARIABLE x
                 Spec == x \\in Node /\\ [][x' \\in Node]_x
                 Few == \\A a, b \\in Node : a = x \\/ b = x \\/ a = b
-                Invariant == x \\in Node /\\ \\A n \\in Node : n \\/ ~n
-                THEOREM Spec => []Few
+                Truth == \\A n \\in Node : n \\/ ~n
                 """);
 
-        assertThat(prove(new Prover().within(Duration.ofMillis(200)), module).verdict()).isEqualTo(ProofVerdict.UNKNOWN);
+        ProofResult result = prove(new Prover().within(Duration.ofMillis(100)), module("Few_proof", "EXTENDS Few\n" + proof));
+
+        assertThat(result.verdict()).isEqualTo(ProofVerdict.UNKNOWN);
+        assertThat(result.obligations()).anyMatch(open -> open.reason().contains("has taken for granted that Node is a set, each"));
+    }
+
+    @Test
+    void aProofThatDoesWithoutANarrowedTypeMayUseTheOthers() throws IOException {
+        ProofResult result = prove(new Prover(), module("Counter_proof", COUNTER + "CONSTANT Step\nTHEOREM Spec => [](x + Step = x + Step)"));
+
+        assertThat(result.verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(result.rests()).endsWith("the kernel", "Start is an integer");
     }
 
     @Test
@@ -164,7 +180,7 @@ class ConfirmationTest {
     /** An infinite set has no size in TLA+. The sorted encoding lists as an assumption that the set is finite, and the kernel has none. */
     @Test
     void aProofThatTheKernelCannotConfirmIsMarkedAndTested() throws IOException {
-        ProofResult result = prove(new Prover().within(Duration.ofMillis(300)), module("Size_proof", """
+        InductionResult result = Obligations.prove(new Prover().within(Duration.ofMillis(300)), module("Size_proof", """
                 EXTENDS Integers, FiniteSets
                 CONSTANT Node
                 ASSUME Cardinality(Node) > 0
@@ -172,12 +188,12 @@ class ConfirmationTest {
                 Spec == x = 0 /\\ [][x' = 1 - x]_x
                 Invariant == x \\in 0 .. 1
                 THEOREM Spec => [](x =< Cardinality(Node))
-                """));
+                """), List.of(), each -> { });
 
-        assertThat(result.verdict()).isEqualTo(ProofVerdict.PROVED);
+        assertThat(result.isProved()).isTrue();
         assertThat(result.rests()).contains("the sorted encoding (unconfirmed)").doesNotContain("the kernel");
-        assertThat(Remarks.copyOf(result.rests()).first(FindingKind.UNCONFIRMED_PROOF)).isPresent();
-        assertThat(result.obligations()).filteredOn(Obligations::isProperty).hasSize(1);
+        assertThat(result.unconfirmed()).singleElement().matches(part -> part.kind() == FindingKind.UNCONFIRMED_PROOF);
+        assertThat(result.obligations()).filteredOn(Judgement::property).hasSize(1);
         assertThat(result.notes()).singleElement().asString().matches("Unconfirmed: .* tested on [1-9]\\d* states and [1-9]\\d* steps .*");
     }
 

@@ -63,7 +63,7 @@ class ExamplesTest {
                 ====
                 """.formatted(examples));
         return Examples.confirmed(module, List.of()).entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, example -> Refuting.judged(example.getValue())));
+                .collect(Collectors.toMap(Map.Entry::getKey, example -> ProofResult.Judged.of(Refuting.judged(example.getValue()))));
     }
 
     @Test

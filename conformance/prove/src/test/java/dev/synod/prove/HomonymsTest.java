@@ -107,7 +107,7 @@ class HomonymsTest {
     private static ProofResult prove(Path module) {
         FlatModule flat = FlatModule.read(module, List.of(), Map.of());
         try (Proving proof = new Proving(flat, module, List.of(), new Induction(flat, "Invariant", Set.of(), Map.of()), null, 1000, false)) {
-            return proof.prove(true, each -> { });
+            return ProofResult.of(proof.prove(true, each -> { }));
         }
     }
 

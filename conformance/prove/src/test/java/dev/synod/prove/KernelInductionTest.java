@@ -3,8 +3,9 @@ package dev.synod.prove;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.synod.prove.language.ProofChecker;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,11 +105,12 @@ class KernelInductionTest {
     private Path folder;
 
     private static ProofResult prove(Prover prover, Path module) {
-        List<ProofResult.Judged> reported = new ArrayList<>();
-        ProofResult result = prover.prove(module, List.of(), reported::add);
+        List<Judgement> reported = new ArrayList<>();
+        InductionResult result = Obligations.prove(prover, module, List.of(), reported::add);
         assertThat(reported).isEqualTo(result.obligations());
-        assertThat(Remarks.copyOf(result.notes()).first(FindingKind.UNCHECKED_DEFINEDNESS)).as("%s", result).isPresent();
-        return result;
+        assertThat(result.findings()).as("%s", result).anyMatch(finding -> finding.kind() == FindingKind.UNCHECKED_DEFINEDNESS);
+        assertThat(!result.isProved() || result.obligations().stream().anyMatch(Judgement::property)).as("%s", result).isTrue();
+        return ProofResult.of(result);
     }
 
     @Tag("sweep")
@@ -118,7 +120,6 @@ class KernelInductionTest {
         ProofResult result = prove(new Prover().within(Duration.ofSeconds(4)), twins.write(true, folder));
 
         assertThat(result.verdict()).as("%s", result).isEqualTo(ProofVerdict.PROVED);
-        assertThat(result.obligations()).anyMatch(Obligations::isProperty);
     }
 
     @ParameterizedTest

@@ -126,7 +126,7 @@ public final class SpecificationHost {
         Path module = Path.of(Wire.text(in));
         String submitted = ModuleSource.name(Path.of(Wire.text(in)));
         SubmittedProofs.admit(AllowedModules.check(module, true), submitted);
-        ProofResult result = SubmittedProofs.whole(prover.remembering(module.resolveSibling("proved")), module, submitted);
+        ProofResult result = SubmittedProofs.whole(prover.remembering(module.resolveSibling("proved")), module);
         List<String> story = result.obligations().stream().flatMap(obligation -> obligation.story().stream()).toList();
         return Wire.frame(out -> {
             out.writeBoolean(true);

@@ -3,15 +3,14 @@ package dev.synod.course.submission;
 import dev.synod.files.OutputFile;
 import dev.synod.prove.Obligations;
 import dev.synod.prove.ProofResult;
-import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.Prover;
 import dev.synod.prove.language.CheckedLeaf;
 import dev.synod.prove.language.CheckedProof;
 import dev.synod.prove.language.CheckedTheorem;
 import dev.synod.prove.language.ProofChecker;
-import dev.synod.prove.modules.AddedTypes;
 import dev.synod.prove.reports.ProofSession;
-import dev.synod.prove.reports.Unconfirmed;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.spec.Builtin;
 import dev.synod.spec.resolved.Definition;
 import dev.synod.spec.resolved.Expr;
@@ -31,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,7 +43,6 @@ final class SubmittedProofs {
     private static final Pattern FIELD_DEFINITION = Pattern.compile("[\\[,]\\s*(\\w+)\\s*(?:\\|->|:(?![>=:]))|\"(\\w+)\"");
     private static final String WRAPPER = "SynodClaims_proof";
     private static final String LAST_PROPERTY = "TRUE";
-    private static final String CONFIRMATION = Unconfirmed.OBLIGATION + "the proof";
     private static final String FOR_THE_TEACHER = "Only the sorted encoding accepts it, which gives no points, so a teacher has to look. "
             + "Smaller steps or hints help the kernel";
 
@@ -93,61 +90,41 @@ final class SubmittedProofs {
     }
 
     /** Proves all that a module states, and stops at the first obligation that is false or cannot be translated. */
-    static ProofResult whole(Prover prover, Path module, String submitted) {
-        ProofResult first = prover.untilFailure().prove(module, List.of(), each -> { });
-        return confirmed(failure(first).filter(Obligations::isGivenUp).isPresent() ? prover.prove(module, List.of(), each -> { }) : first,
-                () -> AddedTypes.of(module, Set.of(), submitted));
+    static ProofResult whole(Prover prover, Path module) {
+        InductionResult first = Obligations.prove(prover.untilFailure(), module, List.of(), each -> { });
+        return Obligations.released(confirmed(first.firstFailure().filter(Judgement::isGivenUp).isPresent()
+                ? Obligations.prove(prover, module, List.of(), each -> { }) : first));
     }
 
-    /**
-     * Returns a result that is unknown unless the kernel has confirmed the proof from what the given modules assume.
-     *
-     * @param typed gives the constants whose inferred types the submission has narrowed
-     */
-    private static ProofResult confirmed(ProofResult result, Supplier<List<String>> typed) {
-        if (result.verdict() != ProofVerdict.PROVED) {
-            return result;
-        }
-        String reason = FOR_THE_TEACHER;
-        if (!Unconfirmed.isIn(result.rests())) {
-            List<String> constants = typed.get();
-            if (constants.isEmpty()) {
-                return result;
-            }
-            reason = "It uses " + String.join(", ", constants) + " with a type that the specification does not give, so it may cover "
-                    + "fewer instances, and a teacher has to look";
-        }
-        ProofResult.Judged open = new ProofResult.Judged(CONFIRMATION, "", "", ProofVerdict.UNKNOWN, reason, Optional.empty());
-        return new ProofResult(result.module(), List.of(open), result.rests(), result.notes());
+    /** Returns a result that is unknown unless the kernel has confirmed the proof. */
+    private static InductionResult confirmed(InductionResult result) {
+        return !result.isProved() || !result.isUnconfirmed() ? result : result.withObligations(
+                List.of(Judgement.of("the kernel confirms the proof", Judgement.Status.UNCONFIRMED, FOR_THE_TEACHER)));
     }
 
     /**
      * Returns the first obligation that is not proved, or all properties that fail in a row. An obligation on which the solver gives up
      * does not stop the proof, since the kernel may still complete it.
      */
-    private static List<ProofResult.Judged> firstFailures(Prover prover, Path module, Supplier<List<String>> typed) {
-        List<ProofResult.Judged> failed = new ArrayList<>();
+    private static List<Judgement> firstFailures(Prover prover, Path module) {
+        List<Judgement> failed = new ArrayList<>();
         try {
-            List<ProofResult.Judged> open = confirmed(prover.prove(module, List.of(), one -> {
-                if (one.verdict() != ProofVerdict.PROVED && !Obligations.isGivenUp(one)
-                        && (failed.isEmpty() || Obligations.isProperty(one))) {
+            List<Judgement> open = confirmed(Obligations.prove(prover, module, List.of(), one -> {
+                if (!one.isProved() && !one.isGivenUp()
+                        && (failed.isEmpty() || one.property())) {
                     failed.add(one);
                 }
-                if (!failed.isEmpty() && (!Obligations.isProperty(one) || one.goal().equals(LAST_PROPERTY))) {
+                if (!failed.isEmpty() && (!one.property() || one.goal().equals(LAST_PROPERTY))) {
                     throw new CancellationException();
                 }
-            }), typed).obligations().stream().filter(one -> one.verdict() != ProofVerdict.PROVED).toList();
-            return open.stream().allMatch(Obligations::isProperty) ? open : open.subList(0, 1);
+            })).obligations().stream().filter(one -> !one.isProved()).toList();
+            return open.stream().allMatch(Judgement::property) ? open : open.subList(0, 1);
         } catch (CancellationException e) {
             if (failed.isEmpty()) {
                 throw e;
             }
             return failed;
         }
-    }
-
-    private static Optional<ProofResult.Judged> failure(ProofResult result) {
-        return result.obligations().stream().filter(one -> one.verdict() != ProofVerdict.PROVED).findFirst();
     }
 
     /** Returns which of some properties a module proves to be invariants of a specification, by written proofs or by its Invariant. */
@@ -296,19 +273,18 @@ final class SubmittedProofs {
                     + spec.name()
                     + missing.stream().map(name -> "\nTHEOREM " + specification + " => []" + name).collect(Collectors.joining())
                     + hints(spec, specification, named, claimed) + "\n====\n");
-            List<ProofResult.Judged> failures = firstFailures(prover.without(dropped), wrapper,
-                    () -> AddedTypes.of(wrapper, dropped, spec.name()));
+            List<Judgement> failures = firstFailures(prover.without(dropped), wrapper);
             if (failures.isEmpty()) {
                 return new Claims(claimed, undecided, story);
             }
             boolean fewer = false;
             String without = String.join(", ", new TreeSet<>(dropped));
-            for (ProofResult.Judged failure : failures) {
+            for (Judgement failure : failures) {
                 // A counterexample to the weakened invariant need not be one to the submitted invariant.
                 story.addAll(without.isEmpty() ? failure.story()
                         : List.of("not proved once " + without + " is left out of the invariant: " + failure.name()));
-                undecided |= Obligations.isGivenUp(failure) || failure.name().startsWith(Unconfirmed.OBLIGATION);
-                fewer |= !failure.goal().isEmpty() && (Obligations.isProperty(failure) ? failed : dropped).add(failure.goal());
+                undecided |= failure.isGivenUp();
+                fewer |= !failure.goal().isEmpty() && (failure.property() ? failed : dropped).add(failure.goal());
             }
             if (!fewer) {
                 break;

@@ -123,7 +123,7 @@ class SubmittedProofsTest {
     void aFalseLemmaBesideAnInvariantProvesNothing(String lemma) throws IOException {
         assertThat(proved("Invariant == Sums\n" + lemma)).isEmpty();
         Path whole = module("Claims, TLAPS", "Invariant == Sums\n" + lemma + "\nTHEOREM Spec => []Sums");
-        assertThat(SubmittedProofs.whole(new Prover().within(Duration.ofSeconds(2)), whole, "Own_proof").verdict())
+        assertThat(SubmittedProofs.whole(new Prover().within(Duration.ofSeconds(2)), whole).verdict())
                 .isNotEqualTo(ProofVerdict.PROVED);
     }
 
@@ -193,7 +193,7 @@ class SubmittedProofsTest {
 
         assertThat(claims.properties()).isEmpty();
         assertThat(claims.undecided()).isTrue();
-        assertThat(SubmittedProofs.whole(new Prover().within(limit), module, "Own_proof").obligations()).singleElement()
+        assertThat(SubmittedProofs.whole(new Prover().within(limit), module).obligations()).singleElement()
                 .satisfies(open -> assertThat(open.reason()).contains("a teacher has to look"));
     }
 

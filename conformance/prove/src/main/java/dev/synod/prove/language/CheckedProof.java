@@ -1,7 +1,6 @@
 package dev.synod.prove.language;
 
 import dev.synod.prove.ProofVerdict;
-import dev.synod.spec.finding.Remarks;
 import java.util.List;
 
 /**
@@ -15,7 +14,7 @@ public record CheckedProof(String module, List<CheckedTheorem> theorems, List<St
     /** Copies the lists. */
     public CheckedProof {
         theorems = List.copyOf(theorems);
-        rests = Remarks.copyOf(rests);
+        rests = List.copyOf(rests);
     }
 
     /** Returns {@code PROVED} only if every theorem is proved, and rests on nothing that is not. */

@@ -1,10 +1,10 @@
 package dev.synod.prove.language;
 
-import dev.synod.prove.ProofResult;
 import dev.synod.prove.reports.Outline;
 import dev.synod.prove.reports.Outline.Status;
 import dev.synod.prove.reports.ProofSession;
-import dev.synod.prove.reports.Unconfirmed;
+import dev.synod.prove.results.InductionResult;
+import dev.synod.prove.results.Judgement;
 import dev.synod.spec.Origin;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -27,21 +27,21 @@ public final class Outlines {
     }
 
     /** Returns the obligations of an automatic proof, grouped by conjunct or property. */
-    public static List<Outline> of(ProofResult result) {
+    public static List<Outline> of(InductionResult result) {
         Map<String, List<Outline>> groups = new LinkedHashMap<>();
-        for (ProofResult.Judged each : result.obligations()) {
-            Status status = switch (each.verdict()) {
-                case PROVED -> Unconfirmed.isIn(result.rests()) ? Status.UNCONFIRMED : Status.PROVED;
+        for (Judgement each : result.obligations()) {
+            Status status = switch (each.status()) {
+                case PROVED -> result.isUnconfirmed() ? Status.UNCONFIRMED : Status.PROVED;
                 case REFUTED -> Status.WRONG;
-                case UNKNOWN -> Status.OPEN;
+                default -> Status.OPEN;
             };
             groups.computeIfAbsent(each.goal().isEmpty() ? "The specification" : each.goal(), goal -> new ArrayList<>())
                     .add(new Outline(each.name(), 0, status, each.story().stream().skip(1).toList(), List.of()));
         }
         List<Outline> all = new ArrayList<>();
         groups.forEach((goal, steps) -> all.add(new Outline(goal, 0, worst(steps.stream().map(Outline::status)), List.of(), steps)));
-        if (!result.notes().isEmpty()) {
-            all.add(new Outline("Notes", 0, Status.NONE, result.notes(), List.of()));
+        if (!result.findingsAndNotes().isEmpty()) {
+            all.add(new Outline("Notes", 0, Status.NONE, result.findingsAndNotes(), List.of()));
         }
         return all;
     }

@@ -1,7 +1,6 @@
 package dev.synod.prove.language;
 
-import dev.synod.prove.ProofResult;
-import dev.synod.prove.ProofVerdict;
+import dev.synod.prove.Obligations;
 import dev.synod.prove.Prover;
 import dev.synod.prove.encoding.sorted.FlatModule;
 import dev.synod.prove.instance.FalseInvariant;
@@ -28,14 +27,13 @@ import dev.synod.prove.obligations.induction.Induction;
 import dev.synod.prove.obligations.induction.ProofModule;
 import dev.synod.prove.reports.Diagnosis;
 import dev.synod.prove.reports.ProofSession;
-import dev.synod.prove.reports.Unconfirmed;
+import dev.synod.prove.results.InductionResult;
 import dev.synod.spec.Origin;
 import dev.synod.spec.Specification;
 import dev.synod.spec.Unit;
 import dev.synod.spec.finding.Finding;
 import dev.synod.spec.finding.FindingKind;
 import dev.synod.spec.finding.Place;
-import dev.synod.spec.finding.Remarks;
 import dev.synod.spec.resolved.Level;
 import dev.synod.spec.resolved.Position;
 import dev.synod.spec.resolved.ResolvedSpec;
@@ -46,7 +44,6 @@ import dev.synod.tlc.UnusableInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -81,7 +78,7 @@ final class ProofRun {
     private final Map<String, ModuleProofs> modules = new HashMap<>();
     private final Map<Position, CheckedTheorem> checked = new HashMap<>();
     private final Map<String, Boolean> inductions = new HashMap<>();
-    private final Set<Remarks> rests = new TreeSet<>(Comparator.comparing(line -> line.get(0)));
+    private final Set<String> rests = new TreeSet<>();
     private final Map<ModuleProofs, Set<Fact>> assumptions = new LinkedHashMap<>();
     /** The failures of assertions in small instances. */
     private final List<String> assertions = new ArrayList<>();
@@ -114,7 +111,8 @@ final class ProofRun {
         findings = new ArrayList<>(ProofChecks.of(read.resolved(), module, library, mentionsLiveness(read.resolved())));
         root.theorems().values().forEach(this::noteImpureOperators);
         if (session != null) {
-            session.begin(Remarks.of(findings.stream().filter(finding -> !finding.refuses()).toList()).plus(read.warnings()));
+            session.begin(read.warnings());
+            session.warn(findings.stream().filter(finding -> !finding.refuses()).toList());
         }
     }
 
@@ -126,7 +124,7 @@ final class ProofRun {
                 findings.add(Finding.of(FindingKind.IMPURE_OPERATOR, Place.of(theorem.source().position()),
                         "the proof treats " + name + " as a fixed function, but a model checker may give it another value at each call",
                         "Write a choice with \\E, and keep a changing value in a variable"));
-                rests.add(Remarks.copyOf(List.of(name + " as a fixed function")));
+                rests.add(name + " as a fixed function");
             }
         }
     }
@@ -165,15 +163,15 @@ final class ProofRun {
             }
         });
         conflicts.forEach(why -> all.add(unchecked(CONSISTENCY, syntax.module().origin(), why)));
-        Remarks.copyOf(IgnoredModules.of(root.spec(), rootFile, folders)).each().forEach(rests::add);
+        rests.addAll(IgnoredModules.of(root.spec(), rootFile, folders));
         if (session != null) {
-            session.warn(Remarks.of(modelFailures(all)));
+            session.warn(modelFailures(all));
             List<Walk.Theorem> written = List.copyOf(root.theorems().values());
             session.end(IntStream.range(0, all.size())
                     .mapToObj(i -> i < written.size() ? root.withObligations(written.get(i), all.get(i)) : all.get(i))
                     .map(theorem -> Outlines.of(root.spec(), theorem, session)).toList());
         }
-        return new CheckedProof(syntax.root(), all, rests.stream().reduce(Remarks.NONE, Remarks::plus));
+        return new CheckedProof(syntax.root(), all, List.copyOf(rests));
     }
 
     /** Returns why model checking fails although a theorem {@code Spec => []P} is proved. */
@@ -258,9 +256,9 @@ final class ProofRun {
             if (source != null && source.kind() == Fact.Kind.THEOREM) {
                 upTo.addAll(isProvedByInduction(fact, source, module) ? Set.of() : unproved(source, module));
             } else if (source != null && source.kind() == Fact.Kind.LIBRARY) {
-                rests.add(Remarks.copyOf(List.of(source.name() + " of " + source.position().module() + " (trusted)")));
+                rests.add(source.name() + " of " + source.position().module() + " (trusted)");
             } else if (source != null) {
-                rests.add(Remarks.copyOf(List.of(source.name())));
+                rests.add(source.name());
                 assumptions.computeIfAbsent(module, key -> new LinkedHashSet<>()).add(fact);
             }
         }
@@ -270,11 +268,17 @@ final class ProofRun {
         return result;
     }
 
+    private void relyOn(Finding unconfirmedPart) {
+        rests.add(unconfirmedPart.message());
+        if (session != null) {
+            session.unconfirmed(unconfirmedPart);
+        }
+    }
+
     /** The theorems that this one uses have been checked. */
     private void noteUnconfirmed(ModuleProofs module, Walk.Theorem theorem) {
         List<Position> own = theorem.leaves().stream().filter(module::isProvedBySorts).map(Leaf::position).toList();
-        own.forEach(leaf -> rests.add(Remarks.NONE.plus(
-                Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding at " + leaf + " (unconfirmed)"))));
+        own.forEach(leaf -> relyOn(Finding.of(FindingKind.UNCONFIRMED_PROOF, "the sorted encoding at " + leaf + " (unconfirmed)")));
         boolean inherited = theorem.leaves().stream().flatMap(leaf -> leaf.allFacts().stream())
                 .flatMap(fact -> Stream.ofNullable(fact.source())).filter(source -> source.kind() == Fact.Kind.THEOREM)
                 .map(Fact.Source::position).anyMatch(used -> unconfirmed.contains(used) || unconfirmedInductions.contains(used.module()));
@@ -305,16 +309,17 @@ final class ProofRun {
         Prover prover = (settings.portfolio().sorted() ? new Prover() : new Prover().kernelOnly()).within(settings.limit()).untilFailure();
         Path cache = settings.cache();
         try {
-            ProofResult result = (cache == null ? prover : prover.remembering(cache)).prove(file, folders, obligation -> { });
+            InductionResult result = Obligations.prove(cache == null ? prover : prover.remembering(cache), file, folders, each -> { });
             // The solver comes first, and every report names it.
-            Remarks.copyOf(result.rests()).each().skip(1).forEach(rests::add);
-            if (Unconfirmed.isIn(result.rests())) {
+            result.rests().stream().skip(1).forEach(rests::add);
+            result.unconfirmed().forEach(this::relyOn);
+            if (result.isUnconfirmed()) {
                 unconfirmedInductions.add(name);
             }
-            if (result.verdict() == ProofVerdict.PROVED && settings.portfolio().sorted()) {
+            if (result.isProved() && settings.portfolio().sorted()) {
                 conflict(file).ifPresent(conflicts::add);
             }
-            return result.verdict() == ProofVerdict.PROVED;
+            return result.isProved();
         } catch (UnusableInputException e) {
             return false;
         }

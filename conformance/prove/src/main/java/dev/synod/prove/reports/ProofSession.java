@@ -1,15 +1,19 @@
 package dev.synod.prove.reports;
 
 import dev.synod.spec.Origin;
-import dev.synod.spec.finding.Remarks;
+import dev.synod.spec.finding.Finding;
 import dev.synod.spec.resolved.Position;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** What the last check of a module leaves besides its verdict. */
@@ -22,7 +26,9 @@ public final class ProofSession {
     private final Map<Position, Addition.Edit> edits = new ConcurrentHashMap<>();
     private final boolean repeated;
     private List<Outline> outline = List.of();
-    private List<String> warnings = List.of();
+    private final List<Finding> findings = new ArrayList<>();
+    private final Set<Finding> unconfirmedParts = new TreeSet<>(Comparator.comparing(Finding::message));
+    private List<String> ofParser = List.of();
 
     /** Creates a session for one check. */
     public ProofSession() {
@@ -35,8 +41,10 @@ public final class ProofSession {
     }
 
     /** Starts a check of a module that was read with some warnings. */
-    public void begin(List<String> ofParser) {
-        warnings = ofParser;
+    public void begin(List<String> warnings) {
+        ofParser = warnings;
+        findings.clear();
+        unconfirmedParts.clear();
         outline = List.of();
         reused.set(0);
         edits.clear();
@@ -58,6 +66,16 @@ public final class ProofSession {
     public void unconfirmed(String theorem, List<Position> leaves) {
         unconfirmedTheorems.add(theorem);
         unconfirmedLeaves.addAll(leaves);
+    }
+
+    /** Notes a part of a proof that only the sorted encoding has accepted. */
+    public void unconfirmed(Finding part) {
+        unconfirmedParts.add(part);
+    }
+
+    /** Returns the parts that only the sorted encoding has accepted, also those in other modules. */
+    public List<Finding> unconfirmed() {
+        return List.copyOf(unconfirmedParts);
     }
 
     /** Returns whether a theorem of the module, or one that it uses, has a part that only the sorted encoding has accepted. */
@@ -91,9 +109,14 @@ public final class ProofSession {
                 .put(leaf.signature(), new Diagnosis.Result(report.refuted(), lines, report.repair()));
     }
 
-    /** Adds warnings. */
-    public void warn(List<String> more) {
-        warnings = Remarks.copyOf(warnings).plus(more);
+    /** Adds findings about the module. */
+    public void warn(List<Finding> more) {
+        findings.addAll(more);
+    }
+
+    /** Returns the findings about the module. */
+    public List<Finding> findings() {
+        return List.copyOf(findings);
     }
 
     /** Ends a check. */
@@ -106,9 +129,9 @@ public final class ProofSession {
         return outline;
     }
 
-    /** Returns the warnings, such as where the module was read otherwise than SANY reads it. */
+    /** Returns the texts of the findings, and where the module was read otherwise than SANY reads it. */
     public List<String> warnings() {
-        return warnings;
+        return Stream.concat(findings.stream().map(Finding::toString), ofParser.stream()).toList();
     }
 
     /** Returns how many failed leaves were not tried again. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.synod.prove.ProofVerdict;
 import dev.synod.prove.reports.ProofSession;
 import dev.synod.spec.finding.FindingKind;
-import dev.synod.spec.finding.Remarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +32,7 @@ class ImpureOperatorsTest {
 
         assertThat(proof.verdict()).isEqualTo(ProofVerdict.PROVED);
         assertThat(proof.rests()).containsExactly("RandomElement as a fixed function", "TLCGet as a fixed function");
-        assertThat(Remarks.copyOf(session.warnings()).findings()).allMatch(finding -> finding.kind() == FindingKind.IMPURE_OPERATOR)
+        assertThat(session.findings()).allMatch(finding -> finding.kind() == FindingKind.IMPURE_OPERATOR)
                 .extracting(finding -> finding.place().line()).containsExactly(6, 7);
     }
 }

@@ -425,7 +425,7 @@ public final class Induction {
             sizes.forEach((constant, size) -> rests.add(bound(constant, size)));
             known.constants().forEach((name, kind) -> {
                 if (!(kind instanceof Kind.Thing)) {
-                    rests.add(name + " is " + KindText.of(kind));
+                    rests.add(typeOf(name));
                 }
             });
             return rests;
@@ -718,6 +718,11 @@ public final class Induction {
     /** Returns what a translation has taken for granted of the kinds of constants. */
     public Map<String, Kind> constants() {
         return known.constants();
+    }
+
+    /** Returns how a result says which kind a translation has taken for granted of a constant. */
+    public String typeOf(String constant) {
+        return constant + " is " + KindText.of(known.constants().get(constant));
     }
 
     /** Returns those of the constants' kinds that no assumption states, and that not every value has. */

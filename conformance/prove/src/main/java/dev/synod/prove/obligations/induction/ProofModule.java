@@ -192,6 +192,11 @@ public record ProofModule(Formula init, Formula next, List<String> variables, Li
         return new ProofModule(init, next, variables, conjuncts, List.of(property), hints, List.of(), List.of());
     }
 
+    /** Returns the initial predicate and the next-state relation, with nothing to prove about them. */
+    public ProofModule specificationAlone() {
+        return new ProofModule(init, next, variables, List.of(), List.of(), Map.of(), List.of(), List.of());
+    }
+
     /** Conjuncts as one formula in TLA+. */
     public static String text(List<Conjunct> conjuncts) {
         return conjuncts.isEmpty() ? "TRUE" : "(" + String.join(") /\\ (", conjuncts.stream().map(Conjunct::name).toList()) + ")";

@@ -14,6 +14,13 @@ public final class Story {
     private Story() {
     }
 
+    /** Returns the report of an obligation that is not proved, with the lines of its counterexample. */
+    public static List<String> ofObligation(String name, boolean refuted, String reason, List<String> counterexample) {
+        List<String> lines = new ArrayList<>(List.of((refuted ? "false: " : "unknown: ") + name));
+        Stream.concat(Stream.of(reason.split("\n")), counterexample.stream()).forEach(line -> lines.add("  " + line));
+        return lines;
+    }
+
     /** Returns the lines of the report. What changes comes first. */
     public static List<String> of(Candidate step) {
         Map<String, Value> before = step.before();
